@@ -251,7 +251,8 @@ final class ArchitectureTest {
               "io.rvi.bench.*[.$](ExperimentKind|(Outage|Slow|Rate|Durability|Crash|Loss|Fault)[A-Z].*)");
 
   /**
-   * {@code CellFilter} and {@code RunJson} are exempt, because they only copy the version into another plan.
+   * {@code CellFilter} and {@code RunJson} are exempt, because they only copy the version into
+   * another plan.
    */
   @ArchTest
   static final ArchRule ONLY_RULES_INTERPRETS_THE_RULES_VERSION =
@@ -264,7 +265,8 @@ final class ArchitectureTest {
           .callMethod(Rules.class, "version");
 
   /**
-   * Analysis code shares its packages with trial code, so this rule follows class dependencies instead of checking packages.
+   * Analysis code shares its packages with trial code, so this rule follows class dependencies
+   * instead of checking packages.
    */
   @ArchTest
   static void analysisStartsNoCluster(JavaClasses all) {
@@ -282,7 +284,8 @@ final class ArchitectureTest {
   }
 
   /**
-   * Returns the analysis classes, the classes that read bundles, and all their transitive dependencies outside the lab module.
+   * Returns the analysis classes, the classes that read bundles, and all their transitive
+   * dependencies outside the lab module.
    */
   private static Set<JavaClass> usedByAnalysis(JavaClasses all) {
     Deque<JavaClass> open =

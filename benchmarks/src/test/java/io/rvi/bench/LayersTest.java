@@ -26,14 +26,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks that each module respects the layers in {@code benchmarks/README.md}. Maven enforces the dependencies between modules.
+ * Checks that each module respects the layers in {@code benchmarks/README.md}. Maven enforces the
+ * dependencies between modules.
  */
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = Sources.MainCode.class)
 final class LayersTest {
   private static final String ROOT = "io.rvi.bench.";
 
   /**
-   * The README's table of layers. It is read on first use, because Maven discovers tests in another working directory.
+   * The README's table of layers. It is read on first use, because Maven discovers tests in another
+   * working directory.
    */
   private static final class Table {
     /** The rows of the table, from the bottom. */
@@ -126,7 +128,9 @@ final class LayersTest {
   }
 
   /**
-   * Returns the layer of code that is not listed as a facade. Code counts as an entry point without being listed if it is deprecated, or if it is in a higher module than the table gives for its package.
+   * Returns the layer of code that is not listed as a facade. Code counts as an entry point without
+   * being listed if it is deprecated, or if it is in a higher module than the table gives for its
+   * package.
    */
   private static int unlisted(Code code) {
     int row = tabled(code.name());
@@ -150,7 +154,8 @@ final class LayersTest {
   }
 
   /**
-   * Returns the name followed by the names of its enclosing classes and packages, so that the most specific entry matches first.
+   * Returns the name followed by the names of its enclosing classes and packages, so that the most
+   * specific entry matches first.
    */
   private static Stream<String> prefixes(String name) {
     return Stream.iterate(

@@ -49,7 +49,8 @@ final class PublicTypesTest {
   }
 
   /**
-   * Whether a type is subject to the compatibility check. {@code .ci/compat} applies the same rule to the released jars.
+   * Whether a type is subject to the compatibility check. {@code .ci/compat} applies the same rule
+   * to the released jars.
    */
   private static boolean isGuarded(String name) {
     return name.startsWith("io.rvi.reference.internal.")

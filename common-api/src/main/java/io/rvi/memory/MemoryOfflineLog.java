@@ -14,7 +14,8 @@ final class MemoryOfflineLog implements OfflineLog {
   }
 
   /**
-   * Returns the end of the log. Every record is committed, because an append reaches all running replicas atomically.
+   * Returns the end of the log. Every record is committed, because an append reaches all running
+   * replicas atomically.
    */
   @Override
   public long highWatermark() {

@@ -31,9 +31,7 @@ final class MemoryPartition {
   private final int createdReplicas;
   private final Replication replication;
 
-  /**
-   * The nodes assigned to the partition, preferred leader first.
-   */
+  /** The nodes assigned to the partition, preferred leader first. */
   private List<NodeId> assigned;
 
   /** The disks of the running replicas. */

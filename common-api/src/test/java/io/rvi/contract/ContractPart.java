@@ -76,9 +76,7 @@ abstract class ContractPart {
     assumeTrue(isCapable(capability), () -> "the backend does not declare " + capability);
   }
 
-  /**
-   * Whether the backend has a feature, which it does unless it declares the feature missing.
-   */
+  /** Whether the backend has a feature, which it does unless it declares the feature missing. */
   final boolean has(Feature feature) {
     return !clusters().backend().missingFeatures().containsKey(feature);
   }

@@ -19,16 +19,15 @@ import java.util.List;
  */
 public final class FreePorts {
   /**
-   * The first port to allocate. The test of the harness's port pool needs the 16 blocks that start at port 10,000.
+   * The first port to allocate. The test of the harness's port pool needs the 16 blocks that start
+   * at port 10,000.
    */
   private static final int FIRST = 10_512;
 
   private static final int BLOCK_PORTS = 32;
   private static final int EPHEMERAL_FIRST = 32_768;
 
-  /**
-   * Enough blocks that one test never gets the same port twice.
-   */
+  /** Enough blocks that one test never gets the same port twice. */
   private static final int BLOCKS_HELD = 32;
 
   private static final FreePorts SHARED = new FreePorts();

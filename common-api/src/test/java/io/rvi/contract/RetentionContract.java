@@ -44,9 +44,7 @@ abstract class RetentionContract extends FaultPart {
   /** With its overhead, a segment of 16 KiB holds three records, or four if it may overflow. */
   private static final int SEGMENT_RECORDS_MAX = 4;
 
-  /**
-   * The number of records that fit into 64 KiB.
-   */
+  /** The number of records that fit into 64 KiB. */
   private static final int RETAINED_RECORDS = 15;
 
   @Test
@@ -140,7 +138,8 @@ abstract class RetentionContract extends FaultPart {
   }
 
   /**
-   * Starts a cluster with a retention limit. The request deadline is short, because nodes keep every record for at least twice that time.
+   * Starts a cluster with a retention limit. The request deadline is short, because nodes keep
+   * every record for at least twice that time.
    */
   private ContractCluster clusterRetaining(int nodes, String key, String limit)
       throws StartException {
@@ -148,7 +147,8 @@ abstract class RetentionContract extends FaultPart {
   }
 
   /**
-   * Returns the backend's key for the segment size, or skips the test if the backend has no retention.
+   * Returns the backend's key for the segment size, or skips the test if the backend has no
+   * retention.
    */
   private String segmentKey() {
     List<String> keys = clusters().backend().settings().stream().map(Setting::key).toList();
@@ -175,7 +175,8 @@ abstract class RetentionContract extends FaultPart {
   }
 
   /**
-   * Checks every record from the start offset on, and returns the start offset. If retention raises that offset during the check, the check starts again.
+   * Checks every record from the start offset on, and returns the start offset. If retention raises
+   * that offset during the check, the check starts again.
    */
   private static long assertRetained(ReplicatedLog log, long end) {
     while (true) {

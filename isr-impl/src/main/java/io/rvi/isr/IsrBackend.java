@@ -26,9 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The ISR backend, named {@code isr}. It requires ZooKeeper.
- */
+/** The ISR backend, named {@code isr}. It requires ZooKeeper. */
 public final class IsrBackend implements LogBackend {
   /** Creates the backend; it holds no state. */
   public IsrBackend() {}
@@ -44,7 +42,8 @@ public final class IsrBackend implements LogBackend {
   }
 
   /**
-   * Returns all capabilities. They include linearizable reads, although nodes refuse such reads if unclean elections are enabled.
+   * Returns all capabilities. They include linearizable reads, although nodes refuse such reads if
+   * unclean elections are enabled.
    */
   @Override
   public Set<Capability> capabilities() {
@@ -92,9 +91,7 @@ public final class IsrBackend implements LogBackend {
     }
   }
 
-  /**
-   * Connects a client. Each client is a separate producer, identified by a random 63-bit id.
-   */
+  /** Connects a client. Each client is a separate producer, identified by a random 63-bit id. */
   @Override
   public LogClient connect(ClientSpec spec) throws StartException {
     NettyCheck.require();

@@ -161,7 +161,8 @@ public final class IsrSettings {
   private static final long METADATA_RETRY_MS = 200;
 
   /**
-   * Topic creation waits for an absent node for the request deadline divided by this value, so that the wait ends well before the client gives up.
+   * Topic creation waits for an absent node for the request deadline divided by this value, so that
+   * the wait ends well before the client gives up.
    */
   private static final int ABSENCE_PART = 4;
 
@@ -259,7 +260,8 @@ public final class IsrSettings {
   }
 
   /**
-   * Returns the retention policy. It keeps the batches that producers may still retry, because duplicate detection needs them.
+   * Returns the retention policy. It keeps the batches that producers may still retry, because
+   * duplicate detection needs them.
    */
   private static Retention retention(Settings settings) {
     return RetentionLimits.of(settings)
@@ -268,7 +270,8 @@ public final class IsrSettings {
   }
 
   /**
-   * Returns the configured session timeout. If there is none, returns the timeout T for which the mean detection time, 5/6 T + tick/2, equals the configured failure detection time.
+   * Returns the configured session timeout. If there is none, returns the timeout T for which the
+   * mean detection time, 5/6 T + tick/2, equals the configured failure detection time.
    */
   static Duration sessionTimeout(Settings settings) {
     Duration detection = settings.get(CommonSettings.FAILURE_DETECTION);
@@ -318,7 +321,8 @@ public final class IsrSettings {
   }
 
   /**
-   * Converts a duration to milliseconds. Unlike {@link Duration#toMillis}, it saturates on overflow instead of throwing.
+   * Converts a duration to milliseconds. Unlike {@link Duration#toMillis}, it saturates on overflow
+   * instead of throwing.
    */
   private static long millis(Duration duration) {
     return TimeUnit.MILLISECONDS.convert(duration);

@@ -26,7 +26,8 @@ final class NettyCheck {
               LOOP_GROUP));
 
   /**
-   * A version check for one Netty artifact. The type exists in both 4.1 and 4.2, but has the given supertype only in 4.2.
+   * A version check for one Netty artifact. The type exists in both 4.1 and 4.2, but has the given
+   * supertype only in 4.2.
    */
   private record Probe(String artifact, String type, String supertype) {}
 

@@ -29,18 +29,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The majority-quorum backend, named {@code raft}. It needs no external service.
- */
+/** The majority-quorum backend, named {@code raft}. It needs no external service. */
 public final class RaftBackend implements LogBackend {
   /**
-   * The number of partitions above which a warning is given. It is about as many groups as three newly started nodes on two cores can open within the default deadline.
+   * The number of partitions above which a warning is given. It is about as many groups as three
+   * newly started nodes on two cores can open within the default deadline.
    */
   private static final int PARTITIONS_WITHOUT_WARNING = 24;
 
-  /**
-   * Called by {@link java.util.ServiceLoader}.
-   */
+  /** Called by {@link java.util.ServiceLoader}. */
   public RaftBackend() {}
 
   @Override

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests that a candidate keeps trying to connect to an absent voter, so that it notices at once when the voter returns.
+ * Tests that a candidate keeps trying to connect to an absent voter, so that it notices at once
+ * when the voter returns.
  */
 final class AbsentVoterTest {
   /** With gRPC's own backoff, this many attempts take more than twenty minutes. */

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the first client of a process, which is modelled by a class loader that has loaded nothing yet.
+ * Tests the first client of a process, which is modelled by a class loader that has loaded nothing
+ * yet.
  */
 final class ColdClientTest {
   private static final String SHADED = "org.apache.ratis.thirdparty.io.";

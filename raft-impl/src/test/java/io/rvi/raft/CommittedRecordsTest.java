@@ -39,7 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests a cluster in which one node is restored from a backup, another lags, and only the third has the latest records.
+ * Tests a cluster in which one node is restored from a backup, another lags, and only the third has
+ * the latest records.
  */
 @Tag("slow")
 final class CommittedRecordsTest {
@@ -201,7 +202,8 @@ final class CommittedRecordsTest {
   }
 
   /**
-   * Asserts that the other nodes elect no leader. The wait ends when the election is reported as overdue, which happens only after all timers have expired.
+   * Asserts that the other nodes elect no leader. The wait ends when the election is reported as
+   * overdue, which happens only after all timers have expired.
    */
   private void assertThatTheyWait() {
     String cause = "t/0 is overdue: " + OWNER + " has a newer log and must lead";

@@ -6,15 +6,11 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/**
- * Copies and deletes the data directories of stopped nodes.
- */
+/** Copies and deletes the data directories of stopped nodes. */
 final class DataDirs {
   private DataDirs() {}
 
-  /**
-   * Copies a directory and its contents to a path that does not exist yet.
-   */
+  /** Copies a directory and its contents to a path that does not exist yet. */
   static void copyTree(Path root, Path copy) throws IOException {
     try (Stream<Path> tree = Files.walk(root)) {
       for (Path path : tree.toList()) {

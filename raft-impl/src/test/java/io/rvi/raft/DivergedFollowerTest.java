@@ -53,7 +53,8 @@ final class DivergedFollowerTest {
   }
 
   /**
-   * Each batch can take seconds on a slow link, and the group has no quorum until the last batch has arrived.
+   * Each batch can take seconds on a slow link, and the group has no quorum until the last batch
+   * has arrived.
    */
   @Test
   void shouldReplaceHundredsOfEntriesInAFewBatches() throws Exception {
@@ -135,7 +136,8 @@ final class DivergedFollowerTest {
   }
 
   /**
-   * Sends a request that the follower must refuse, and returns the index from which the follower asks to continue.
+   * Sends a request that the follower must refuse, and returns the index from which the follower
+   * asks to continue.
    */
   private long requestedIndex(AppendEntriesRequestProto.Builder request) throws Exception {
     AppendEntriesReplyProto reply = group.exchange(1, request).get();

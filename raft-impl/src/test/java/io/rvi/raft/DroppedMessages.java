@@ -7,9 +7,7 @@ import java.util.function.BiPredicate;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.CodeInjectionForTesting;
 
-/**
- * Drops Raft protocol messages between the nodes in this JVM. The nodes still answer queries.
- */
+/** Drops Raft protocol messages between the nodes in this JVM. The nodes still answer queries. */
 final class DroppedMessages {
   /** Ratis calls these hooks with the receiver and the sender of a message. */
   private static final List<String> RECEIVERS =

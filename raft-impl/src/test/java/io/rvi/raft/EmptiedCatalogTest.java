@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how the catalog treats a node whose data directory was emptied. Unlike a partition, the catalog has no higher-level group to rely on.
+ * Tests how the catalog treats a node whose data directory was emptied. Unlike a partition, the
+ * catalog has no higher-level group to rely on.
  */
 @Tag("slow")
 final class EmptiedCatalogTest {
@@ -58,7 +59,9 @@ final class EmptiedCatalogTest {
   }
 
   /**
-   * Two of three nodes know of a topic, and one of those two is emptied. The emptied node must not vote for the third node, which does not know of the topic. It votes again once it has been refilled.
+   * Two of three nodes know of a topic, and one of those two is emptied. The emptied node must not
+   * vote for the third node, which does not know of the topic. It votes again once it has been
+   * refilled.
    */
   @Test
   void shouldNotVoteInTheCatalogAfterItsDirectoryWasEmptied() throws Exception {
@@ -133,7 +136,9 @@ final class EmptiedCatalogTest {
   }
 
   /**
-   * Whether the cluster knows a topic. It tries to append to a nonexistent partition. That fails with {@code UNKNOWN_PARTITION} only if the topic is known. Each call uses a new client, because clients cache topics.
+   * Whether the cluster knows a topic. It tries to append to a nonexistent partition. That fails
+   * with {@code UNKNOWN_PARTITION} only if the topic is known. Each call uses a new client, because
+   * clients cache topics.
    */
   private boolean isKnown(String topic) {
     try (LogClient asking = cluster.connect("asking", Map.of("request.deadline", "2s"))) {

@@ -25,14 +25,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests a replica that cannot store a new log file or vote, as on a full disk.
- */
+/** Tests a replica that cannot store a new log file or vote, as on a full disk. */
 final class FailedLogTest {
   private static final String TOPIC = "t";
 
   /**
-   * The number of log file names to block. It exceeds the number of entries that an idle group can log before the next election.
+   * The number of log file names to block. It exceeds the number of entries that an idle group can
+   * log before the next election.
    */
   private static final int FILES = 20;
 
@@ -133,7 +132,8 @@ final class FailedLogTest {
   }
 
   /**
-   * Creates dangling symbolic links with the names of the next log files. Ratis sees no such files, but cannot create them either.
+   * Creates dangling symbolic links with the names of the next log files. Ratis sees no such files,
+   * but cannot create them either.
    */
   private static void obstruct(Path group) throws IOException {
     List<SegmentFile> files = SegmentFile.of(group);

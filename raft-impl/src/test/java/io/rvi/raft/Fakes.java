@@ -5,17 +5,17 @@ import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * Creates stubs of Ratis's large interfaces.
- */
+/** Creates stubs of Ratis's large interfaces. */
 public final class Fakes {
   private Fakes() {}
 
   /**
-   * Returns a stub that implements only the given methods. Other methods throw, except for {@code equals} and {@code hashCode}.
+   * Returns a stub that implements only the given methods. Other methods throw, except for {@code
+   * equals} and {@code hashCode}.
    *
    * @param type the interface to implement
-   * @param answers the return values by method name; a {@link Supplier} is called on each invocation
+   * @param answers the return values by method name; a {@link Supplier} is called on each
+   *     invocation
    */
   public static <T> T answering(Class<T> type, Map<String, Object> answers) {
     InvocationHandler handler =

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests a follower whose link is slow, or has lost all packets for a while.
- */
+/** Tests a follower whose link is slow, or has lost all packets for a while. */
 @Tag("slow")
 final class FaultyLinkTest {
   private static final NodeId LEADER = new NodeId(1);
@@ -55,7 +53,8 @@ final class FaultyLinkTest {
   }
 
   /**
-   * If each entry were sent twice, the follower could not keep up with producers that write at half the speed of its link.
+   * If each entry were sent twice, the follower could not keep up with producers that write at half
+   * the speed of its link.
    */
   @ParameterizedTest
   @ValueSource(ints = {1_000, 1_000_000})

@@ -42,7 +42,8 @@ final class FollowerAppendTest {
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
   /**
-   * The end index of a batch that is long enough to be handled on a thread pool. A shorter batch would stall the network thread, which could then deliver no other message.
+   * The end index of a batch that is long enough to be handled on a thread pool. A shorter batch
+   * would stall the network thread, which could then deliver no other message.
    */
   private static final int POOLED_END = 30;
 
@@ -134,7 +135,8 @@ final class FollowerAppendTest {
   }
 
   /**
-   * A batch that starts at index 5 truncates the log, which leaves the flush index stale. A batch that starts at index 10 truncates nothing.
+   * A batch that starts at index 5 truncates the log, which leaves the flush index stale. A batch
+   * that starts at index 10 truncates nothing.
    */
   @ParameterizedTest
   @ValueSource(ints = {5, 10})
@@ -246,7 +248,8 @@ final class FollowerAppendTest {
   }
 
   /**
-   * A list of entries that stalls an append after its term check, where Ratis has no hook. The list blocks when Ratis accesses it after releasing the lock under which it checks the term.
+   * A list of entries that stalls an append after its term check, where Ratis has no hook. The list
+   * blocks when Ratis accesses it after releasing the lock under which it checks the term.
    */
   private final class StallingEntries extends AbstractList<LogEntryProto> {
     private final Object lock;

@@ -5,9 +5,7 @@ import io.rvi.contract.EmbeddedClusters;
 import io.rvi.contract.LogContract;
 import org.junit.jupiter.api.Tag;
 
-/**
- * Runs the log contract on gRPC. {@link RaftContractTest} runs it on the default transport.
- */
+/** Runs the log contract on gRPC. {@link RaftContractTest} runs it on the default transport. */
 @Tag("slow")
 final class GrpcContractTest extends LogContract {
   private final ContractClusters clusters =

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests moving a partition back to its original node. The partition's log begins with a configuration in which that node is the only voter.
+ * Tests moving a partition back to its original node. The partition's log begins with a
+ * configuration in which that node is the only voter.
  */
 @Tag("slow")
 final class InterruptedRefillTest {

@@ -26,9 +26,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a deposed leader that crashes while it removes its uncommitted entries.
- */
+/** Tests a deposed leader that crashes while it removes its uncommitted entries. */
 @Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "other watch services miss short-lived files")
 final class InterruptedTruncationTest {

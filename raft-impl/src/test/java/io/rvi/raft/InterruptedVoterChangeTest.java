@@ -32,9 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests real Ratis servers in the states that a failure during a voter change leaves behind.
- */
+/** Tests real Ratis servers in the states that a failure during a voter change leaves behind. */
 @Tag("slow")
 @ParameterizedClass
 @EnumSource(Transport.class)

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests a topic creation that has spent half of its deadline waiting for the catalog.
- */
+/** Tests a topic creation that has spent half of its deadline waiting for the catalog. */
 @Tag("slow")
 final class LateCreationTest {
   private static final Duration DEADLINE = Duration.ofSeconds(12);

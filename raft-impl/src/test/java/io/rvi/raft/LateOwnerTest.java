@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests a node that returns with committed records of several partitions, after the other nodes have replaced those records.
+ * Tests a node that returns with committed records of several partitions, after the other nodes
+ * have replaced those records.
  */
 @Tag("slow")
 final class LateOwnerTest {

@@ -12,14 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how a leadership transfer affects writers.
- */
+/** Tests how a leadership transfer affects writers. */
 @Tag("slow")
 final class LeadershipTransferTest {
-  /**
-   * Ratis refuses all writes during a leadership transfer, even if the target is down.
-   */
+  /** Ratis refuses all writes during a leadership transfer, even if the target is down. */
   @Test
   void shouldGoOnWritingWhileAReplicaThatIsDownIsAskedToLead() throws Exception {
     try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(3, Map.of())) {

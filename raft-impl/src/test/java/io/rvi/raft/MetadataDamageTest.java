@@ -25,9 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests how a node starts with metadata files that are damaged, missing or in format version 1.
- */
+/** Tests how a node starts with metadata files that are damaged, missing or in format version 1. */
 @Tag("slow")
 final class MetadataDamageTest {
   private static final NodeId NODE = new NodeId(1);

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how a replica that has not received any entries yet counts towards a majority.
- */
+/** Tests how a replica that has not received any entries yet counts towards a majority. */
 @Tag("slow")
 final class NewReplicaTest {
   private ContractCluster cluster;
@@ -39,9 +37,7 @@ final class NewReplicaTest {
     cluster.close();
   }
 
-  /**
-   * The majority consists of one replica that has the record and one that is still empty.
-   */
+  /** The majority consists of one replica that has the record and one that is still empty. */
   @Test
   void shouldElectALeaderByTheVoteOfAReplicaThatHasNothingYet() throws Exception {
     // given a topic that was created while one of its replicas was down

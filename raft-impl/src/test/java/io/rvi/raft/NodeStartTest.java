@@ -23,9 +23,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests that a node that cannot start reports the cause and leaves nothing behind.
- */
+/** Tests that a node that cannot start reports the cause and leaves nothing behind. */
 final class NodeStartTest {
   private static final NodeId ONE = new NodeId(1);
 
@@ -90,7 +88,8 @@ final class NodeStartTest {
   }
 
   /**
-   * Partition placement depends on the set of nodes. With a different set, a node could delete the only copy of a partition.
+   * Partition placement depends on the set of nodes. With a different set, a node could delete the
+   * only copy of a partition.
    */
   @Test
   void shouldRefuseOtherNodesThanTheClusterBeganWith() throws Exception {

@@ -15,9 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that a partition without a leader reports the cause until it has a leader again.
- */
+/** Tests that a partition without a leader reports the cause until it has a leader again. */
 @Tag("slow")
 final class OfflineReasonTest {
   @Test

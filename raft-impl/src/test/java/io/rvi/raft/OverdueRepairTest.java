@@ -14,9 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that a blocked voter change appears in the node's status until the change finishes.
- */
+/** Tests that a blocked voter change appears in the node's status until the change finishes. */
 @Tag("slow")
 final class OverdueRepairTest {
   @Test

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests what a leader does while a follower is down.
- */
+/** Tests what a leader does while a follower is down. */
 @Tag("slow")
 final class PacingTest {
   private static final long WATCHED_MS = 3_000;

@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that leaders are spread evenly again after a node has been down.
- */
+/** Tests that leaders are spread evenly again after a node has been down. */
 final class PreferredLeaderElectionTest {
   private static final int PARTITIONS = 3;
 

@@ -54,7 +54,8 @@ final class PurgedLogTest {
   private static final int RECORDS = 40;
 
   /**
-   * With these settings, a record is retained for at least two seconds, which is twice the nodes' request deadline.
+   * With these settings, a record is retained for at least two seconds, which is twice the nodes'
+   * request deadline.
    */
   private static final Map<String, String> SETTINGS =
       Map.of(
@@ -252,9 +253,7 @@ final class PurgedLogTest {
     log = client.open("t", 0);
   }
 
-  /**
-   * Opens a new client, because an existing client refuses a cluster that has been rolled back.
-   */
+  /** Opens a new client, because an existing client refuses a cluster that has been rolled back. */
   private void reconnect() throws StartException {
     client.close();
     client = cluster.connect("client-" + UUID.randomUUID(), Map.of("request.deadline", "50s"));

@@ -40,7 +40,8 @@ final class Relay implements AutoCloseable {
   }
 
   /**
-   * Wraps a backend, so that the other nodes get this relay's address in place of the target's. All calls are forwarded to the backend.
+   * Wraps a backend, so that the other nodes get this relay's address in place of the target's. All
+   * calls are forwarded to the backend.
    */
   LogBackend before(LogBackend backend) {
     return (LogBackend)
@@ -78,9 +79,7 @@ final class Relay implements AutoCloseable {
     return listen;
   }
 
-  /**
-   * Limits the throughput in each direction of each connection.
-   */
+  /** Limits the throughput in each direction of each connection. */
   void limit(long bytesPerSecond) {
     this.bytesPerSecond = bytesPerSecond;
   }
@@ -91,7 +90,8 @@ final class Relay implements AutoCloseable {
   }
 
   /**
-   * Refuses new connections until {@link #heal}. Open connections stay silent forever, like TCP connections whose retransmissions have backed off during a long period of packet loss.
+   * Refuses new connections until {@link #heal}. Open connections stay silent forever, like TCP
+   * connections whose retransmissions have backed off during a long period of packet loss.
    */
   void cut() throws IOException {
     listener.close();

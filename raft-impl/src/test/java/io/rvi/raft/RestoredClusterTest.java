@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a client that stays open while every node is restored from a backup.
- */
+/** Tests a client that stays open while every node is restored from a backup. */
 @Tag("slow")
 final class RestoredClusterTest {
   @TempDir private Path backups;

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests replicas that are reassigned back while they are being removed, when the group may still depend on them.
+ * Tests replicas that are reassigned back while they are being removed, when the group may still
+ * depend on them.
  */
 @Tag("slow")
 final class ReturnedReplicaTest {

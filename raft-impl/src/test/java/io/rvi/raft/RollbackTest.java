@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a node whose data directory is replaced by an older copy of itself.
- */
+/** Tests a node whose data directory is replaced by an older copy of itself. */
 @Tag("slow")
 final class RollbackTest {
   private static final NodeId INTACT = new NodeId(1);
@@ -51,9 +49,7 @@ final class RollbackTest {
     cluster.close();
   }
 
-  /**
-   * The lagging node must respect the intact node's commits even though it never restarts.
-   */
+  /** The lagging node must respect the intact node's commits even though it never restarts. */
   @Test
   void shouldStayOfflineAndSayWhyUntilTheIntactReplicaLeads() throws Exception {
     // given records and a topic that only two nodes have
@@ -97,7 +93,8 @@ final class RollbackTest {
   }
 
   /**
-   * The lagging node would vote for the restored node, because the restored log is ahead of its own.
+   * The lagging node would vote for the restored node, because the restored log is ahead of its
+   * own.
    */
   @Test
   void shouldNotCampaignWhileAPeerHasANewerLog() throws Exception {
@@ -256,7 +253,8 @@ final class RollbackTest {
   }
 
   /**
-   * Backs up a partition's only voter, adds replicas and appends a second record. Returns the original voter, which is stopped and restored from the backup with only the first record.
+   * Backs up a partition's only voter, adds replicas and appends a second record. Returns the
+   * original voter, which is stopped and restored from the backup with only the first record.
    */
   private NodeId growAfterBackingUpTheOnlyVoter(int replicas) throws Exception {
     client.createTopic("t", 1, 1).get();

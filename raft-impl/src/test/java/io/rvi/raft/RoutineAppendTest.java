@@ -14,15 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests which appends a real follower may handle on its network thread.
- */
+/** Tests which appends a real follower may handle on its network thread. */
 final class RoutineAppendTest {
   @TempDir private Path root;
 
-  /**
-   * A state machine that can block Ratis's log writer.
-   */
+  /** A state machine that can block Ratis's log writer. */
   private static final class Disk extends BaseStateMachine {
     volatile CompletableFuture<Void> flush = CompletableFuture.completedFuture(null);
 

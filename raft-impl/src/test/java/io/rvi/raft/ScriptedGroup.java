@@ -180,9 +180,7 @@ final class ScriptedGroup implements AutoCloseable {
         .thenApply(reply -> reply.getServerReply().getSuccess() ? reply.getMatchIndex() : -1);
   }
 
-  /**
-   * Like {@link #send}, but completes with the reply, which is empty if the request fails.
-   */
+  /** Like {@link #send}, but completes with the reply, which is empty if the request fails. */
   CompletableFuture<AppendEntriesReplyProto> exchange(
       int node, AppendEntriesRequestProto.Builder request) {
     CompletableFuture<AppendEntriesReplyProto> result = new CompletableFuture<>();
@@ -237,9 +235,7 @@ final class ScriptedGroup implements AutoCloseable {
             .requestVote(request);
   }
 
-  /**
-   * Sends a snapshot as node 3. Returns the result, or empty if the request fails.
-   */
+  /** Sends a snapshot as node 3. Returns the result, or empty if the request fails. */
   Optional<InstallSnapshotResult> install(int node, InstallSnapshotRequestProto request) {
     InstallSnapshotRequestProto built =
         request.toBuilder().setServerRequest(header(3, node)).build();
@@ -278,9 +274,7 @@ final class ScriptedGroup implements AutoCloseable {
     return result.orTimeout(30, TimeUnit.SECONDS).join();
   }
 
-  /**
-   * Returns the type of exception that a vote request throws if it gets no reply.
-   */
+  /** Returns the type of exception that a vote request throws if it gets no reply. */
   Class<? extends Exception> failure() {
     return transport == Transport.TCP ? IOException.class : StatusRuntimeException.class;
   }
@@ -300,9 +294,7 @@ final class ScriptedGroup implements AutoCloseable {
     return channel;
   }
 
-  /**
-   * Makes a running node request another node's vote, over the candidate's own transport.
-   */
+  /** Makes a running node request another node's vote, over the candidate's own transport. */
   void campaign(int candidate, int voter) throws IOException {
     replica(candidate)
         .getRaftServer()

@@ -13,7 +13,8 @@ final class SentRequests {
   private SentRequests() {}
 
   /**
-   * Runs {@code code} for each request that is sent. On either transport, the code receives the sender as its first parameter, and the request as the only element of its arguments.
+   * Runs {@code code} for each request that is sent. On either transport, the code receives the
+   * sender as its first parameter, and the request as the only element of its arguments.
    */
   static void intercept(CodeInjectionForTesting.Code code) {
     HOOKS.forEach(hook -> CodeInjectionForTesting.put(hook, code));

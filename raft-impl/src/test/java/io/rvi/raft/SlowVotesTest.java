@@ -12,7 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests first elections on a machine or network where votes take longer than the first-election timeout.
+ * Tests first elections on a machine or network where votes take longer than the first-election
+ * timeout.
  */
 final class SlowVotesTest {
   private static final long SEED = 39;

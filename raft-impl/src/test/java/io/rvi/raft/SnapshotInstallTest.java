@@ -39,7 +39,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests how a real follower installs a snapshot. The follower has the entries 0 to 9 of term 1, which are committed up to index 2.
+ * Tests how a real follower installs a snapshot. The follower has the entries 0 to 9 of term 1,
+ * which are committed up to index 2.
  */
 @Tag("slow")
 @ParameterizedClass

@@ -46,22 +46,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests a node whose files were damaged while it was down, or whose disk hangs while it leads.
- */
+/** Tests a node whose files were damaged while it was down, or whose disk hangs while it leads. */
 @Tag("slow")
 final class StorageFaultsTest {
   private static final String TOPIC = "t";
   private static final int RECORDS = 20;
   private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
 
-  /**
-   * The tag of tests that wait for a new leader to be elected.
-   */
+  /** The tag of tests that wait for a new leader to be elected. */
   private static final String ELECTION = "election";
 
   /**
-   * Long timeouts that keep the leader stable. A leader steps down if it hears from no follower in time, even if the machine was merely paused, and the next term would start a new segment file.
+   * Long timeouts that keep the leader stable. A leader steps down if it hears from no follower in
+   * time, even if the machine was merely paused, and the next term would start a new segment file.
    */
   private static final Map<String, String> STEADY =
       Map.of("failureDetection", "4s", "raft.client.rpc.request.timeout", "2s");
@@ -111,7 +108,8 @@ final class StorageFaultsTest {
   }
 
   /**
-   * The follower has already acknowledged the lost entries, so the leader sends it only heartbeats (RATIS-2523).
+   * The follower has already acknowledged the lost entries, so the leader sends it only heartbeats
+   * (RATIS-2523).
    */
   @Test
   void shouldFillAFollowerThatLostTheEndOfItsLogThoughNobodyAppends() throws Exception {
@@ -128,7 +126,8 @@ final class StorageFaultsTest {
   }
 
   /**
-   * The former leader loses the most entries and starts first. If {@code lostByFollowers} is 1, every replica loses a record.
+   * The former leader loses the most entries and starts first. If {@code lostByFollowers} is 1,
+   * every replica loses a record.
    */
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
@@ -205,9 +204,7 @@ final class StorageFaultsTest {
     assertThat(append).isNotDone();
   }
 
-  /**
-   * Deduplication must not depend on Ratis's retry cache, whose entries expire (RATIS-1873).
-   */
+  /** Deduplication must not depend on Ratis's retry cache, whose entries expire (RATIS-1873). */
   @Test
   void shouldStoreOnceWhatWasLoggedAgainWhileNothingWasCommitted() throws Exception {
     // given a client that does not wait long for an answer
@@ -227,7 +224,8 @@ final class StorageFaultsTest {
   }
 
   /**
-   * Restarts the followers with log writers that block until {@link #healed} is released. The followers still respond to requests.
+   * Restarts the followers with log writers that block until {@link #healed} is released. The
+   * followers still respond to requests.
    */
   private void hangWritersOfFollowers() throws Exception {
     NodeId leader = leader();
@@ -245,7 +243,8 @@ final class StorageFaultsTest {
   }
 
   /**
-   * Where to flip a bit in a closed segment: in the file header, or in the payload or checksum of the last entry.
+   * Where to flip a bit in a closed segment: in the file header, or in the payload or checksum of
+   * the last entry.
    */
   enum Flipped {
     HEADER,
@@ -512,7 +511,8 @@ final class StorageFaultsTest {
   }
 
   /**
-   * Two of three nodes have a record, and one of those two is emptied. The emptied node must not vote for the third node, which lacks the record. It is refilled once the intact node is back.
+   * Two of three nodes have a record, and one of those two is emptied. The emptied node must not
+   * vote for the third node, which lacks the record. It is refilled once the intact node is back.
    */
   @Test
   @Tag(ELECTION)
@@ -597,18 +597,14 @@ final class StorageFaultsTest {
     assertThat(log.append(new byte[1]).get().offset()).isEqualTo(RECORDS + 1);
   }
 
-  /**
-   * Blocks every log writer that the node starts from now on.
-   */
+  /** Blocks every log writer that the node starts from now on. */
   private void hangLogWritersOf(NodeId node) {
     CodeInjectionForTesting.put(
         "SegmentedRaftLogWorker.runWorker",
         (local, remote, arguments) -> local.toString().equals(node.toString()) && hang());
   }
 
-  /**
-   * Blocks until {@link #healed} is released, or for at most a minute.
-   */
+  /** Blocks until {@link #healed} is released, or for at most a minute. */
   private boolean hang() {
     try {
       healed.await(60, TimeUnit.SECONDS);
@@ -652,7 +648,8 @@ final class StorageFaultsTest {
   }
 
   /**
-   * Whether a node has all records, both applied and on disk. A follower may apply records before it has written them.
+   * Whether a node has all records, both applied and on disk. A follower may apply records before
+   * it has written them.
    */
   private boolean isLevel(NodeId node) {
     try {
@@ -680,7 +677,8 @@ final class StorageFaultsTest {
   }
 
   /**
-   * Returns the newest segment of the group that holds the records. Each new term starts a new segment.
+   * Returns the newest segment of the group that holds the records. Each new term starts a new
+   * segment.
    */
   private Optional<SegmentFile> findNewestSegment(NodeId node) throws IOException {
     try (Stream<Path> groups = Files.list(cluster.dataDir(node).resolve("groups"))) {
@@ -707,9 +705,7 @@ final class StorageFaultsTest {
     return Math.toIntExact(scanner.position());
   }
 
-  /**
-   * Returns the byte position of each entry in a segment file.
-   */
+  /** Returns the byte position of each entry in a segment file. */
   private static List<Integer> entries(SegmentFile file) throws IOException {
     SegmentScanner scanner = SegmentScanner.open(file);
     List<Integer> entries = new ArrayList<>();
@@ -722,7 +718,8 @@ final class StorageFaultsTest {
   }
 
   /**
-   * Closes the newest segment and starts a new one, as Ratis does when a segment is full. Returns the closed segment.
+   * Closes the newest segment and starts a new one, as Ratis does when a segment is full. Returns
+   * the closed segment.
    */
   private static SegmentFile closeAndBeginAnother(SegmentFile newest) throws IOException {
     long next = newest.firstIndex() + entries(newest).size();
@@ -746,9 +743,7 @@ final class StorageFaultsTest {
     return new SegmentFile(path, open.firstIndex(), Optional.of(last));
   }
 
-  /**
-   * Splits a segment into three files, as if the segment size were smaller.
-   */
+  /** Splits a segment into three files, as if the segment size were smaller. */
   private static void split(SegmentFile open) throws IOException {
     List<Integer> entries = entries(open);
     int third = entries.size() / 3;

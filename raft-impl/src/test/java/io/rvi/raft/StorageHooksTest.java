@@ -23,15 +23,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests which storage events the state machines of a partition and of the catalog report to their node.
+ * Tests which storage events the state machines of a partition and of the catalog report to their
+ * node.
  */
 final class StorageHooksTest {
   private final List<Long> truncations = new CopyOnWriteArrayList<>();
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
-  /**
-   * A host that leaves a failed replica open, unlike a real node.
-   */
+  /** A host that leaves a failed replica open, unlike a real node. */
   private final ReplicaHost host =
       new ReplicaHost() {
         @Override

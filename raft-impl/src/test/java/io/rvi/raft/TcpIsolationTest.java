@@ -31,18 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that a bad connection or a slow disk delays no other work on the TCP transport.
- */
+/** Tests that a bad connection or a slow disk delays no other work on the TCP transport. */
 final class TcpIsolationTest {
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
   private final Disk disk = new Disk();
   private ScriptedGroup group;
 
-  /**
-   * A state machine that can block Ratis's log writer.
-   */
+  /** A state machine that can block Ratis's log writer. */
   private static final class Disk extends BaseStateMachine {
     volatile CompletableFuture<Void> flush = CompletableFuture.completedFuture(null);
 
@@ -172,9 +168,7 @@ final class TcpIsolationTest {
                 .build());
   }
 
-  /**
-   * Sends an append request, and completes with the acknowledged index.
-   */
+  /** Sends an append request, and completes with the acknowledged index. */
   private static CompletableFuture<Long> append(
       Connection connection, AppendEntriesRequestProto.Builder request) {
     CompletableFuture<Long> result = new CompletableFuture<>();

@@ -32,7 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests which transport nodes and clients use, and the errors that they report if their transports differ.
+ * Tests which transport nodes and clients use, and the errors that they report if their transports
+ * differ.
  */
 @Tag("slow")
 final class TransportChoiceTest {

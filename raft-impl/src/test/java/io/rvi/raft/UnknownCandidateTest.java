@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests an election in which the only up-to-date replica of the majority joined while the other replica was down.
+ * Tests an election in which the only up-to-date replica of the majority joined while the other
+ * replica was down.
  */
 @Tag("slow")
 final class UnknownCandidateTest {

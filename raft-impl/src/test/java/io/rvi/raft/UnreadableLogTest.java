@@ -23,9 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests a flipped bit in the oldest segment of a running leader.
- */
+/** Tests a flipped bit in the oldest segment of a running leader. */
 @Tag("slow")
 final class UnreadableLogTest {
   private static final int RECORDS = 20;

@@ -18,9 +18,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests which files of a partition are fsynced with {@code flush=none}.
- */
+/** Tests which files of a partition are fsynced with {@code flush=none}. */
 final class UnsyncedSegmentsTest {
   private static final int APPENDS = 60;
 
@@ -85,7 +83,8 @@ final class UnsyncedSegmentsTest {
   }
 
   /**
-   * Returns the partition's log directory. It is the only one with full segments, because the catalog's log is too short to fill one.
+   * Returns the partition's log directory. It is the only one with full segments, because the
+   * catalog's log is too short to fill one.
    */
   private static Path directoryOfFullSegments(Path data) throws Exception {
     try (Stream<Path> files = Files.walk(data)) {

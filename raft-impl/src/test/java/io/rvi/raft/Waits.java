@@ -9,16 +9,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/**
- * Helps tests wait for conditions in clusters that run in this JVM.
- */
+/** Helps tests wait for conditions in clusters that run in this JVM. */
 final class Waits {
   private static final long WAIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private Waits() {}
 
   /**
-   * Waits for a topic's first partition to have a leader, and returns that leader. A single description of the topic may show no leader.
+   * Waits for a topic's first partition to have a leader, and returns that leader. A single
+   * description of the topic may show no leader.
    */
   static NodeId awaitLeader(LogClient client, String topic) {
     List<NodeId> seen = new ArrayList<>();

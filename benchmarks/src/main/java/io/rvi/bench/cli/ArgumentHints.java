@@ -11,15 +11,11 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/**
- * Suggests a correction for an argument that a command does not accept.
- */
+/** Suggests a correction for an argument that a command does not accept. */
 final class ArgumentHints {
   private ArgumentHints() {}
 
-  /**
-   * Returns the hint to append to an error message, or an empty string if there is none.
-   */
+  /** Returns the hint to append to an error message, or an empty string if there is none. */
   static String of(UnmatchedArgumentException e) {
     CommandSpec command = e.getCommandLine().getCommandSpec();
     return configuration(command, e.getUnmatched())
@@ -34,7 +30,8 @@ final class ArgumentHints {
   }
 
   /**
-   * Suggests a subcommand by edit distance. picocli compares pairs of letters, which misses two swapped letters in a short name.
+   * Suggests a subcommand by edit distance. picocli compares pairs of letters, which misses two
+   * swapped letters in a short name.
    */
   private static Optional<String> subcommand(CommandSpec command, List<String> unmatched) {
     return unmatched.stream()
@@ -69,7 +66,8 @@ final class ArgumentHints {
   }
 
   /**
-   * Extracts the {@code key=value} that the user probably meant from JMH's {@code -p}, Java's {@code -D}, a long option or a plain {@code key=value} argument.
+   * Extracts the {@code key=value} that the user probably meant from JMH's {@code -p}, Java's
+   * {@code -D}, a long option or a plain {@code key=value} argument.
    */
   private static Optional<String> setting(String first, Optional<String> next) {
     if (first.equals("-p") || first.equals("-D")) {

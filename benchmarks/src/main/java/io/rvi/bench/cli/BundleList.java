@@ -20,9 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The list that {@code show} prints without an argument. */
 final class BundleList {
-  /**
-   * The sections of the list, in display order.
-   */
+  /** The sections of the list, in display order. */
   private enum Group {
     OWN("Your bundles:"),
     PUBLISHED("Published:"),
@@ -41,7 +39,8 @@ final class BundleList {
 
   private record Row(Catalog.Entry entry, String standing) {
     /**
-     * Returns the row's table cells. Experiments are shown only for current bundles, because the status text of other bundles leaves no room for them.
+     * Returns the row's table cells. Experiments are shown only for current bundles, because the
+     * status text of other bundles leaves no room for them.
      */
     List<String> cells() {
       Bundle bundle = entry.bundle();
@@ -85,15 +84,14 @@ final class BundleList {
     return exitCode;
   }
 
-  /**
-   * Returns the list as JSON, with the bundles in the order of their directories.
-   */
+  /** Returns the list as JSON, with the bundles in the order of their directories. */
   String json() {
     return Json.text(nodes);
   }
 
   /**
-   * Prints each group, sorted by bundle name. If several bundles share a name, the bundle that the name resolves to comes first.
+   * Prints each group, sorted by bundle name. If several bundles share a name, the bundle that the
+   * name resolves to comes first.
    */
   void print(Terminal terminal) {
     groups.forEach(

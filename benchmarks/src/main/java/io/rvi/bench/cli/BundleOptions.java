@@ -31,7 +31,8 @@ final class BundleOptions {
   private final Terminal terminal;
 
   /**
-   * The bundles that have passed their check, so that a bundle is checked only once even if a command names it many times.
+   * The bundles that have passed their check, so that a bundle is checked only once even if a
+   * command names it many times.
    */
   private final Map<Path, Bundle> intact = new HashMap<>();
 
@@ -65,7 +66,8 @@ final class BundleOptions {
   }
 
   /**
-   * Expands a leading {@code ~}, which a shell does not do inside quotes or in {@code --option=~/path}.
+   * Expands a leading {@code ~}, which a shell does not do inside quotes or in {@code
+   * --option=~/path}.
    */
   Path expand(Path typed) {
     return UserPaths.expand(typed, home);
@@ -77,14 +79,16 @@ final class BundleOptions {
   }
 
   /**
-   * Finds a bundle that is to be changed or verified. Short names are not accepted, because one could resolve to a published bundle when the user meant their own damaged bundle.
+   * Finds a bundle that is to be changed or verified. Short names are not accepted, because one
+   * could resolve to a published bundle when the user meant their own damaged bundle.
    */
   Bundle findExactly(String name) throws BundleException, NoSuchBundleException {
     return shelf().find(bundleName(name));
   }
 
   /**
-   * Returns the name of the bundle that an argument refers to. A figure's id refers to the bundle that contains the figure.
+   * Returns the name of the bundle that an argument refers to. A figure's id refers to the bundle
+   * that contains the figure.
    */
   private String bundleName(String typed) {
     String name = UserPaths.expand(typed, home);
@@ -102,9 +106,7 @@ final class BundleOptions {
     return intact(find(name));
   }
 
-  /**
-   * Returns a view of an already open bundle that rejects files which were modified.
-   */
+  /** Returns a view of an already open bundle that rejects files which were modified. */
   Bundle intact(Bundle bundle) throws BundleException {
     Bundle checked = intact.get(bundle.directory());
     if (checked == null) {

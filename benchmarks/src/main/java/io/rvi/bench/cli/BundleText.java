@@ -13,14 +13,13 @@ import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Describes a bundle in one line of text, or as JSON.
- */
+/** Describes a bundle in one line of text, or as JSON. */
 final class BundleText {
   private BundleText() {}
 
   /**
-   * Returns the bundle's id, key and validity. The bundle's files must have been checked, so that reading them again is not expected to fail.
+   * Returns the bundle's id, key and validity. The bundle's files must have been checked, so that
+   * reading them again is not expected to fail.
    */
   static String line(Bundle bundle) {
     try {
@@ -31,21 +30,21 @@ final class BundleText {
   }
 
   /**
-   * Like {@link #line}, but also names the bundle's successor, if it has one, because that affects every figure.
+   * Like {@link #line}, but also names the bundle's successor, if it has one, because that affects
+   * every figure.
    */
   static String lineWithSuccessor(Bundle bundle) throws BundleException {
     return bundle.id() + "  " + key(bundle) + "  " + validityAndSuccessor(bundle);
   }
 
-  /**
-   * Returns a one-line summary of the whole bundle: its id, key and {@link #standing}.
-   */
+  /** Returns a one-line summary of the whole bundle: its id, key and {@link #standing}. */
   static String summary(Bundle bundle) throws BundleException {
     return bundle.id() + "  " + key(bundle) + "  " + standing(bundle);
   }
 
   /**
-   * Returns the bundle's validity, followed by its successor and a warning about cold JVMs where those apply.
+   * Returns the bundle's validity, followed by its successor and a warning about cold JVMs where
+   * those apply.
    */
   static String standing(Bundle bundle) throws BundleException {
     return validityAndSuccessor(bundle)
@@ -61,7 +60,8 @@ final class BundleText {
   }
 
   /**
-   * Returns the prefix of the bundle's result ids. If the bundle is incomplete, dots replace the digits.
+   * Returns the prefix of the bundle's result ids. If the bundle is incomplete, dots replace the
+   * digits.
    */
   static String key(Bundle bundle) {
     return "rvi:"
@@ -93,7 +93,8 @@ final class BundleText {
   }
 
   /**
-   * Throws if the bundle is invalid. {@code use} is the verb for the error message, such as {@code compared}.
+   * Throws if the bundle is invalid. {@code use} is the verb for the error message, such as {@code
+   * compared}.
    */
   static void requireUsable(Bundle bundle, String use) throws BundleException {
     if (bundle.validity() == Validity.INVALID) {

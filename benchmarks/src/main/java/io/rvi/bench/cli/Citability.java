@@ -23,7 +23,8 @@ final class Citability {
   private Citability() {}
 
   /**
-   * Returns the reason why the run's times could not be cited even if the run succeeds, or empty if there is none.
+   * Returns the reason why the run's times could not be cited even if the run succeeds, or empty if
+   * there is none.
    */
   static Optional<String> obstacle(PlannedRun run) {
     RunConfig config = run.config();
@@ -42,7 +43,8 @@ final class Citability {
   }
 
   /**
-   * Returns the {@code key=value} settings that make the run's times citable while still measuring what the user asked for.
+   * Returns the {@code key=value} settings that make the run's times citable while still measuring
+   * what the user asked for.
    */
   static List<String> remedy(PlannedRun run) {
     RunConfig config = run.config();
@@ -80,7 +82,8 @@ final class Citability {
   }
 
   /**
-   * Returns the settings that limit the {@code standard} preset to the times that the preview measures.
+   * Returns the settings that limit the {@code standard} preset to the times that the preview
+   * measures.
    */
   private static List<String> experiments(PlannedRun run, List<String> given) {
     RunConfig config = run.config();

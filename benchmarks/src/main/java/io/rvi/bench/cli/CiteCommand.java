@@ -115,9 +115,7 @@ final class CiteCommand implements Callable<Integer> {
         : citation.of(chosen, figure, StoredReport.meaning(found.bundle(), figure));
   }
 
-  /**
-   * Joins the citations into one document in the chosen format.
-   */
+  /** Joins the citations into one document in the chosen format. */
   private static String joined(List<Cited> all, Citation.Style chosen) {
     List<String> texts = all.stream().map(Cited::text).toList();
     return switch (chosen) {
@@ -132,9 +130,7 @@ final class CiteCommand implements Callable<Integer> {
     };
   }
 
-  /**
-   * Returns a JSON object for one id, or an array of objects for several ids.
-   */
+  /** Returns a JSON object for one id, or an array of objects for several ids. */
   private String asJson(List<Cited> all) throws BundleException {
     ArrayNode nodes = Json.object().putArray("citations");
     for (Cited one : all) {

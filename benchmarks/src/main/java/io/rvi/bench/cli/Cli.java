@@ -110,7 +110,8 @@ final class Cli {
   }
 
   /**
-   * Builds the parser. Building a subcommand is slow, so if the first argument names one, the others are left out.
+   * Builds the parser. Building a subcommand is slow, so if the first argument names one, the
+   * others are left out.
    */
   CommandLine commandLine(String first) {
     Terminal terminal = context.terminal();

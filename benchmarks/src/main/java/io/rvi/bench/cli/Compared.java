@@ -12,7 +12,8 @@ import java.util.Locale;
  * The result of {@code compare}.
  *
  * @param rows the figures paired by id, or the two figures that the user named
- * @param counterparts the pairs of counterpart figures; empty unless the comparison matches counterparts
+ * @param counterparts the pairs of counterpart figures; empty unless the comparison matches
+ *     counterparts
  */
 record Compared(
     Bundle a,

@@ -28,20 +28,20 @@ final class ComparisonText {
 
   private static final String ORDER = "largest relative change first:";
 
-  /**
-   * The height of a 24-line terminal, minus one line for the prompt.
-   */
+  /** The height of a 24-line terminal, minus one line for the prompt. */
   private static final int SCREEN_LINES = 23;
 
   private static final int CONDITIONS_MAX = 5;
 
   /**
-   * Matches differences in the workload. Result ids do not show the workload, so these differences are listed first and are never omitted.
+   * Matches differences in the workload. Result ids do not show the workload, so these differences
+   * are listed first and are never omitted.
    */
   private static final Pattern WORKLOAD = Pattern.compile("(partitions|producers|consumers): .*");
 
   /**
-   * Matches the other conditions that are most likely to explain a change. They are listed after the workload.
+   * Matches the other conditions that are most likely to explain a change. They are listed after
+   * the workload.
    */
   private static final Pattern MAIN_CONDITION =
       Pattern.compile(
@@ -70,7 +70,8 @@ final class ComparisonText {
   }
 
   /**
-   * Returns one screen of output, with as many of the largest changes as fit once long lines have wrapped.
+   * Returns one screen of output, with as many of the largest changes as fit once long lines have
+   * wrapped.
    */
   List<String> screen(int columns) {
     List<Row> ranked = ranked();
@@ -94,7 +95,8 @@ final class ComparisonText {
   }
 
   /**
-   * Returns all rows, starting with the ranked ones. A figure that has a counterpart is not listed again as absent.
+   * Returns all rows, starting with the ranked ones. A figure that has a counterpart is not listed
+   * again as absent.
    */
   private List<Row> everyRow() {
     Set<FigureId> paired =
@@ -152,7 +154,8 @@ final class ComparisonText {
   }
 
   /**
-   * Sorts rows by the size of their change, largest first. Figures of single trials are left out, because trials of two runs share an id only by chance.
+   * Sorts rows by the size of their change, largest first. Figures of single trials are left out,
+   * because trials of two runs share an id only by chance.
    */
   private static List<Row> ranked(List<Row> rows) {
     return rows.stream()
@@ -164,7 +167,8 @@ final class ComparisonText {
   }
 
   /**
-   * Returns the size of a change, for ranking. Halving ranks the same as doubling, and a change from or to zero ranks above any ratio. Figures with incompatible units rank last.
+   * Returns the size of a change, for ranking. Halving ranks the same as doubling, and a change
+   * from or to zero ranks above any ratio. Figures with incompatible units rank last.
    */
   private static double change(Row row) {
     OptionalDouble factor = factor(row);
@@ -177,7 +181,8 @@ final class ComparisonText {
   }
 
   /**
-   * Returns the factor that converts the second figure to the unit of the first, or empty if there is no conversion.
+   * Returns the factor that converts the second figure to the unit of the first, or empty if there
+   * is no conversion.
    */
   private static OptionalDouble factor(Row row) {
     CitedFigure a = row.a();
@@ -206,7 +211,8 @@ final class ComparisonText {
   }
 
   /**
-   * Returns the first figure's id, followed by as much of the second figure's id as is needed to tell them apart.
+   * Returns the first figure's id, followed by as much of the second figure's id as is needed to
+   * tell them apart.
    */
   private static String name(Row row) {
     FigureId id = row.id();
@@ -224,7 +230,8 @@ final class ComparisonText {
   }
 
   /**
-   * Formats a verdict such as {@code [1.152, 1.243] B is slower}. Returns an empty string if there is no comparison.
+   * Formats a verdict such as {@code [1.152, 1.243] B is slower}. Returns an empty string if there
+   * is no comparison.
    */
   private static String verdict(@Nullable Comparison comparison) {
     return comparison == null

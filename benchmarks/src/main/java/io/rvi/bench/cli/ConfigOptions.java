@@ -52,7 +52,8 @@ final class ConfigOptions {
   private @Nullable ConfigFile content;
 
   /**
-   * The notes that were already printed. A command may read its configuration several times, but prints each note once.
+   * The notes that were already printed. A command may read its configuration several times, but
+   * prints each note once.
    */
   private final Set<String> noted = new HashSet<>();
 
@@ -88,7 +89,8 @@ final class ConfigOptions {
   }
 
   /**
-   * Reads the configuration of an interrupted run. Options on the current command line override the stored ones.
+   * Reads the configuration of an interrupted run. Options on the current command line override the
+   * stored ones.
    */
   RunConfig read(Context context, Journal journal) {
     Path stored = journal.bundle().resolve("config/input.yaml");
@@ -122,7 +124,8 @@ final class ConfigOptions {
   }
 
   /**
-   * Returns the configuration file as the first {@link #read} found it, so that it can be stored in the bundle.
+   * Returns the configuration file as the first {@link #read} found it, so that it can be stored in
+   * the bundle.
    */
   @Nullable ConfigFile file() {
     return content;

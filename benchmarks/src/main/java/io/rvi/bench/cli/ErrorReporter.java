@@ -55,7 +55,8 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
   }
 
   /**
-   * Redacts every argument that follows a secret's key. If the user types a space instead of an equals sign, the secret becomes a separate argument, which the error message may quote.
+   * Redacts every argument that follows a secret's key. If the user types a space instead of an
+   * equals sign, the secret becomes a separate argument, which the error message may quote.
    */
   private static String withoutSecrets(String text, String[] arguments) {
     String hidden = text;
@@ -68,7 +69,8 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
   }
 
   /**
-   * Converts an argument to a path. picocli's own converter would quote the exception in its error message.
+   * Converts an argument to a path. picocli's own converter would quote the exception in its error
+   * message.
    */
   static Path path(String text) {
     try {

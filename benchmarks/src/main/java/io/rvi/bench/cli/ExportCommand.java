@@ -83,7 +83,8 @@ final class ExportCommand implements Callable<Integer> {
   }
 
   /**
-   * Throws if an existing file was not exported from this bundle. Every exported file names its bundle, so a file that does not name this bundle came from somewhere else.
+   * Throws if an existing file was not exported from this bundle. Every exported file names its
+   * bundle, so a file that does not name this bundle came from somewhere else.
    */
   private static void requireOwn(Path file, Bundle bundle) {
     String complaint = "exists and was not exported from " + Export.source(bundle);

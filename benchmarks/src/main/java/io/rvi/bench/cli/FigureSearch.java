@@ -22,12 +22,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Finds the figures that match all search words in their id, meaning, cell or bundle.
- */
+/** Finds the figures that match all search words in their id, meaning, cell or bundle. */
 final class FigureSearch {
   /**
-   * Orders matches by relevance. Figures whose ids contain the search words come first. Next, figures from the summary precede other figures, measurements precede theory, and results with an interval precede trial counts. Remaining ties go to the shorter metric name, which is the more general one, and then to three replicas, which is the usual deployment.
+   * Orders matches by relevance. Figures whose ids contain the search words come first. Next,
+   * figures from the summary precede other figures, measurements precede theory, and results with
+   * an interval precede trial counts. Remaining ties go to the shorter metric name, which is the
+   * more general one, and then to three replicas, which is the usual deployment.
    */
   private static final Comparator<Match> BEST_FIRST =
       Comparator.comparingLong((Match match) -> -match.wordsInId())
@@ -54,9 +55,7 @@ final class FigureSearch {
   private final List<String> typed;
   private final List<Pattern> words;
 
-  /**
-   * Creates a search. Each search word must match the beginning of a word, ignoring case.
-   */
+  /** Creates a search. Each search word must match the beginning of a word, ignoring case. */
   FigureSearch(List<String> arguments) {
     this.typed =
         arguments.stream()
@@ -70,7 +69,8 @@ final class FigureSearch {
   }
 
   /**
-   * Searches the current bundles, using only the preferred bundle of each name unless a search word identifies another. Figures of single trials are left out.
+   * Searches the current bundles, using only the preferred bundle of each name unless a search word
+   * identifies another. Figures of single trials are left out.
    */
   List<Match> in(BundleOptions options) throws BundleException, NoSuchBundleException {
     List<Match> matches = new ArrayList<>();
@@ -91,7 +91,8 @@ final class FigureSearch {
   }
 
   /**
-   * Adds the marks and labels that older bundles do not store. Deriving them takes time for each match.
+   * Adds the marks and labels that older bundles do not store. Deriving them takes time for each
+   * match.
    */
   static List<Match> withLimits(List<Match> matches) throws BundleException {
     Map<String, Match> byId = new LinkedHashMap<>();

@@ -5,11 +5,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Decides when a run without a terminal reports that it is still working. The caller passes in the current time.
+ * Decides when a run without a terminal reports that it is still working. The caller passes in the
+ * current time.
  */
 final class Heartbeat {
   /**
-   * The longest silence before a heartbeat is due. A run promises a line at least every 30 s, and this leaves room for the polling interval.
+   * The longest silence before a heartbeat is due. A run promises a line at least every 30 s, and
+   * this leaves room for the polling interval.
    */
   static final Duration SILENCE_MAX = Duration.ofSeconds(25);
 

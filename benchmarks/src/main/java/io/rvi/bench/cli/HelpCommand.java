@@ -13,7 +13,9 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Implements {@code rvi help} by running the named command with {@code --help}. picocli's own help command does not run the command, so it would miss the options of commands that parse their own arguments.
+ * Implements {@code rvi help} by running the named command with {@code --help}. picocli's own help
+ * command does not run the command, so it would miss the options of commands that parse their own
+ * arguments.
  */
 @Command(description = "Print the options and examples of a command.")
 final class HelpCommand implements Callable<Integer> {

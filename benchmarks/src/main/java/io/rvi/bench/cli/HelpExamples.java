@@ -20,7 +20,8 @@ final class HelpExamples {
   private record Example(String arguments, String purpose) {}
 
   /**
-   * Returns the examples of a subcommand, or of {@code rvi} itself. Commands that third parties add have none.
+   * Returns the examples of a subcommand, or of {@code rvi} itself. Commands that third parties add
+   * have none.
    */
   private static List<Example> of(String command) {
     return read()
@@ -32,7 +33,8 @@ final class HelpExamples {
   }
 
   /**
-   * Returns the examples section of a command's help. Its lines are never wrapped, so that they can be copied.
+   * Returns the examples section of a command's help. Its lines are never wrapped, so that they can
+   * be copied.
    */
   static String section(String command) {
     List<Example> examples = of(command);

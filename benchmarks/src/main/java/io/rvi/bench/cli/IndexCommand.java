@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Writes the index of a directory of bundles. If the directory has published bundles, it also writes their pages.
+ * Writes the index of a directory of bundles. If the directory has published bundles, it also
+ * writes their pages.
  */
 @Command(description = "Rebuild the index of a results directory, or mark bundles as superseded.")
 final class IndexCommand implements Callable<Integer> {

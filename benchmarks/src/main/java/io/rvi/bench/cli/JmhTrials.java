@@ -22,9 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.openjdk.jmh.runner.RunnerException;
 
-/**
- * The trials that JMH runs. JMH's JSON output and log are stored as raw files of the cell.
- */
+/** The trials that JMH runs. JMH's JSON output and log are stored as raw files of the cell. */
 final class JmhTrials {
   private static final String NAME = "jmh";
   private static final int FORKS = 1;
@@ -32,7 +30,8 @@ final class JmhTrials {
   private JmhTrials() {}
 
   /**
-   * Returns a run's trials followed by the JMH trials. The JMH trials come last because a failure in one of them ends the run.
+   * Returns a run's trials followed by the JMH trials. The JMH trials come last because a failure
+   * in one of them ends the run.
    */
   static List<Trial> after(PlannedRun run) {
     List<Trial> trials = new ArrayList<>(run.trials());
@@ -44,7 +43,8 @@ final class JmhTrials {
   }
 
   /**
-   * Runs the JMH benchmark for one cell. Throws a {@link CliException} if the benchmark failed, because its figures are then missing.
+   * Runs the JMH benchmark for one cell. Throws a {@link CliException} if the benchmark failed,
+   * because its figures are then missing.
    */
   private static String measure(TrialContext context, Shape shape, Cell cell) {
     // JMH's lock prevents concurrent JMH runs on one host. rvi does not need it, because its runs
@@ -74,7 +74,8 @@ final class JmhTrials {
   }
 
   /**
-   * Deletes JMH's results if a host was lost, and returns whether one was. This probes the hosts, because a fork has its own leases and may have noticed a silent host before this process did.
+   * Deletes JMH's results if a host was lost, and returns whether one was. This probes the hosts,
+   * because a fork has its own leases and may have noticed a silent host before this process did.
    */
   private static boolean discardIfHostLost(Fleet fleet, Path json) throws IOException {
     boolean isLost = fleet.probeLost().isPresent();

@@ -39,7 +39,8 @@ final class NodeCommand implements Callable<Integer> {
   }
 
   /**
-   * Creates a server process that reports an invalid spec in its single JSON line, like any other startup failure.
+   * Creates a server process that reports an invalid spec in its single JSON line, like any other
+   * startup failure.
    */
   static ServerProcess process(Context context, SpecKind kind) {
     Terminal terminal = context.terminal();

@@ -14,14 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Writes the output files that the user requested from a command.
- */
+/** Writes the output files that the user requested from a command. */
 final class OutputFiles {
   private OutputFiles() {}
 
   /**
-   * Writes each text to its relative path under a directory. Nothing is written if any of the files would be inside a closed bundle.
+   * Writes each text to its relative path under a directory. Nothing is written if any of the files
+   * would be inside a closed bundle.
    *
    * @return the paths of the existing files whose content changed
    */
@@ -41,9 +40,7 @@ final class OutputFiles {
     return replaced;
   }
 
-  /**
-   * Writes a file, and returns whether it replaced a file with different content.
-   */
+  /** Writes a file, and returns whether it replaced a file with different content. */
   private static boolean write(Path file, String text) {
     try {
       Path parent = file.toAbsolutePath().getParent();

@@ -17,7 +17,8 @@ record PastedId(String bundle, String figure) {
   private static final String KEY = "rvi:[0-9a-f]{" + ResultId.HEX_DIGITS + "}";
 
   /**
-   * Matches a figure's id. A trailing full stop is excluded, because it belongs to the surrounding sentence.
+   * Matches a figure's id. A trailing full stop is excluded, because it belongs to the surrounding
+   * sentence.
    */
   private static final String FIGURE = "[\\w.=-]+/[\\w.=-]+/[\\w.=-]*[\\w=-]";
 
@@ -56,7 +57,8 @@ record PastedId(String bundle, String figure) {
   }
 
   /**
-   * Returns the bundle that a location refers to. A report's path gives the bundle's directory. For a web address or a link from the manual, only the bundle's id is usable.
+   * Returns the bundle that a location refers to. A report's path gives the bundle's directory. For
+   * a web address or a link from the manual, only the bundle's id is usable.
    */
   private static String bundleOf(String place) {
     Matcher report = REPORT.matcher(place);
@@ -70,7 +72,8 @@ record PastedId(String bundle, String figure) {
   }
 
   /**
-   * Extracts an id from a Markdown link or from quotes. The manual puts the id in a link's title, and a report puts it in the link's target.
+   * Extracts an id from a Markdown link or from quotes. The manual puts the id in a link's title,
+   * and a report puts it in the link's target.
    */
   private static String unwrapped(String text) {
     Matcher link = LINK.matcher(text);
@@ -86,9 +89,7 @@ record PastedId(String bundle, String figure) {
     return isEncoded ? URLDecoder.decode(text.replace("+", "%2B"), UTF_8) : text;
   }
 
-  /**
-   * Restores an id from the form that it has in the key or in a field of a BibTeX citation.
-   */
+  /** Restores an id from the form that it has in the key or in a field of a BibTeX citation. */
   private static String withoutBibtex(String name) {
     if (name.matches("rvi-[0-9a-f]{" + ResultId.HEX_DIGITS + "}(:.+)?")) {
       return name.replace(':', '#').replaceFirst("-", ":").replace('+', '=');

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The text of the line that a run redraws on a terminal. Each step has a share of the bar in proportion to its planned time. The caller passes in the current time.
+ * The text of the line that a run redraws on a terminal. Each step has a share of the bar in
+ * proportion to its planned time. The caller passes in the current time.
  */
 final class ProgressLine {
-  /**
-   * The minimum planned time of a step, so that a step without an estimate still moves the bar.
-   */
+  /** The minimum planned time of a step, so that a step without an estimate still moves the bar. */
   private static final double STEP_MIN_S = 1;
 
   /**
-   * The fraction of a step's part of the bar that fills at the planned pace. The rest is reserved for an overrun.
+   * The fraction of a step's part of the bar that fills at the planned pace. The rest is reserved
+   * for an overrun.
    */
   private static final double AT_PLANNED_PACE = 0.8;
 
@@ -35,7 +35,8 @@ final class ProgressLine {
   private boolean hasStepEnded;
 
   /**
-   * The position and the time at which this process began its first step. A resumed run does not start at position zero.
+   * The position and the time at which this process began its first step. A resumed run does not
+   * start at position zero.
    */
   private double firstPositionS;
 
@@ -100,7 +101,8 @@ final class ProgressLine {
   }
 
   /**
-   * Estimates the remaining time from the pace so far. Returns an empty string during an overdue step, whose end cannot be estimated.
+   * Estimates the remaining time from the pace so far. Returns an empty string during an overdue
+   * step, whose end cannot be estimated.
    */
   private String timeLeft(long nowNs) {
     double position = positionS(nowNs);
@@ -123,7 +125,8 @@ final class ProgressLine {
   }
 
   /**
-   * Returns the fraction of a step to show as done. It grows with the elapsed time at first, and then slows down so that it never reaches 1.
+   * Returns the fraction of a step to show as done. It grows with the elapsed time at first, and
+   * then slows down so that it never reaches 1.
    */
   private static double filled(double shareOfPlannedTime) {
     double beyond = shareOfPlannedTime - AT_PLANNED_PACE;

@@ -26,9 +26,7 @@ import picocli.CommandLine.Option;
 final class RequirementOptions {
   private static final Pattern COUNT = Pattern.compile("(crashes|disks)=(\\d)");
 
-  /**
-   * Matches a rate. Three decimal places are rejected, because 40.000 may mean forty thousand.
-   */
+  /** Matches a rate. Three decimal places are rejected, because 40.000 may mean forty thousand. */
   private static final Pattern RATE = Pattern.compile("\\d{1,10}(\\.\\d{1,2})?");
 
   private static final int RECORD_BYTES_MAX = 1 << 30;
@@ -93,7 +91,8 @@ final class RequirementOptions {
   private @Nullable String recordBytes;
 
   /**
-   * Builds the requirements from the options. The number of zones defaults to that in {@code usual}, unless an option describes the network.
+   * Builds the requirements from the options. The number of zones defaults to that in {@code
+   * usual}, unless an option describes the network.
    */
   Requirements read(Requirements usual) {
     Map<String, Integer> counts = new HashMap<>();
@@ -197,9 +196,7 @@ final class RequirementOptions {
     };
   }
 
-  /**
-   * Parses an option's value as milliseconds, or returns 0 if the option is absent.
-   */
+  /** Parses an option's value as milliseconds, or returns 0 if the option is absent. */
   private static double millis(String option, @Nullable String text) {
     if (text == null) {
       return 0;

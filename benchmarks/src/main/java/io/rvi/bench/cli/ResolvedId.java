@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   /**
-   * The most ids that an error message suggests. A message is one line, which has room for this many full ids.
+   * The most ids that an error message suggests. A message is one line, which has room for this
+   * many full ids.
    */
   private static final int CHOICES_MAX = 4;
 
   /**
-   * A current bundle that contains the requested figure, for an id that has no digest to identify its bundle.
+   * A current bundle that contains the requested figure, for an id that has no digest to identify
+   * its bundle.
    */
   private record Holder(Catalog.Entry entry, CitedFigure figure) {
     String choice() {
@@ -78,7 +80,8 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   }
 
   /**
-   * Looks for a figure in all current bundles. Bundles also list figures that they did not measure, and such entries must not make an id ambiguous.
+   * Looks for a figure in all current bundles. Bundles also list figures that they did not measure,
+   * and such entries must not make an id ambiguous.
    */
   private static ResolvedId inAnyBundle(BundleOptions options, String id)
       throws BundleException, NoSuchBundleException {
@@ -108,7 +111,8 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   }
 
   /**
-   * Suggests a similar id. A figure without a value is suggested only if no figure with a value has a similar id.
+   * Suggests a similar id. A figure without a value is suggested only if no figure with a value has
+   * a similar id.
    */
   private static String advice(String id, List<CitedFigure> figures) {
     return Stream.of(figures.stream().filter(one -> one.value() != null).toList(), figures)

@@ -24,7 +24,8 @@ final class ResultsPage {
   private ResultsPage() {}
 
   /**
-   * Writes the review page and the reports for the directory's current published bundles, if it has any.
+   * Writes the review page and the reports for the directory's current published bundles, if it has
+   * any.
    */
   static void write(Path root) throws IOException {
     if (new BundleIndex(root).published().isEmpty()) {

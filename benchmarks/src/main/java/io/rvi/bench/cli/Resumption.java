@@ -15,9 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Finds the interrupted run that a user names, and builds the command that resumes a run.
- */
+/** Finds the interrupted run that a user names, and builds the command that resumes a run. */
 final class Resumption {
   private Resumption() {}
 

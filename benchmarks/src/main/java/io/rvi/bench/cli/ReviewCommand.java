@@ -40,9 +40,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Sizes a cluster of each protocol for the given requirements.
- */
+/** Sizes a cluster of each protocol for the given requirements. */
 @Command(
     description = {
       "Size Raft and ISR for your requirements, and write a page for a design review.",
@@ -115,7 +113,9 @@ final class ReviewCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the estimated duration of a suggested run. If this installation cannot run it, for example because Kafka is missing, this returns the reason, because the suggestion is still valid.
+   * Returns the estimated duration of a suggested run. If this installation cannot run it, for
+   * example because Kafka is missing, this returns the reason, because the suggestion is still
+   * valid.
    */
   private String duration(List<String> settings) {
     try {
@@ -142,7 +142,8 @@ final class ReviewCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the current bundles. A bundle that cannot be opened ends the command, because leaving it out could change the answer.
+   * Returns the current bundles. A bundle that cannot be opened ends the command, because leaving
+   * it out could change the answer.
    */
   private List<Catalog.Entry> current() throws BundleException {
     List<Catalog.Entry> entries = new ArrayList<>();

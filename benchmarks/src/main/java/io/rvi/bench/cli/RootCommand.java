@@ -4,9 +4,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/**
- * The top-level {@code rvi} command.
- */
+/** The top-level {@code rvi} command. */
 @Command(
     name = "rvi",
     mixinStandardHelpOptions = true,

@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * Implements {@code rvi run}, which plans and runs experiments, checks the results and writes the report.
+ * Implements {@code rvi run}, which plans and runs experiments, checks the results and writes the
+ * report.
  */
 @Command(
     description = {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** What a run prints last: its results, their validity, and the command to run next. */
 record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file) {
   /**
-   * Whether the run only checks that the installation works. The times of such a run come from cold JVMs and would be misleading.
+   * Whether the run only checks that the installation works. The times of such a run come from cold
+   * JVMs and would be misleading.
    */
   boolean isInstallationCheck() {
     return config.preset() == Preset.SMOKE && !config.origin(Experiments.KEY).isUsers();
@@ -65,7 +66,8 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
   }
 
   /**
-   * Returns the command for a design review. A review prefers the user's VALID bundles, and takes any missing figures from the published bundles.
+   * Returns the command for a design review. A review prefers the user's VALID bundles, and takes
+   * any missing figures from the published bundles.
    */
   private String review() {
     List<String> arguments = new ArrayList<>(List.of("review", "--to", "review"));
@@ -75,9 +77,7 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
     return ShellCommand.of(arguments);
   }
 
-  /**
-   * Suggests the next run, which measures what this preview did not.
-   */
+  /** Suggests the next run, which measures what this preview did not. */
   private Optional<String> next() {
     return Optional.ofNullable(
         switch (config.preset()) {

@@ -17,9 +17,7 @@ import java.util.List;
 final class RunHosts {
   private RunHosts() {}
 
-  /**
-   * Connects to the hosts on which the run will start a process.
-   */
+  /** Connects to the hosts on which the run will start a process. */
   static Fleet connect(RunConfig config, Context context) {
     List<HostSpec> hosts = listed(config, context);
     return Fleet.open(
@@ -28,9 +26,7 @@ final class RunHosts {
             : hosts.subList(0, new HostRoles(PlanDraft.plan(config), hosts.size()).used()));
   }
 
-  /**
-   * Describes what will run on each host, without contacting any host.
-   */
+  /** Describes what will run on each host, without contacting any host. */
   static List<String> lines(PlannedRun run, Context context) {
     List<HostSpec> hosts = listed(run.config(), context);
     if (hosts.isEmpty()) {

@@ -12,7 +12,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reports progress on standard error, with one line per trial. On a terminal, a status line below those lines is redrawn every second. Without a terminal, a heartbeat line is printed instead. Baselines are many and short, so they get a line only if they fail.
+ * Reports progress on standard error, with one line per trial. On a terminal, a status line below
+ * those lines is redrawn every second. Without a terminal, a heartbeat line is printed instead.
+ * Baselines are many and short, so they get a line only if they fail.
  */
 final class RunProgress implements AutoCloseable {
   private static final String CLEAR_LINE = "\r\u001b[K";
@@ -61,7 +63,8 @@ final class RunProgress implements AutoCloseable {
   }
 
   /**
-   * Sets the run's trials. For a resumed run, the list includes the trials that have already finished.
+   * Sets the run's trials. For a resumed run, the list includes the trials that have already
+   * finished.
    */
   void expect(List<Trial> trials) {
     line.expect(trials.stream().map(RunProgress::plannedTime).toList());
@@ -71,9 +74,7 @@ final class RunProgress implements AutoCloseable {
     return PlannedRun.times(List.of(trial)).values().stream().reduce(Duration.ZERO, Duration::plus);
   }
 
-  /**
-   * Sets the name of the current activity, for work outside the trials.
-   */
+  /** Sets the name of the current activity, for work outside the trials. */
   void doing(String activity) {
     heartbeat.began(activity, System.nanoTime());
     line.phase(activity);

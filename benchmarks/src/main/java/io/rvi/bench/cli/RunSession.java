@@ -207,7 +207,8 @@ final class RunSession {
   }
 
   /**
-   * Marks the bundle incomplete after a failure. If that fails too, the new error is added to the original failure as a suppressed exception.
+   * Marks the bundle incomplete after a failure. If that fails too, the new error is added to the
+   * original failure as a suppressed exception.
    */
   private static void abandonAfter(Throwable failure, BundleWriter writer) {
     try {

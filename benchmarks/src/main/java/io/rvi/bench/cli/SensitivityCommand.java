@@ -201,9 +201,7 @@ final class SensitivityCommand implements Callable<Integer> {
       return new Ratio(name, exitCode, rows.get(0), rows.get(1), bundle.id());
     }
 
-    /**
-     * The p50 of the second backend divided by the p50 of the first.
-     */
+    /** The p50 of the second backend divided by the p50 of the first. */
     @Nullable Double p50() {
       return of(one.load().p50(), other.load().p50());
     }

@@ -14,9 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Formats rvi commands so that they work when they are pasted into a POSIX shell.
- */
+/** Formats rvi commands so that they work when they are pasted into a POSIX shell. */
 final class ShellCommand {
   private ShellCommand() {}
 
@@ -26,7 +24,8 @@ final class ShellCommand {
   }
 
   /**
-   * Returns the command for a run with the user's settings. It always names the preset, even the default one, because the user's file or environment may select another.
+   * Returns the command for a run with the user's settings. It always names the preset, even the
+   * default one, because the user's file or environment may select another.
    */
   static String run(Preset preset, RunConfig config, @Nullable ConfigFile file) {
     List<String> words = new ArrayList<>(List.of("run", "--preset", preset.label()));
@@ -44,7 +43,8 @@ final class ShellCommand {
   }
 
   /**
-   * Returns a command line for readers on other machines. It omits the path at which rvi is installed.
+   * Returns a command line for readers on other machines. It omits the path at which rvi is
+   * installed.
    */
   static String portable(List<String> arguments) {
     return line(List.of("rvi"), arguments);
@@ -56,9 +56,7 @@ final class ShellCommand {
         .collect(Collectors.joining(" "));
   }
 
-  /**
-   * Returns the launcher as the user invoked it, because {@code rvi} is often not on the PATH.
-   */
+  /** Returns the launcher as the user invoked it, because {@code rvi} is often not on the PATH. */
   private static List<String> program() {
     String launcher = System.getProperty("rvi.launcher", "");
     if (!launcher.isEmpty()) {

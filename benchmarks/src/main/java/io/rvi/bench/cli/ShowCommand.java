@@ -38,9 +38,7 @@ final class ShowCommand implements Callable<Integer> {
 
   private static final int RAW_FILES_MAX = 3;
 
-  /**
-   * The most search results to show. At two lines each, this many fit on one screen.
-   */
+  /** The most search results to show. At two lines each, this many fit on one screen. */
   private static final int MATCHES_MAX = 10;
 
   @Mixin private final BundleOptions options;

@@ -14,7 +14,9 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Runs the trials that are not yet in the journal, and records and reports each one. An early table shows the results of the failure trials before the load trials run, because those take much longer.
+ * Runs the trials that are not yet in the journal, and records and reports each one. An early table
+ * shows the results of the failure trials before the load trials run, because those take much
+ * longer.
  */
 record TrialLoop(
     TrialRunner runner,

@@ -64,7 +64,8 @@ public class ClusterParams {
   public String dataDir = "";
 
   /**
-   * A file that describes the remote hosts. rvi leaves this parameter empty and passes its own file through {@link ForkFiles}, which keeps host names and a random path out of JMH's results.
+   * A file that describes the remote hosts. rvi leaves this parameter empty and passes its own file
+   * through {@link ForkFiles}, which keeps host names and a random path out of JMH's results.
    */
   @Param("")
   public String hostsFile = "";

@@ -19,9 +19,7 @@ import java.util.function.UnaryOperator;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
 
-/**
- * Computes all combinations of the selected benchmarks' parameters, as JMH will.
- */
+/** Computes all combinations of the selected benchmarks' parameters, as JMH will. */
 final class Combinations {
 
   private Combinations() {}
@@ -30,9 +28,7 @@ final class Combinations {
     return selection.entries().stream().flatMap(entry -> of(options, entry).stream()).toList();
   }
 
-  /**
-   * Returns the names of the parameters whose values differ from the benchmark's defaults.
-   */
+  /** Returns the names of the parameters whose values differ from the benchmark's defaults. */
   static List<String> changedParameters(JmhOptions options, Selection selection) {
     Set<String> changed = new TreeSet<>();
     for (BenchmarkListEntry entry : selection.entries()) {
@@ -110,7 +106,9 @@ final class Combinations {
   }
 
   /**
-   * Returns the settings for one of a fork's replica counts. As in Kafka, min ISR is capped at the replica count, so that a comparison of counts can start at one replica. A min ISR above even the largest count is left unchanged, so that it is rejected.
+   * Returns the settings for one of a fork's replica counts. As in Kafka, min ISR is capped at the
+   * replica count, so that a comparison of counts can start at one replica. A min ISR above even
+   * the largest count is left unchanged, so that it is rejected.
    */
   static Map<String, String> fitted(Map<String, String> settings, int count, int largestCount) {
     Map<String, String> fitted = new TreeMap<>(settings);

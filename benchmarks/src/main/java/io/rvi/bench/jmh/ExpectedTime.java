@@ -23,30 +23,33 @@ import org.openjdk.jmh.runner.options.TimeValue;
 /** How long a JMH command is likely to take on an idle two-core machine. */
 final class ExpectedTime {
 
-  /**
-   * The time to start and stop a fork's JVM.
-   */
+  /** The time to start and stop a fork's JVM. */
   private static final double FORK_S = 2;
 
   /**
-   * The time for one event: settling, a trial without a fault, the event itself, and the restart of the affected node.
+   * The time for one event: settling, a trial without a fault, the event itself, and the restart of
+   * the affected node.
    */
   private static final double EVENT_S = 7;
 
   /**
-   * The number of loads in a baseline comparison: one on the cluster, and one on the baseline both before and after it.
+   * The number of loads in a baseline comparison: one on the cluster, and one on the baseline both
+   * before and after it.
    */
   private static final int LOADS_AROUND_BASELINE = 3;
 
   /**
-   * The minimum number of nodes in crash trials for a class archive. With fewer, the archive takes longer to build than it saves.
+   * The minimum number of nodes in crash trials for a class archive. With fewer, the archive takes
+   * longer to build than it saves.
    */
   private static final int NODES_FOR_ARCHIVE = 10;
 
   private ExpectedTime() {}
 
   /**
-   * Whether to archive the servers' classes first, because crash trials spend most of their time starting servers. This is false with {@code -jvm}, because a different JVM could not use the archive.
+   * Whether to archive the servers' classes first, because crash trials spend most of their time
+   * starting servers. This is false with {@code -jvm}, because a different JVM could not use the
+   * archive.
    */
   static boolean sharesClasses(JmhOptions options, Selection selection) {
     int nodes = 0;

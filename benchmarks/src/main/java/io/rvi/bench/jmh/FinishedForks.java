@@ -19,7 +19,8 @@ import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 
 /**
- * Forwards JMH's output, and collects the results of each fork that finishes. JMH itself returns results only if the whole command succeeds.
+ * Forwards JMH's output, and collects the results of each fork that finishes. JMH itself returns
+ * results only if the whole command succeeds.
  */
 final class FinishedForks implements OutputFormat, AutoCloseable {
   private final Thread runner = Thread.currentThread();
@@ -35,7 +36,8 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   private volatile boolean isStopped;
 
   /**
-   * Takes ownership of the log stream and the progress display. Call it from the thread that will run JMH.
+   * Takes ownership of the log stream and the progress display. Call it from the thread that will
+   * run JMH.
    */
   FinishedForks(JmhOptions options, PrintStream log, JmhProgress progress) {
     this.progress = progress;
@@ -75,7 +77,8 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   }
 
   /**
-   * Records an iteration's result. A fork's last iteration includes its teardown, and therefore the check of its records.
+   * Records an iteration's result. A fork's last iteration includes its teardown, and therefore the
+   * check of its records.
    */
   @Override
   public synchronized void iterationResult(
@@ -96,7 +99,8 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   }
 
   /**
-   * Prints a line, or throws to cancel the run if it was stopped. JMH prints a line before each fork, and offers no other way to prevent the next fork from starting.
+   * Prints a line, or throws to cancel the run if it was stopped. JMH prints a line before each
+   * fork, and offers no other way to prevent the next fork from starting.
    */
   @Override
   public void println(String line) {

@@ -25,13 +25,17 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 
 /**
- * Tells a fork the paths of the list of SSH hosts, the bundle, the class archive and the list of losses. These paths differ between runs of the same command, so they cannot be JMH parameters, which tools use to identify a series of results. They are passed as a profiler's options instead, because JMH sends those to forks but keeps them out of its results.
+ * Tells a fork the paths of the list of SSH hosts, the bundle, the class archive and the list of
+ * losses. These paths differ between runs of the same command, so they cannot be JMH parameters,
+ * which tools use to identify a series of results. They are passed as a profiler's options instead,
+ * because JMH sends those to forks but keeps them out of its results.
  */
 public final class ForkFiles implements InternalProfiler {
   private static final String SEPARATOR = "\n";
 
   /**
-   * The paths for the running iteration. The field is static for the same reason as in {@link TrialFigures}.
+   * The paths for the running iteration. The field is static for the same reason as in {@link
+   * TrialFigures}.
    */
   private static volatile Places current = Places.NONE;
 
@@ -41,7 +45,8 @@ public final class ForkFiles implements InternalProfiler {
   private final Places places;
 
   /**
-   * The paths that a fork needs. A path is empty if there is no such file. This record is serializable because JMH serializes the options that contain it.
+   * The paths that a fork needs. A path is empty if there is no such file. This record is
+   * serializable because JMH serializes the options that contain it.
    *
    * @param raw the bundle's directory for raw files
    * @param losses see {@link #noteLoss}
@@ -101,7 +106,8 @@ public final class ForkFiles implements InternalProfiler {
   }
 
   /**
-   * Copies a trial's raw files to the next free {@code f<NN>/<name>} of the bundle. Does nothing if there is no bundle.
+   * Copies a trial's raw files to the next free {@code f<NN>/<name>} of the bundle. Does nothing if
+   * there is no bundle.
    */
   static void keep(Path trial, String name) throws IOException {
     if (current.raw().isEmpty()) {

@@ -9,14 +9,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The JVM that {@code -jvm} names. It runs the forks, and the nodes that the forks start on this machine.
+ * The JVM that {@code -jvm} names. It runs the forks, and the nodes that the forks start on this
+ * machine.
  */
 record ForkJvm(String name, String version, String vendor) {
   private static final int RELEASE_MIN = 17;
   private static final int ANSWER_MAX_S = 60;
 
   /**
-   * Runs the program to find its name, version and vendor. Throws a {@link ConfigException} if it cannot run the forks.
+   * Runs the program to find its name, version and vendor. Throws a {@link ConfigException} if it
+   * cannot run the forks.
    */
   static ForkJvm of(String program) throws InterruptedException {
     List<String> lines = ask(program);
@@ -35,9 +37,7 @@ record ForkJvm(String name, String version, String vendor) {
         property(lines, "java.vm.vendor"));
   }
 
-  /**
-   * Describes the JVM for a citation, where its path would mean nothing to the reader.
-   */
+  /** Describes the JVM for a citation, where its path would mean nothing to the reader. */
   String inWords() {
     return "Java " + version + " by " + vendor;
   }

@@ -20,25 +20,19 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.util.Optional;
 
 /**
- * The JMH options that a bundle records. The only options left out are those that select benchmarks, set parameters or redirect output. {@link JmhSettings} records the selected benchmarks and the parameters.
+ * The JMH options that a bundle records. The only options left out are those that select
+ * benchmarks, set parameters or redirect output. {@link JmhSettings} records the selected
+ * benchmarks and the parameters.
  */
 final class GivenOptions {
 
-  /**
-   * Where rvi reports an option. Each level includes the levels before it.
-   */
+  /** Where rvi reports an option. Each level includes the levels before it. */
   private enum Reach {
-    /**
-     * The option changes no figure, but belongs in the command that repeats the run.
-     */
+    /** The option changes no figure, but belongs in the command that repeats the run. */
     REPEATED,
-    /**
-     * The option sets the amount of measurement, so {@code compare} shows a difference in it.
-     */
+    /** The option sets the amount of measurement, so {@code compare} shows a difference in it. */
     COMPARED,
-    /**
-     * The option changes what is measured, so citations name it.
-     */
+    /** The option changes what is measured, so citations name it. */
     CITED
   }
 
@@ -53,9 +47,7 @@ final class GivenOptions {
   private final List<Option> given = new ArrayList<>();
   private final String home;
 
-  /**
-   * Collects the options. {@code jvm} is null if the forks use this JVM.
-   */
+  /** Collects the options. {@code jvm} is null if the forks use this JVM. */
   GivenOptions(JmhOptions options, @Nullable ForkJvm jvm) {
     home = options.home();
     if (jvm != null) {
@@ -119,7 +111,8 @@ final class GivenOptions {
   }
 
   /**
-   * Replaces the home directory with {@code ~}, because bundles are shared and that path identifies a person.
+   * Replaces the home directory with {@code ~}, because bundles are shared and that path identifies
+   * a person.
    */
   private String withoutHome(String text) {
     return home.length() > 1
@@ -135,9 +128,7 @@ final class GivenOptions {
     return time.toString().replace(" ", "");
   }
 
-  /**
-   * Formats a unit for {@code -tu}. JMH prints "min" and "hr", but {@code -tu} accepts neither.
-   */
+  /** Formats a unit for {@code -tu}. JMH prints "min" and "hr", but {@code -tu} accepts neither. */
   private static String unit(TimeUnit unit) {
     return switch (unit) {
       case MINUTES -> "m";
@@ -146,9 +137,7 @@ final class GivenOptions {
     };
   }
 
-  /**
-   * Joins JVM flags into one option value, which JMH splits at spaces outside double quotes.
-   */
+  /** Joins JVM flags into one option value, which JMH splits at spaces outside double quotes. */
   private static String flags(Collection<String> flags) {
     return flags.stream()
         .map(GivenOptions::withoutSecret)
@@ -157,7 +146,8 @@ final class GivenOptions {
   }
 
   /**
-   * Redacts the value of a secret system property, which must not be published with a bundle's citations.
+   * Redacts the value of a secret system property, which must not be published with a bundle's
+   * citations.
    */
   private static String withoutSecret(String flag) {
     int equals = flag.indexOf('=');

@@ -35,9 +35,7 @@ final class Habits {
     return List.copyOf(warnings);
   }
 
-  /**
-   * Whether any warm-up is too short. If so, the command's latencies and rates cannot be cited.
-   */
+  /** Whether any warm-up is too short. If so, the command's latencies and rates cannot be cited. */
   static boolean measuresColdJvms(JmhOptions options, Selection selection) {
     return selection.entries().stream()
         .anyMatch(

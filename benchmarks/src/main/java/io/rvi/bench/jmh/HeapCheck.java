@@ -24,7 +24,8 @@ final class HeapCheck {
   private HeapCheck() {}
 
   /**
-   * Returns a warning about the largest load whose log would exhaust a heap, if there is one. A fork is assumed to have the same heap size as this JVM.
+   * Returns a warning about the largest load whose log would exhaust a heap, if there is one. A
+   * fork is assumed to have the same heap size as this JVM.
    */
   static Optional<String> warning(JmhOptions options, Selection selection) {
     List<LogHeap> heaps = new ArrayList<>();
@@ -49,7 +50,8 @@ final class HeapCheck {
   }
 
   /**
-   * Returns the append load that a benchmark puts on the given cells, or empty if the benchmark only reads or injects faults.
+   * Returns the append load that a benchmark puts on the given cells, or empty if the benchmark
+   * only reads or injects faults.
    */
   private static Optional<PlannedLoad> load(
       JmhOptions options, BenchmarkListEntry entry, Combination one, List<Cell> cells) {

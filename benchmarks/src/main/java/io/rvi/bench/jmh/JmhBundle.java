@@ -45,13 +45,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** The result bundle of one JMH command. Forks add their raw files through {@link ForkFiles}. */
 final class JmhBundle {
 
-  /**
-   * The duration of each part of the machine's calibration.
-   */
+  /** The duration of each part of the machine's calibration. */
   private static final Duration CALIBRATION = Duration.ofMillis(300);
 
   /**
-   * Matches the JVM flags that forks inherit from {@code ./rvi}. These flags contain the user's paths and affect no figure.
+   * Matches the JVM flags that forks inherit from {@code ./rvi}. These flags contain the user's
+   * paths and affect no figure.
    */
   private static final Pattern LAUNCHER_FLAG =
       Pattern.compile("-Drvi\\.(columns|launcher|published)=");
@@ -125,7 +124,8 @@ final class JmhBundle {
   }
 
   /**
-   * Records the forks' JVM in the bundle's environment file. It replaces the entry for this JVM, which takes no measurements.
+   * Records the forks' JVM in the bundle's environment file. It replaces the entry for this JVM,
+   * which takes no measurements.
    */
   void measureWith(ForkJvm jvm) throws IOException {
     ObjectNode environment =
@@ -158,7 +158,8 @@ final class JmhBundle {
   }
 
   /**
-   * Checks the validity of the stored results, closes the bundle, and passes its report to {@code report}.
+   * Checks the validity of the stored results, closes the bundle, and passes its report to {@code
+   * report}.
    */
   RunVerdict close(Consumer<RunReport> report, Consumer<String> notes) throws IOException {
     RunData run =
@@ -175,7 +176,8 @@ final class JmhBundle {
   }
 
   /**
-   * Handles the bundle of a command that did not finish. If the bundle has raw files, it is kept and marked incomplete; otherwise it is removed. Returns whether it was kept.
+   * Handles the bundle of a command that did not finish. If the bundle has raw files, it is kept
+   * and marked incomplete; otherwise it is removed. Returns whether it was kept.
    */
   boolean abandon(String reason) throws IOException {
     if (Files.exists(directory().resolve(Section.RAW.directory()))) {

@@ -154,9 +154,7 @@ public final class JmhCommand {
     return start(options, forJmh, new Request(arguments, file, environment, version));
   }
 
-  /**
-   * The command as the user typed it. {@code version} is null if the command writes no bundle.
-   */
+  /** The command as the user typed it. {@code version} is null if the command writes no bundle. */
   private record Request(
       List<String> arguments,
       @Nullable Path file,

@@ -5,7 +5,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Decides which thread finishes a JMH command: the command's own thread, or a shutdown hook after Ctrl-C. The signal also makes the running fork fail, so both threads may try. The second thread waits for the first.
+ * Decides which thread finishes a JMH command: the command's own thread, or a shutdown hook after
+ * Ctrl-C. The signal also makes the running fork fail, so both threads may try. The second thread
+ * waits for the first.
  */
 final class JmhInterruption implements AutoCloseable {
   private static final int WAIT_MAX_S = 60;
@@ -14,9 +16,7 @@ final class JmhInterruption implements AutoCloseable {
   private final CountDownLatch ended = new CountDownLatch(1);
   private final Thread hook;
 
-  /**
-   * Runs {@code keep} if the process is asked to terminate before {@link #claim} succeeds.
-   */
+  /** Runs {@code keep} if the process is asked to terminate before {@link #claim} succeeds. */
   JmhInterruption(Runnable keep) {
     hook = new Thread(() -> interrupt(keep), "keep-finished-forks");
     Runtime.getRuntime().addShutdownHook(hook);
@@ -35,7 +35,8 @@ final class JmhInterruption implements AutoCloseable {
   }
 
   /**
-   * Tries to claim the right to finish the command, and returns whether that succeeded. After a successful claim, a shutdown waits for {@link #close}.
+   * Tries to claim the right to finish the command, and returns whether that succeeded. After a
+   * successful claim, a shutdown waits for {@link #close}.
    */
   boolean claim() {
     // Removing a hook that was never added shows whether shutdown has begun.
@@ -54,9 +55,7 @@ final class JmhInterruption implements AutoCloseable {
     }
   }
 
-  /**
-   * Removes a shutdown hook. Returns false if the process is already shutting down.
-   */
+  /** Removes a shutdown hook. Returns false if the process is already shutting down. */
   private static boolean remove(Thread hook) {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);

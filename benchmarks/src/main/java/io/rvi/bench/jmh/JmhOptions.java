@@ -52,9 +52,7 @@ final class JmhOptions extends CommandLineOptions {
    */
   private static final String WORKLOAD = WorkloadKeys.FILE.key();
 
-  /**
-   * The configuration key for the directory of the bundles. {@code -p} also accepts this key.
-   */
+  /** The configuration key for the directory of the bundles. {@code -p} also accepts this key. */
   static final String OUTPUT = "output";
 
   /**
@@ -75,9 +73,7 @@ final class JmhOptions extends CommandLineOptions {
   private boolean hasFile;
   private boolean failsOnFirstError;
 
-  /**
-   * Transient because only the bundle needs the deviations, and forks do not write the bundle.
-   */
+  /** Transient because only the bundle needs the deviations, and forks do not write the bundle. */
   private transient List<Deviation> deviations = List.of();
 
   JmhOptions(List<String> arguments) throws CommandLineOptionException {
@@ -92,9 +88,7 @@ final class JmhOptions extends CommandLineOptions {
     }
   }
 
-  /**
-   * The configuration keys that {@code -p} accepts although they are not benchmark parameters.
-   */
+  /** The configuration keys that {@code -p} accepts although they are not benchmark parameters. */
   private static Stream<String> runKeys() {
     return Stream.concat(Stream.of(WORKLOAD, OUTPUT, FsyncDelay.KEY.key()), HOST_KEYS.stream());
   }
@@ -180,9 +174,7 @@ final class JmhOptions extends CommandLineOptions {
     return parameters.warnings();
   }
 
-  /**
-   * Returns the names of the fork and iteration options that were given on the command line.
-   */
+  /** Returns the names of the fork and iteration options that were given on the command line. */
   private Set<String> typedCounts() {
     Map<String, Optional<?>> options =
         Map.of(
@@ -198,7 +190,8 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /**
-   * Whether a benchmark's iterations last a fixed time. With {@code -bm ss}, each iteration is one call.
+   * Whether a benchmark's iterations last a fixed time. With {@code -bm ss}, each iteration is one
+   * call.
    */
   boolean isTimed(BenchmarkListEntry entry) {
     return entry.getMode() != Mode.SingleShotTime
@@ -259,9 +252,7 @@ final class JmhOptions extends CommandLineOptions {
     }
   }
 
-  /**
-   * Returns the configured settings that do not take effect as written.
-   */
+  /** Returns the configured settings that do not take effect as written. */
   List<Deviation> deviations() {
     return deviations;
   }
@@ -282,9 +273,7 @@ final class JmhOptions extends CommandLineOptions {
     return hasFile;
   }
 
-  /**
-   * Returns the files that list SSH hosts. The result is empty unless the topology uses hosts.
-   */
+  /** Returns the files that list SSH hosts. The result is empty unless the topology uses hosts. */
   Collection<String> hostsFiles() {
     return places.hosts().isEmpty() ? explicit(ClusterParams.HOSTS_FILE) : List.of(places.hosts());
   }
@@ -296,9 +285,7 @@ final class JmhOptions extends CommandLineOptions {
     places = places.withHosts(file);
   }
 
-  /**
-   * Makes the servers that forks start load their classes from a shared class archive.
-   */
+  /** Makes the servers that forks start load their classes from a shared class archive. */
   void shareClasses(Path archive) {
     places = places.withClasses(archive);
   }
@@ -308,9 +295,7 @@ final class JmhOptions extends CommandLineOptions {
     places = places.withRaw(directory);
   }
 
-  /**
-   * Makes forks report any loss of acknowledged records by appending to the given file.
-   */
+  /** Makes forks report any loss of acknowledged records by appending to the given file. */
   void noteLossesIn(Path file) {
     places = places.withLosses(file);
   }
@@ -330,7 +315,8 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /**
-   * Whether JMH's own output must be shown. This is the case if the user set a verbosity or a profiler, or if there are no forks whose progress could be shown instead.
+   * Whether JMH's own output must be shown. This is the case if the user set a verbosity or a
+   * profiler, or if there are no forks whose progress could be shown instead.
    */
   boolean needsOwnOutput() {
     return verbosity().hasValue() || !givenProfilers().isEmpty() || !forks();
@@ -373,7 +359,8 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /**
-   * Returns the values given with {@code -p} for a parameter, including those given through the corresponding list parameter. The result is empty if there are none.
+   * Returns the values given with {@code -p} for a parameter, including those given through the
+   * corresponding list parameter. The result is empty if there are none.
    */
   Collection<String> explicit(String name) {
     List<String> values = new ArrayList<>(super.getParameter(name).orElse(List.of()));

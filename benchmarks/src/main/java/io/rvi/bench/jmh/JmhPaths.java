@@ -21,9 +21,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks the paths that a JMH command writes to, before the first fork starts.
- */
+/** Checks the paths that a JMH command writes to, before the first fork starts. */
 final class JmhPaths {
 
   private JmhPaths() {}
@@ -87,9 +85,7 @@ final class JmhPaths {
     return path != null && Files.isDirectory(path) && Files.isWritable(path);
   }
 
-  /**
-   * Checks the temporary directory, where JMH keeps its lock file and each fork's output.
-   */
+  /** Checks the temporary directory, where JMH keeps its lock file and each fork's output. */
   static void checkTemporary() throws StartException {
     Optional<String> failure = TemporaryDirectory.failure();
     if (failure.isPresent()) {
@@ -98,7 +94,8 @@ final class JmhPaths {
   }
 
   /**
-   * Fails if another JMH command holds JMH's lock. JMH itself tries the lock only after rvi has calibrated the machine, and that calibration would disturb the other command.
+   * Fails if another JMH command holds JMH's lock. JMH itself tries the lock only after rvi has
+   * calibrated the machine, and that calibration would disturb the other command.
    */
   static void checkLock() throws IOException, StartException {
     Path lock = TemporaryDirectory.probe().resolve("jmh.lock");
@@ -119,7 +116,8 @@ final class JmhPaths {
   }
 
   /**
-   * Checks that the output directory has enough free space. The general check is not used because its message suggests {@code -o}, which in a JMH command names JMH's log file.
+   * Checks that the output directory has enough free space. The general check is not used because
+   * its message suggests {@code -o}, which in a JMH command names JMH's log file.
    */
   static void checkSpace(Path output) throws IOException, StartException {
     long free = Files.getFileStore(BundleWriter.nearestExisting(output)).getUsableSpace();

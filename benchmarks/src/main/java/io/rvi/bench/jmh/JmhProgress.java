@@ -14,9 +14,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 
 /** Shows that JMH is still running, because a warm-up prints nothing. */
 final class JmhProgress implements AutoCloseable {
-  /**
-   * The interval between progress lines, in seconds, when a line cannot be redrawn in place.
-   */
+  /** The interval between progress lines, in seconds, when a line cannot be redrawn in place. */
   private static final int PERIOD_S = 25;
 
   private static final String ERASE_LINE = "\r\u001b[K";
@@ -31,7 +29,8 @@ final class JmhProgress implements AutoCloseable {
   private int begun;
 
   /**
-   * Starts showing progress. If {@code replacesLog} is true, this object prints one line per fork and redraws the elapsed time below those lines.
+   * Starts showing progress. If {@code replacesLog} is true, this object prints one line per fork
+   * and redraws the elapsed time below those lines.
    */
   JmhProgress(PrintStream err, JmhOptions options, Selection selection, boolean replacesLog) {
     this.err = err;

@@ -64,9 +64,7 @@ final class JmhSession {
   private final List<Combination> combinations;
   private final List<String> warnings;
 
-  /**
-   * The result bundle, or null if the command writes no bundle.
-   */
+  /** The result bundle, or null if the command writes no bundle. */
   private @Nullable JmhBundle bundle;
 
   JmhSession(
@@ -98,9 +96,7 @@ final class JmhSession {
     }
   }
 
-  /**
-   * Runs JMH and prints a summary, without writing a bundle. Returns the exit code.
-   */
+  /** Runs JMH and prints a summary, without writing a bundle. Returns the exit code. */
   int run() throws IOException, RunnerException, StartException, InterruptedException {
     Preflight.connect(options).close();
     return execute();
@@ -188,7 +184,8 @@ final class JmhSession {
   }
 
   /**
-   * Runs JMH with its output sent to {@code log}. JMH copies the output of forks to this process's standard streams rather than to its own log.
+   * Runs JMH with its output sent to {@code log}. JMH copies the output of forks to this process's
+   * standard streams rather than to its own log.
    */
   private Collection<RunResult> measureInto(PrintStream log, FinishedForks forks)
       throws RunnerException, StartException, InterruptedException {
@@ -258,9 +255,7 @@ final class JmhSession {
     return ExitCode.of(verdict);
   }
 
-  /**
-   * Handles an interruption of the command. Runs in a shutdown hook.
-   */
+  /** Handles an interruption of the command. Runs in a shutdown hook. */
   private void interrupted(FinishedForks forks, Path losses) {
     List<RunResult> finished = forks.stop();
     endFork();
@@ -274,7 +269,8 @@ final class JmhSession {
   }
 
   /**
-   * Ends the running fork. A signal sent only to this process would leave the fork running and writing into the bundle.
+   * Ends the running fork. A signal sent only to this process would leave the fork running and
+   * writing into the bundle.
    */
   private void endFork() {
     if (options.forks()) {
@@ -378,9 +374,7 @@ final class JmhSession {
     return new JmhResults(combinations, Json.parse(json(results)));
   }
 
-  /**
-   * Returns the results in the format that {@code -rf json} writes.
-   */
+  /** Returns the results in the format that {@code -rf json} writes. */
   static String json(Collection<RunResult> results) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (PrintStream stream = new PrintStream(bytes, true, StandardCharsets.UTF_8)) {

@@ -54,13 +54,12 @@ final class JmhSettings {
   private final Map<String, List<String>> values = new TreeMap<>();
 
   /**
-   * One configuration for each value of the {@code settings} parameter with which at least one cluster can start.
+   * One configuration for each value of the {@code settings} parameter with which at least one
+   * cluster can start.
    */
   private final List<RunConfig> configs = new ArrayList<>();
 
-  /**
-   * Collects the settings. {@code jvm} is null if the forks use the same JVM as this process.
-   */
+  /** Collects the settings. {@code jvm} is null if the forks use the same JVM as this process. */
   JmhSettings(JmhOptions options, Selection selection, @Nullable ForkJvm jvm) {
     this.options = options;
     given = new GivenOptions(options, jvm);
@@ -113,7 +112,9 @@ final class JmhSettings {
   }
 
   /**
-   * Returns the run configuration for the given cells, or empty if none of them can start. With {@code -foe false}, the settings may need more replicas than the smallest clusters have. The forks of those clusters will fail, so the clusters are left out.
+   * Returns the run configuration for the given cells, or empty if none of them can start. With
+   * {@code -foe false}, the settings may need more replicas than the smallest clusters have. The
+   * forks of those clusters will fail, so the clusters are left out.
    */
   private Optional<RunConfig> read(List<Cell> cells, List<ConfigException> refusals) {
     for (int least : cells.stream().map(Cell::replicas).distinct().sorted().toList()) {
@@ -164,7 +165,8 @@ final class JmhSettings {
   }
 
   /**
-   * Returns the backends' effective settings. If the {@code settings} parameter has several values, the resulting texts are joined by "or".
+   * Returns the backends' effective settings. If the {@code settings} parameter has several values,
+   * the resulting texts are joined by "or".
    */
   ParitySheet parity() {
     Map<String, List<ParitySheet.Row>> byKey = new LinkedHashMap<>();
@@ -175,7 +177,8 @@ final class JmhSettings {
   }
 
   /**
-   * Merges the rows of one key. Each backend's values stay in order, so that a difference under any one value of {@code settings} is still a difference in the merged row.
+   * Merges the rows of one key. Each backend's values stay in order, so that a difference under any
+   * one value of {@code settings} is still a difference in the merged row.
    */
   private static ParitySheet.Row merge(List<ParitySheet.Row> all) {
     List<ParitySheet.Row> rows = all.stream().distinct().toList();
@@ -190,9 +193,7 @@ final class JmhSettings {
     return new ParitySheet.Row(rows.get(0).key(), texts, isInherent);
   }
 
-  /**
-   * Describes the command as a planned run that has no steps and whose trials are JMH's forks.
-   */
+  /** Describes the command as a planned run that has no steps and whose trials are JMH's forks. */
   PlannedRun planned(List<String> differences, Path work) {
     // Sort embedded cells first. A report takes the topology from the first cell with a given name,
     // and must not omit the ONE JVM mark.
@@ -219,7 +220,8 @@ final class JmhSettings {
   }
 
   /**
-   * Returns the configuration to store in the bundle. It lists JMH's parameters instead of the keys of {@code rvi run}, which have no effect on a JMH command.
+   * Returns the configuration to store in the bundle. It lists JMH's parameters instead of the keys
+   * of {@code rvi run}, which have no effect on a JMH command.
    */
   private RunConfig config(Path work) {
     RunConfig first = configs.get(0);

@@ -42,9 +42,19 @@ import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures open-loop append latency of several backends at several replica counts. Each fork is one repetition of the {@code latency} experiment: it warms up one cluster per backend, and then runs all loads in short slices in random order, so that changes in the machine's speed affect all loads alike.
- * <p>The primary score is only the trial's duration. The secondary results, here for three replicas, are {@code isr.n3.p50}, {@code isr.n3.p99}, the baseline's {@code isr.n3.floor.p50} and {@code isr.n3.floor.p99}, and the paired ratio {@code raft.n3.p50.against-isr}. With several flush classes, the class follows the replica count, as in {@code raft.n3.group.p50.against-isr-flush-none}.
- * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p backend=isr,raft -p replicas=1,3,5}
+ * Measures open-loop append latency of several backends at several replica counts. Each fork is one
+ * repetition of the {@code latency} experiment: it warms up one cluster per backend, and then runs
+ * all loads in short slices in random order, so that changes in the machine's speed affect all
+ * loads alike.
+ *
+ * <p>The primary score is only the trial's duration. The secondary results, here for three
+ * replicas, are {@code isr.n3.p50}, {@code isr.n3.p99}, the baseline's {@code isr.n3.floor.p50} and
+ * {@code isr.n3.floor.p99}, and the paired ratio {@code raft.n3.p50.against-isr}. With several
+ * flush classes, the class follows the replica count, as in {@code
+ * raft.n3.group.p50.against-isr-flush-none}.
+ *
+ * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p
+ * backend=isr,raft -p replicas=1,3,5}
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -55,13 +65,12 @@ import org.openjdk.jmh.annotations.Warmup;
 @Timeout(time = 1, timeUnit = TimeUnit.DAYS) // One iteration includes every warm-up and load.
 public class LatencyByReplicas {
 
-  /**
-   * The separator in a list value. With commas, JMH would run each element in a separate fork.
-   */
+  /** The separator in a list value. With commas, JMH would run each element in a separate fork. */
   static final String AND = "+";
 
   /**
-   * This constant and the next two divide a load into slices in the same way as the default run and the {@code quick} preset.
+   * This constant and the next two divide a load into slices in the same way as the default run and
+   * the {@code quick} preset.
    */
   private static final int ROUNDS_MAX = 30;
 
@@ -130,20 +139,20 @@ public class LatencyByReplicas {
     return Stream.of(list.split(Pattern.quote(AND), -1)).distinct().toList();
   }
 
-  /**
-   * The benchmark's parameters. See {@link ClusterParams} for the undocumented ones.
-   */
+  /** The benchmark's parameters. See {@link ClusterParams} for the undocumented ones. */
   @State(Scope.Benchmark)
   public static class Loads {
 
     /**
-     * The backends that each fork measures, joined by "+". rvi also accepts commas as separators, and {@code -p backend} as an alias.
+     * The backends that each fork measures, joined by "+". rvi also accepts commas as separators,
+     * and {@code -p backend} as an alias.
      */
     @Param("isr+raft")
     public String backends = "";
 
     /**
-     * The replica counts that each fork measures, joined by "+". rvi also accepts commas as separators, and {@code -p replicas} as an alias.
+     * The replica counts that each fork measures, joined by "+". rvi also accepts commas as
+     * separators, and {@code -p replicas} as an alias.
      */
     @Param("3")
     public String replicaCounts = "";
@@ -165,9 +174,7 @@ public class LatencyByReplicas {
     @Param("rvi-lab")
     public String dataDir = "";
 
-    /**
-     * Appends per second. At 250, five Raft processes and the client can saturate two cores.
-     */
+    /** Appends per second. At 250, five Raft processes and the client can saturate two cores. */
     @Param("150")
     public int ratePerSecond;
 

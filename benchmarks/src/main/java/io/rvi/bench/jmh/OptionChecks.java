@@ -17,7 +17,8 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
 /** Rejects the JMH options that would make a benchmark's figures misleading. */
 final class OptionChecks {
   /**
-   * The trial benchmarks that report only means, and so stay correct if one iteration runs a batch of trials.
+   * The trial benchmarks that report only means, and so stay correct if one iteration runs a batch
+   * of trials.
    */
   private static final Set<String> AVERAGED =
       Set.of(
@@ -40,7 +41,8 @@ final class OptionChecks {
   }
 
   /**
-   * Checks the options, and returns a warning for each one that is overridden. Call this after the parameters have been normalized.
+   * Checks the options, and returns a warning for each one that is overridden. Call this after the
+   * parameters have been normalized.
    */
   static List<String> check(JmhOptions options, Selection selection, Problems problems) {
     OptionChecks checks = new OptionChecks(options, problems);
@@ -72,7 +74,9 @@ final class OptionChecks {
   }
 
   /**
-   * Overrides {@code -foe false} if several parameter combinations share a JVM. JMH keeps the state of a failed benchmark in static fields, so the next combination would run with the parameters of the failed combination but be reported under its own parameters.
+   * Overrides {@code -foe false} if several parameter combinations share a JVM. JMH keeps the state
+   * of a failed benchmark in static fields, so the next combination would run with the parameters
+   * of the failed combination but be reported under its own parameters.
    */
   private void checkSharedJvm(BenchmarkListEntry entry) {
     boolean isShared =
@@ -91,7 +95,8 @@ final class OptionChecks {
   }
 
   /**
-   * Checks the options of a benchmark that is a whole trial. JMH averages the trials within an iteration, so minimums, totals and counts are correct only with one trial per iteration.
+   * Checks the options of a benchmark that is a whole trial. JMH averages the trials within an
+   * iteration, so minimums, totals and counts are correct only with one trial per iteration.
    */
   private void checkTrial(BenchmarkListEntry entry) {
     String trial = Selection.name(entry) + " is a whole trial and ";
@@ -108,7 +113,8 @@ final class OptionChecks {
   }
 
   /**
-   * Checks that JMH counts operations correctly. JMH counts {@code -bs} calls as {@code -opi} operations, but each call performs exactly one operation.
+   * Checks that JMH counts operations correctly. JMH counts {@code -bs} calls as {@code -opi}
+   * operations, but each call performs exactly one operation.
    */
   private void checkCounting(BenchmarkListEntry entry) {
     int operations = options.getOperationsPerInvocation().orElse(1);
@@ -128,7 +134,9 @@ final class OptionChecks {
   }
 
   /**
-   * Rejects benchmark modes that would report queueing time as latency. A call of {@link AppendThroughput} waits for room in the window, not for its own append to complete. Call times therefore match append times only if a single append is in flight.
+   * Rejects benchmark modes that would report queueing time as latency. A call of {@link
+   * AppendThroughput} waits for room in the window, not for its own append to complete. Call times
+   * therefore match append times only if a single append is in flight.
    */
   private void checkPipeline(BenchmarkListEntry entry) {
     if (!entry.getUserClassQName().equals(AppendThroughput.class.getName())) {

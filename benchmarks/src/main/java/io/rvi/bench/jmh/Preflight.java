@@ -282,7 +282,8 @@ final class Preflight {
   }
 
   /**
-   * Returns the number of operations in one open-loop load, or 0 if the benchmark has no open-loop load of a fixed length.
+   * Returns the number of operations in one open-loop load, or 0 if the benchmark has no open-loop
+   * load of a fixed length.
    */
   private static long operations(Combination one) {
     ToLongFunction<String> number = name -> Long.parseLong(one.params().getOrDefault(name, "0"));

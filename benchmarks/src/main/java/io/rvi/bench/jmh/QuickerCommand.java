@@ -14,20 +14,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 
-/**
- * A shorter variant of a long JMH command, which gives a first look at the same results.
- */
+/** A shorter variant of a long JMH command, which gives a first look at the same results. */
 record QuickerCommand(List<String> arguments, Duration expected) {
   private static final Duration LONG = Duration.ofMinutes(10);
 
   /**
-   * The separator before each argument in the text that a shortcut edits. No argument can contain this character.
+   * The separator before each argument in the text that a shortcut edits. No argument can contain
+   * this character.
    */
   private static final String START = "\0";
 
-  /**
-   * The ways to shorten a command. Those with the least effect on what is measured come first.
-   */
+  /** The ways to shorten a command. Those with the least effect on what is measured come first. */
   private static final List<Shortcut> SHORTCUTS =
       List.of(
           Shortcut.ofOptions("f|wf", "-f", "1"),
@@ -54,7 +51,8 @@ record QuickerCommand(List<String> arguments, Duration expected) {
   }
 
   /**
-   * Returns a quicker variant of the typed command, or empty if the command is already short or no shortcut shortens it.
+   * Returns a quicker variant of the typed command, or empty if the command is already short or no
+   * shortcut shortens it.
    */
   static Optional<QuickerCommand> than(
       List<String> typed, Duration expected, Map<String, String> environment) throws IOException {

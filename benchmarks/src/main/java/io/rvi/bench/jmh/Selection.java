@@ -67,15 +67,14 @@ final class Selection {
   }
 
   /**
-   * Returns the values that a parameter will have, or an empty collection if it is neither given nor declared.
+   * Returns the values that a parameter will have, or an empty collection if it is neither given
+   * nor declared.
    */
   Collection<String> values(JmhOptions options, String name) {
     return options.getParameter(name).orElse(defaults().getOrDefault(name, List.of()));
   }
 
-  /**
-   * Returns each selected benchmark once, even if several patterns match it.
-   */
+  /** Returns each selected benchmark once, even if several patterns match it. */
   List<BenchmarkListEntry> entries() {
     return selected.stream().distinct().toList();
   }
@@ -91,9 +90,7 @@ final class Selection {
     return experiments;
   }
 
-  /**
-   * Describes the selected benchmarks for the code that applies a configuration to them.
-   */
+  /** Describes the selected benchmarks for the code that applies a configuration to them. */
   List<JmhRequest.Benchmark> benchmarks(JmhOptions options) {
     Map<String, String> experiments = experiments();
     return entries().stream()
@@ -174,7 +171,8 @@ final class Selection {
   }
 
   /**
-   * Adds a parameter's values to the map. A list parameter of a paired benchmark is split and added under the name of the corresponding ordinary parameter.
+   * Adds a parameter's values to the map. A list parameter of a paired benchmark is split and added
+   * under the name of the corresponding ordinary parameter.
    */
   private static void add(String name, List<String> values, Map<String, List<String>> parameters) {
     String joined = JmhOptions.LISTS.get(name);

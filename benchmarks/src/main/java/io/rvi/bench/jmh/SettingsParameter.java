@@ -37,7 +37,8 @@ final class SettingsParameter {
   }
 
   /**
-   * Appends each command-line value to each configured value. If a min ISR on the command line overrides a configured sweep, the steps of the sweep become equivalent and only one is kept.
+   * Appends each command-line value to each configured value. If a min ISR on the command line
+   * overrides a configured sweep, the steps of the sweep become equivalent and only one is kept.
    */
   static List<String> cross(List<String> configured, List<String> typed) {
     Map<List<Object>, String> byMeaning = new LinkedHashMap<>();

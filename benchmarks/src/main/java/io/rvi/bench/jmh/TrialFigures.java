@@ -34,9 +34,7 @@ public final class TrialFigures implements InternalProfiler {
    */
   private static final List<Reported> REPORTED = new ArrayList<>();
 
-  /**
-   * Whether this profiler is attached. It is not when JMH is started from an IDE, for example.
-   */
+  /** Whether this profiler is attached. It is not when JMH is started from an IDE, for example. */
   private static final AtomicBoolean IS_ATTACHED = new AtomicBoolean();
 
   /** Called reflectively by JMH. */
@@ -53,9 +51,7 @@ public final class TrialFigures implements InternalProfiler {
     }
   }
 
-  /**
-   * Reports each of a trial's results, except those without a numeric value.
-   */
+  /** Reports each of a trial's results, except those without a numeric value. */
   static void report(Map<String, TrialScores.Value> scores) {
     scores.forEach(
         (label, value) -> {

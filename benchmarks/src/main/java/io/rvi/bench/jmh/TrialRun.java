@@ -67,7 +67,8 @@ final class TrialRun {
   }
 
   /**
-   * Runs the trials and stores their raw files. If {@code onlyCell} is empty, each step gets its own subdirectory.
+   * Runs the trials and stores their raw files. If {@code onlyCell} is empty, each step gets its
+   * own subdirectory.
    */
   private Findings run(Plan plan, List<Trial> trials, String onlyCell)
       throws IOException, StartException, InterruptedException {

@@ -35,7 +35,8 @@ final class HostAgent {
   private HostAgent() {}
 
   /**
-   * Runs the agent. The arguments are rvi's work directory, the data address, whether sudo is allowed, and the pod's name (empty if there is no pod).
+   * Runs the agent. The arguments are rvi's work directory, the data address, whether sudo is
+   * allowed, and the pod's name (empty if there is no pod).
    */
   public static void main(String[] arguments) {
     PrintStream out =
@@ -89,7 +90,8 @@ final class HostAgent {
   }
 
   /**
-   * Fails unless the native libraries can be loaded. Without them, nodes cannot be paused and fall back from epoll to NIO.
+   * Fails unless the native libraries can be loaded. Without them, nodes cannot be paused and fall
+   * back from epoll to NIO.
    */
   private static void requireNativeLibraries(Path work) throws IOException {
     Optional<String> failure = NativeLibraries.failureBelow(work);
@@ -133,9 +135,7 @@ final class HostAgent {
     }
   }
 
-  /**
-   * A failure of one setup stage. Its message gives the cause and the remedy.
-   */
+  /** A failure of one setup stage. Its message gives the cause and the remedy. */
   private static final class Refusal extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the same network cuts twice: once through proxies, and once through routes between network namespaces.
+ * Runs the same network cuts twice: once through proxies, and once through routes between network
+ * namespaces.
  */
 @Tag("clusters")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)

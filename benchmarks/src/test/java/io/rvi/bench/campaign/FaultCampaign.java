@@ -31,9 +31,7 @@ public final class FaultCampaign {
 
   private FaultCampaign() {}
 
-  /**
-   * Runs the campaign with the arguments that the class comment describes.
-   */
+  /** Runs the campaign with the arguments that the class comment describes. */
   public static void main(String[] arguments) throws Exception {
     String backend = arguments[0];
     long first = Long.parseLong(arguments[1]);

@@ -37,7 +37,8 @@ public final class KillCampaign {
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
   /**
-   * How long after its deadline an operation may end. This allows for a process that is scheduled late under load, but not for a hung operation.
+   * How long after its deadline an operation may end. This allows for a process that is scheduled
+   * late under load, but not for a hung operation.
    */
   private static final Duration DEADLINE_SLACK = Duration.ofSeconds(2);
 
@@ -81,9 +82,7 @@ public final class KillCampaign {
     }
   }
 
-  /**
-   * Runs the campaign with the arguments that the class comment describes.
-   */
+  /** Runs the campaign with the arguments that the class comment describes. */
   public static void main(String[] arguments) throws Exception {
     Path directory = Path.of(arguments[3]);
     int nodes = arguments.length > 4 ? Integer.parseInt(arguments[4]) : NODES;

@@ -10,9 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests a long series of random kills.
- */
+/** Tests a long series of random kills. */
 final class KillCampaignTest {
   private static final long SEED = 4;
 

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Checks that unambiguous input is accepted and read as intended. In these fixtures, " / " starts a new line.
+ * Checks that unambiguous input is accepted and read as intended. In these fixtures, " / " starts a
+ * new line.
  */
 @Tag("slow")
 final class AcceptedInputTest {

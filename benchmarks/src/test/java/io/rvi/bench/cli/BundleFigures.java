@@ -9,9 +9,7 @@ import java.util.Objects;
 final class BundleFigures {
   private BundleFigures() {}
 
-  /**
-   * Returns a figure's value, and fails if the figure is absent or has no value.
-   */
+  /** Returns a figure's value, and fails if the figure is absent or has no value. */
   static double value(Bundle bundle, String experiment, String cell, String metric)
       throws IOException {
     FigureId id = new FigureId(experiment, cell, metric);

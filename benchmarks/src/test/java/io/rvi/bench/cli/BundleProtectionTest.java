@@ -22,9 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests how commands treat an edited, unfinished or closed bundle.
- */
+/** Tests how commands treat an edited, unfinished or closed bundle. */
 final class BundleProtectionTest {
   private static final String ID = "20261220T125532Z-5922653b";
   private static final String KEY = "rvi:338679cd5bb8";
@@ -254,9 +252,7 @@ final class BundleProtectionTest {
     assertThat(shell.errors()).contains("is INVALID");
   }
 
-  /**
-   * Edits a file but keeps it well-formed, so that only its hash reveals the edit.
-   */
+  /** Edits a file but keeps it well-formed, so that only its hash reveals the edit. */
   private void replace(String path, String pattern, String replacement) throws IOException {
     Path file = bundle.resolve(path);
     Files.writeString(file, Files.readString(file).replaceFirst(pattern, replacement));

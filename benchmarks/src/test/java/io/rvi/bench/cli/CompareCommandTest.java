@@ -37,9 +37,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Tests what {@code compare} shows by default, and what it shows only with {@code --all}.
- */
+/** Tests what {@code compare} shows by default, and what it shows only with {@code --all}. */
 final class CompareCommandTest {
   private static final Path STANDARD = Path.of("../results/20261218T173512Z-b20d1058");
   private static final Path OUTAGES = Path.of("../results/20261220T075151Z-7529669e");
@@ -198,7 +196,8 @@ final class CompareCommandTest {
   }
 
   /**
-   * Writes the bundle of a sample-mode benchmark in the first format of {@code config/jmh.json}, which kept the benchmark's own time unit.
+   * Writes the bundle of a sample-mode benchmark in the first format of {@code config/jmh.json},
+   * which kept the benchmark's own time unit.
    */
   private Path jmh(int forks, double time, String unit) throws IOException {
     String benchmark = "io.rvi.bench.jmh.AppendLatency.append";

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests a released bundle after git, a file manager or an archiver has handled it.
- */
+/** Tests a released bundle after git, a file manager or an archiver has handled it. */
 final class CopiedBundleTest {
   private static final String ID = "20261220T125532Z-5922653b";
 

@@ -20,9 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Tests the deployment experiment and the {@code three-zones} preset through the command line.
- */
+/** Tests the deployment experiment and the {@code three-zones} preset through the command line. */
 @Tag("slow")
 final class DeploymentRunTest {
   private final Shell shell = new Shell();

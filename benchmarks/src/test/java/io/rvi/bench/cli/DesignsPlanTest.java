@@ -31,9 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests what the {@code designs} preset measures, and the keys that it needs.
- */
+/** Tests what the {@code designs} preset measures, and the keys that it needs. */
 final class DesignsPlanTest {
   private static final List<String> OWN =
       List.of(
@@ -42,7 +40,8 @@ final class DesignsPlanTest {
       Stream.concat(OWN.stream(), Stream.of("kafka-n3-m2-none-1024")).toList();
 
   /**
-   * Plans the preset. The durability events are named explicitly, which keeps them in the plan on a machine without loop devices.
+   * Plans the preset. The durability events are named explicitly, which keeps them in the plan on a
+   * machine without loop devices.
    */
   private static PlannedRun designs(String... properties) {
     List<String> all =

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that every user setting that a run does not honour produces a note and is recorded in the bundle.
+ * Checks that every user setting that a run does not honour produces a note and is recorded in the
+ * bundle.
  */
 final class DeviationsTest {
   @TempDir private Path temp;

@@ -24,9 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the distance experiment and its presets through the command line.
- */
+/** Tests the distance experiment and its presets through the command line. */
 final class DistanceRunTest {
   private final Shell shell = new Shell();
 
@@ -150,7 +148,8 @@ final class DistanceRunTest {
   }
 
   /**
-   * Asserts a lower bound on the median. If a machine stall saturates a load, its figure is withheld, but its recorded times are still available.
+   * Asserts a lower bound on the median. If a machine stall saturates a load, its figure is
+   * withheld, but its recorded times are still available.
    */
   private static void assertMedianAbove(double ms, DistanceFigures row, Bundle bundle)
       throws Exception {

@@ -25,7 +25,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Checks that the help is complete, and that the commands in the help and in the manual are accepted. Nothing is measured.
+ * Checks that the help is complete, and that the commands in the help and in the manual are
+ * accepted. Nothing is measured.
  */
 final class DocumentedUsageTest {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();

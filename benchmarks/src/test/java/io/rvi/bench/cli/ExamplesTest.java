@@ -20,9 +20,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks that the example configurations run unchanged, and take about as long as they say.
- */
+/** Checks that the example configurations run unchanged, and take about as long as they say. */
 final class ExamplesTest {
   /** The tolerance for a plan's duration, which is rounded up and whose estimates may change. */
   private static final double TIME_WITHIN = 1.4;

@@ -21,9 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Tests exports of the committed bundles.
- */
+/** Tests exports of the committed bundles. */
 final class ExportCommandTest {
   private static final String LATENCY = "rvi:338679cd5bb8";
   private static final String DEPLOYMENT = "rvi:3789722bb5a3";

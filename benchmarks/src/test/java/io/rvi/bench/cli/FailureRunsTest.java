@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests machine failures and power losses, from their configuration keys to the report.
- */
+/** Tests machine failures and power losses, from their configuration keys to the report. */
 final class FailureRunsTest {
   private static final String ISR = "/isr-n3-none-1024/";
 

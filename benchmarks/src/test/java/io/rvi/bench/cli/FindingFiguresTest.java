@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests names, ids and searches in a directory of three published bundles, one of which is superseded.
+ * Tests names, ids and searches in a directory of three published bundles, one of which is
+ * superseded.
  */
 final class FindingFiguresTest {
   private static final String SHARED = "outage/isr-n3-none-1024/leader-kill.p50";

@@ -10,9 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests rate sweeps that reuse the JVMs of a latency repetition.
- */
+/** Tests rate sweeps that reuse the JVMs of a latency repetition. */
 @Tag("clusters")
 final class FollowUpRunTest {
   @TempDir Path temp;

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,7 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the guide's quick commands. For commands that start clusters, {@link DocumentedUsageTest} checks the plan instead.
+ * Runs the guide's quick commands. For commands that start clusters, {@link DocumentedUsageTest}
+ * checks the plan instead.
  */
 @Tag("slow")
 @Isolated("sets a system property")
@@ -37,9 +37,7 @@ final class GuideCommandsTest {
 
   @TempDir Path temp;
 
-  /**
-   * Makes the published bundles the only bundles, as they are for a new user.
-   */
+  /** Makes the published bundles the only bundles, as they are for a new user. */
   @BeforeEach
   void pointAtThePublishedBundles() {
     System.setProperty(BundleOptions.PUBLISHED_PROPERTY, Page.ROOT.resolve("results").toString());

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the progress output of a run without a terminal, in simulated time.
- */
+/** Tests the progress output of a run without a terminal, in simulated time. */
 class HeartbeatTest {
   private static long at(int seconds) {
     return Duration.ofSeconds(seconds).toNanos();

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a whole run at two rates, from its plan to a citation.
- */
+/** Tests a whole run at two rates, from its plan to a citation. */
 @Tag("slow")
 final class HighRateRunTest {
   private static final String CELL = "memory-n3-none-1024";

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that input meant for another option or another tool gets a hint about what to type instead.
+ * Checks that input meant for another option or another tool gets a hint about what to type
+ * instead.
  */
 final class HintsTest {
   @TempDir private Path temp;

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Tests {@code rvi jmh} on embedded nodes, and the commands that read its bundle.
- */
+/** Tests {@code rvi jmh} on embedded nodes, and the commands that read its bundle. */
 @Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class JmhBundleTest {

@@ -30,7 +30,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tests {@code verify} on JMH bundles that were changed and then sealed again, so that all their hashes match.
+ * Tests {@code verify} on JMH bundles that were changed and then sealed again, so that all their
+ * hashes match.
  */
 @Tag("slow")
 final class JmhVerifyTest {
@@ -108,7 +109,8 @@ final class JmhVerifyTest {
   }
 
   /**
-   * Increases the first value of each named result, and asserts that {@code verify} reports exactly those results.
+   * Increases the first value of each named result, and asserts that {@code verify} reports exactly
+   * those results.
    */
   private void assertRefusesRaised(Path bundle, String... labels) throws IOException {
     BundleWriter copy = copy(bundle);

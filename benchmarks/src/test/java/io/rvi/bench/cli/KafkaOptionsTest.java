@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code attach} in a new JVM, because the JDK reads many properties only once. */
 final class KafkaOptionsTest {
-  /**
-   * Runs rvi, and then prints the settings that are in effect.
-   */
+  /** Runs rvi, and then prints the settings that are in effect. */
   static final class Observer {
     private Observer() {}
 

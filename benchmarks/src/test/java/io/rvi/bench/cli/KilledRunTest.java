@@ -22,9 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests whole runs that are started in separate processes and killed at random moments.
- */
+/** Tests whole runs that are started in separate processes and killed at random moments. */
 final class KilledRunTest {
   private static final int KILLS = 20;
 

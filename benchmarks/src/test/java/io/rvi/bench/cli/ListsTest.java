@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that a list of record sizes is planned as a sweep. For a list that cannot be run, the error must say what to do instead, such as how to compare the values.
+ * Checks that a list of record sizes is planned as a sweep. For a list that cannot be run, the
+ * error must say what to do instead, such as how to compare the values.
  */
 final class ListsTest {
   @ParameterizedTest

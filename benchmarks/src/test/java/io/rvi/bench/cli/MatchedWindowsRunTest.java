@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a slow follower in a real ISR cluster, from the command line to the report.
- */
+/** Tests a slow follower in a real ISR cluster, from the command line to the report. */
 @Tag("clusters")
 final class MatchedWindowsRunTest {
   @TempDir Path temp;

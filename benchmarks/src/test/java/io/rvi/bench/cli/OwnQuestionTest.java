@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that the user's settings override a preset, and that the plan says what the run's results can be used for.
+ * Checks that the user's settings override a preset, and that the plan says what the run's results
+ * can be used for.
  */
 final class OwnQuestionTest {
   private static final String MINE = "-c src/main/resources/examples/mine.yaml";

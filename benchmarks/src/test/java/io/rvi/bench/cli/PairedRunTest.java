@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a whole paired run on two real backends in one JVM, from its plan to a citation.
- */
+/** Tests a whole paired run on two real backends in one JVM, from its plan to a citation. */
 @Tag("slow")
 final class PairedRunTest {
   private static final String RATIO = "ratio/memory-n3-none-1024/p50.against-isr.within-run";

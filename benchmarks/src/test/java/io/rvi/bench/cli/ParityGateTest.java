@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks that backends which differ in a parity item are either rejected, or flagged in every output that compares them.
+ * Checks that backends which differ in a parity item are either rejected, or flagged in every
+ * output that compares them.
  */
 @Tag("slow")
 final class ParityGateTest {
@@ -106,7 +107,8 @@ final class ParityGateTest {
   }
 
   /**
-   * These presets use a product's own defaults, which differ from the other backend's settings. Each preset must allow exactly those differences.
+   * These presets use a product's own defaults, which differ from the other backend's settings.
+   * Each preset must allow exactly those differences.
    */
   @ParameterizedTest
   @CsvSource(

@@ -23,20 +23,22 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists the parts of each preset's plan that determine its result ids, one per line, as in {@code standard outage isr-n3-none-1024 leader-kill}. Numbers of trials and their order are left out.
- * <p>{@code .ci/compat} also compiles this file alone against every release. It therefore reads only the JSON of {@code rvi plan} and {@code rvi config}, which a release cannot change either.
+ * Lists the parts of each preset's plan that determine its result ids, one per line, as in {@code
+ * standard outage isr-n3-none-1024 leader-kill}. Numbers of trials and their order are left out.
+ *
+ * <p>{@code .ci/compat} also compiles this file alone against every release. It therefore reads
+ * only the JSON of {@code rvi plan} and {@code rvi config}, which a release cannot change either.
  */
 final class PlannedWork {
   /** Stands for a run without a preset. */
   private static final String DEFAULT = "default";
 
-  /**
-   * The minimum number of appends for a p99.
-   */
+  /** The minimum number of appends for a p99. */
   private static final int P99_APPENDS = 2_990;
 
   /**
-   * From this rules version on, loads are paired, and a verdict needs five repetitions instead of ten.
+   * From this rules version on, loads are paired, and a verdict needs five repetitions instead of
+   * ten.
    */
   private static final int PAIRED_RULES = 7;
 
@@ -59,9 +61,7 @@ final class PlannedWork {
     plan = json("plan", options);
   }
 
-  /**
-   * Writes the list to the file that the first argument names.
-   */
+  /** Writes the list to the file that the first argument names. */
   public static void main(String[] arguments) throws IOException {
     Files.write(Path.of(arguments[0]), all());
   }
@@ -86,7 +86,8 @@ final class PlannedWork {
   }
 
   /**
-   * Adds the lines for one cell. Every cell has a row in the decision table, and therefore result ids, even if nothing is measured in it.
+   * Adds the lines for one cell. Every cell has a row in the decision table, and therefore result
+   * ids, even if nothing is measured in it.
    */
   private void gridCell(JsonNode cell) {
     String name = name(cell);
@@ -127,7 +128,8 @@ final class PlannedWork {
   }
 
   /**
-   * Adds the lines for one step. Only the steps say which of a plan's events and levels apply to a cell.
+   * Adds the lines for one step. Only the steps say which of a plan's events and levels apply to a
+   * cell.
    */
   private void step(JsonNode step) {
     if (step.has("spec")) {
@@ -153,7 +155,8 @@ final class PlannedWork {
   }
 
   /**
-   * Adds the lines for an extra trial. The plan lists only the cells of such trials, so what they measure is taken from the configuration.
+   * Adds the lines for an extra trial. The plan lists only the cells of such trials, so what they
+   * measure is taken from the configuration.
    */
   private void extra(JsonNode extra) {
     String experiment = extra.required("experiment").asString();

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests runs in which another process takes a node's port after it was selected but before it is used.
+ * Tests runs in which another process takes a node's port after it was selected but before it is
+ * used.
  */
 @Tag("slow")
 final class PortInUseRunTest {

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the progress line of a run on a terminal, mostly in simulated time.
- */
+/** Tests the progress line of a run on a terminal, mostly in simulated time. */
 final class ProgressLineTest {
   private final ProgressLine line = new ProgressLine(at(0));
 

@@ -29,7 +29,9 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists the names that users' scripts depend on, one per line. {@code .ci/compat} runs it in a scratch directory with copies of the released bundles, and compares the list with the list from the release.
+ * Lists the names that users' scripts depend on, one per line. {@code .ci/compat} runs it in a
+ * scratch directory with copies of the released bundles, and compares the list with the list from
+ * the release.
  */
 final class PublicNames {
   private static final String BUNDLE = "rvi:338679cd5bb8";

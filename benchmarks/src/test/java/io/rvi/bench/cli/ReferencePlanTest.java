@@ -39,9 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests plans with the reference backends. The backends' programs need not be installed.
- */
+/** Tests plans with the reference backends. The backends' programs need not be installed. */
 final class ReferencePlanTest {
   private final Shell shell = new Shell();
 

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that every preset still plans what it planned in each release, so that its result ids stay the same.
+ * Checks that every preset still plans what it planned in each release, so that its result ids stay
+ * the same.
  */
 final class ReleasedPlansTest {
   private static final Set<String> PLANNED = PlannedWork.all();

@@ -39,9 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a run that is killed and then resumed in a new process.
- */
+/** Tests a run that is killed and then resumed in a new process. */
 @Tag("slow")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class ResumeTest {
@@ -115,9 +113,7 @@ final class ResumeTest {
         .startsWith(MeaningFiles.PROBLEMS);
   }
 
-  /**
-   * A run that loses a host closes its bundle in the same way as this test does.
-   */
+  /** A run that loses a host closes its bundle in the same way as this test does. */
   @Test
   void shouldContinueAClosedBundleInACopyAfterCtrlC() throws Exception {
     Process first = start(newRun());
@@ -183,7 +179,8 @@ final class ResumeTest {
   }
 
   /**
-   * Checks that a version 1 journal opens. That version does not store where paths resolve to, so its paths are compared as text.
+   * Checks that a version 1 journal opens. That version does not store where paths resolve to, so
+   * its paths are compared as text.
    */
   private void assertOpensAsVersion1(Path bundle) throws IOException {
     String journal = Files.readString(journalFile());

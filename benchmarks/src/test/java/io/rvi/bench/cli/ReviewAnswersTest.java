@@ -16,9 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Checks the answers to common design questions, using the published bundles.
- */
+/** Checks the answers to common design questions, using the published bundles. */
 final class ReviewAnswersTest {
   /** Each answer is the protocol, replicas, min ISR, fsync, coordinators and machines. */
   @ParameterizedTest

@@ -15,9 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Tests {@code rvi review} on released bundles, which never change.
- */
+/** Tests {@code rvi review} on released bundles, which never change. */
 final class ReviewCommandTest {
   private static final Path ZONES = Path.of("../results/20261229T040646Z-398d9547");
   private static final Path KAFKA = Path.of("../results/20261229T095548Z-5abcfcdc");

@@ -38,9 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/**
- * Tests what a run prints, and how marks affect its validity and the output of other commands.
- */
+/** Tests what a run prints, and how marks affect its validity and the output of other commands. */
 final class RunOutputTest {
   private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
   private final PrintStream stream = new PrintStream(screen, true, UTF_8);

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the messages that {@code rvi node} and {@code rvi zookeeper} print when they are started through the launcher.
+ * Tests the messages that {@code rvi node} and {@code rvi zookeeper} print when they are started
+ * through the launcher.
  */
 @Tag("slow")
 final class ServerCommandsTest {

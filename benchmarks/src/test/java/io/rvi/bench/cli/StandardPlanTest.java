@@ -24,9 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests what the published presets measure.
- */
+/** Tests what the published presets measure. */
 final class StandardPlanTest {
   private static final List<String> DESIGNS =
       List.of("isr-n3-none-1024", "isr-n3-m2-none-1024", "raft-n3-none-1024");

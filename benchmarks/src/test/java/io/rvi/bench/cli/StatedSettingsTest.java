@@ -27,9 +27,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that the table states every configuration key that can change a figure.
- */
+/** Checks that the table states every configuration key that can change a figure. */
 final class StatedSettingsTest {
   /** A published run with latencies and stalls, whose settings these tests replace. */
   private static final String DESIGNS = "20261230T062655Z-fd431d2f";
@@ -83,14 +81,13 @@ final class StatedSettingsTest {
           "jmh=true");
 
   /**
-   * Keys whose values the tables take from the trials and cells instead of the configuration. {@link #shouldStateTheLoadAsMeasured} covers them.
+   * Keys whose values the tables take from the trials and cells instead of the configuration.
+   * {@link #shouldStateTheLoadAsMeasured} covers them.
    */
   private static final Set<String> AS_MEASURED =
       Set.of("recordBytes", "ratePerSecond", "outageRatePerSecond", "isr.min.insync.replicas");
 
-  /**
-   * Keys that act only by setting other keys, or by permitting values of other keys.
-   */
+  /** Keys that act only by setting other keys, or by permitting values of other keys. */
   private static final Set<String> INDIRECT = Set.of("preset", "allow");
 
   @Test

@@ -24,9 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests two bundles, one from cold JVMs and one from warm JVMs, that a third bundle supersedes.
- */
+/** Tests two bundles, one from cold JVMs and one from warm JVMs, that a third bundle supersedes. */
 final class SupersededBundleTest {
   private static final String LATENCY = "latency/isr-n3-none-1024/append.response.p50";
   private static final String CRASHES = "tolerance/isr-n3-none-1024/writes-resume.measured";

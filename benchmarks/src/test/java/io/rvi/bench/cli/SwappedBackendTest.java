@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that adding a backend to the README's configuration file either changes nothing else, or makes rvi report what changes.
+ * Checks that adding a backend to the README's configuration file either changes nothing else, or
+ * makes rvi report what changes.
  */
 final class SwappedBackendTest {
   private static final Path MINE = Path.of("src/main/resources/examples/mine.yaml");
@@ -129,9 +130,7 @@ final class SwappedBackendTest {
         .hasMessageContainingAll("min.insync.replicas", complaint);
   }
 
-  /**
-   * Plans a run with these properties. A later property overrides an earlier one.
-   */
+  /** Plans a run with these properties. A later property overrides an earlier one. */
   private static PlannedRun plan(String... properties) {
     List<String> all = new ArrayList<>(List.of("preset=brief", "backend=isr,raft,kafka"));
     all.addAll(List.of(properties));

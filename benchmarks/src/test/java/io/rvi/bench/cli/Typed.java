@@ -18,7 +18,8 @@ import tools.jackson.databind.JsonNode;
 /** The outcome of one command, run in this process. */
 record Typed(int code, String out, String err) {
   /**
-   * The built-in backends. The test backends are left out, because they repeat the keys of the built-in ones.
+   * The built-in backends. The test backends are left out, because they repeat the keys of the
+   * built-in ones.
    */
   private static final List<LogBackend> BACKENDS =
       Stream.of("isr", "memory", "raft").map(Lab::backend).toList();
@@ -56,9 +57,7 @@ record Typed(int code, String out, String err) {
     return Json.parse(out);
   }
 
-  /**
-   * Asserts that the command ended with the expected exit code, and returns its error messages.
-   */
+  /** Asserts that the command ended with the expected exit code, and returns its error messages. */
   List<String> errors(int expected) {
     assertThat(code).as(err).isEqualTo(expected);
     assertThat(err.lines()).allMatch(line -> line.startsWith("error: ") && line.length() < 1_000);

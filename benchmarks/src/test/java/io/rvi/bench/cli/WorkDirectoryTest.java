@@ -19,9 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests work directories that are unfit for a run.
- */
+/** Tests work directories that are unfit for a run. */
 final class WorkDirectoryTest {
   @TempDir Path temp;
 

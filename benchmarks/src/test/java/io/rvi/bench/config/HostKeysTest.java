@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests which configurations with hosts are planned and which are rejected. No test connects to a host.
+ * Tests which configurations with hosts are planned and which are rejected. No test connects to a
+ * host.
  */
 final class HostKeysTest {
   private final List<String> notes = new ArrayList<>();

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests how a workload file is translated into keys, notes and errors.
- */
+/** Tests how a workload file is translated into keys, notes and errors. */
 final class WorkloadFileTest {
   private static final Path EXAMPLE = Path.of("src/main/resources/examples/workload.yaml");
 

@@ -7,7 +7,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the extraction of commands from pages. A command that is missed or truncated would silently escape the documentation checks.
+ * Tests the extraction of commands from pages. A command that is missed or truncated would silently
+ * escape the documentation checks.
  */
 final class DocumentedCommandTest {
   @Test

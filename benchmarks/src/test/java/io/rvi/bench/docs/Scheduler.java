@@ -64,7 +64,8 @@ record Scheduler(String zones, Map<Integer, JsonNode> placed) {
   }
 
   /**
-   * Whether a running pod's anti-affinity keeps a new pod off a node. Such a rule also applies to pods that are scheduled later.
+   * Whether a running pod's anti-affinity keeps a new pod off a node. Such a rule also applies to
+   * pods that are scheduled later.
    */
   private boolean repels(JsonNode running, int its, JsonNode pod, int node) {
     return rules(running, "podAntiAffinity").stream()

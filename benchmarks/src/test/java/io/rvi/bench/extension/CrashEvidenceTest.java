@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests whole runs of {@code tolerance} on two replicas, where theory predicts that one crash is tolerated.
+ * Tests whole runs of {@code tolerance} on two replicas, where theory predicts that one crash is
+ * tolerated.
  */
 @Tag("slow")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
@@ -45,9 +46,7 @@ final class CrashEvidenceTest {
     }
   }
 
-  /**
-   * Starts all runs at once, because they spend most of their time waiting.
-   */
+  /** Starts all runs at once, because they spend most of their time waiting. */
   @BeforeAll
   static void startRuns(@TempDir Path temp) throws IOException {
     start(temp, "sluggish", 0, "-P sluggish.memory.replication=in-sync -P resumeMax=3s");

@@ -37,9 +37,7 @@ import java.util.logging.Logger;
 final class EmbeddingApplication {
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
-  /**
-   * The timeouts that this test makes infinite. They never expire in a healthy cluster.
-   */
+  /** The timeouts that this test makes infinite. They never expire in a healthy cluster. */
   private static final Set<String> ENDLESS =
       Set.of(
           "start.timeout",

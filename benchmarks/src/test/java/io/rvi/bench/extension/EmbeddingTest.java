@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that an application can run a cluster on every kind of address and with infinite timeouts, and that doing so leaves the JVM's global state unchanged. The application runs in a new JVM, because libraries change global state only on first use.
+ * Checks that an application can run a cluster on every kind of address and with infinite timeouts,
+ * and that doing so leaves the JVM's global state unchanged. The application runs in a new JVM,
+ * because libraries change global state only on first use.
  */
 @Tag("slow")
 final class EmbeddingTest {

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that one package and one registration are enough to make an experiment available in every command.
+ * Checks that one package and one registration are enough to make an experiment available in every
+ * command.
  */
 @Tag("slow")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)

@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Tests backends that the harness, its nodes and JMH can load only through {@code backendPath}.
- */
+/** Tests backends that the harness, its nodes and JMH can load only through {@code backendPath}. */
 @Tag("slow")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class OutsideBackendTest {

@@ -29,9 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * In-memory backends that declare ISR replication. Each deviates from that protocol in one way.
- */
+/** In-memory backends that declare ISR replication. Each deviates from that protocol in one way. */
 public final class RecoveringBackends {
   static final Duration RECOVERY = Duration.ofSeconds(10);
 
@@ -59,7 +57,8 @@ public final class RecoveringBackends {
   }
 
   /**
-   * Keeps the in-memory backend's default of majority replication, and so tolerates fewer crashes than it declares.
+   * Keeps the in-memory backend's default of majority replication, and so tolerates fewer crashes
+   * than it declares.
    */
   public static final class Boastful extends InMemory {
     @Override
@@ -68,9 +67,7 @@ public final class RecoveringBackends {
     }
   }
 
-  /**
-   * Drops every fiftieth append, and acknowledges it with the result of the previous append.
-   */
+  /** Drops every fiftieth append, and acknowledges it with the result of the previous append. */
   public static final class Forgetful extends InMemory {
     @Override
     public String name() {

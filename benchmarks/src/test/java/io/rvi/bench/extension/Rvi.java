@@ -63,7 +63,8 @@ record Rvi(Path directory, List<Path> extraClassPath) {
   }
 
   /**
-   * Builds a jar that registers the providers for a service. The jar contains all classes that share their top-level class with the providers.
+   * Builds a jar that registers the providers for a service. The jar contains all classes that
+   * share their top-level class with the providers.
    */
   static Path jar(Path file, Class<?> service, Class<?>... providers) throws IOException {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {

@@ -45,7 +45,8 @@ class CatchUpTest {
   private static final int IN_FLIGHT = 512;
 
   /**
-   * The number of appends that the steady load starts at once. Waking the sender for each append would take a whole CPU from the cluster.
+   * The number of appends that the steady load starts at once. Waking the sender for each append
+   * would take a whole CPU from the cluster.
    */
   private static final int GROUP = 64;
 
@@ -96,9 +97,11 @@ class CatchUpTest {
    *
    * @param saturatedPerSecond the saturation rate of 1 KiB appends with all replicas up
    * @param missedMiB the payload that the follower lacked when it returned
-   * @param caughtUpMiBps the rate at which it fetched payload, from its first new record until it had caught up
+   * @param caughtUpMiBps the rate at which it fetched payload, from its first new record until it
+   *     had caught up
    * @param copiedMiBps the rate of a file copy under the same load
-   * @param aloneRate the share of scheduled appends that committed before the follower returned; they are scheduled at half of the saturation rate
+   * @param aloneRate the share of scheduled appends that committed before the follower returned;
+   *     they are scheduled at half of the saturation rate
    * @param keptRate the share of scheduled appends that committed while the follower caught up
    */
   private record Result(
@@ -241,9 +244,7 @@ class CatchUpTest {
     return cluster.describe(TOPIC).orElseThrow().partitions().get(0);
   }
 
-  /**
-   * Waits until a replica's log end offset is above the given offset, and returns it.
-   */
+  /** Waits until a replica's log end offset is above the given offset, and returns it. */
   private static long awaitEnd(Cluster cluster, NodeId node, long above) throws Exception {
     long[] end = {0};
     Waits.until(

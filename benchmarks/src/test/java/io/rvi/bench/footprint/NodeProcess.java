@@ -28,7 +28,8 @@ record NodeProcess(long pid) {
   }
 
   /**
-   * Returns the process's resident memory in MiB: heap, direct buffers, code, stacks and the JVM's internal data.
+   * Returns the process's resident memory in MiB: heap, direct buffers, code, stacks and the JVM's
+   * internal data.
    */
   long residentMiB() throws IOException {
     for (String line : Files.readAllLines(proc("status"))) {
@@ -40,7 +41,8 @@ record NodeProcess(long pid) {
   }
 
   /**
-   * Runs a full garbage collection in the node's JVM, and returns the size of the objects that remain.
+   * Runs a full garbage collection in the node's JVM, and returns the size of the objects that
+   * remain.
    */
   long liveHeapBytes() throws IOException, InterruptedException {
     Process jcmd =
@@ -59,9 +61,7 @@ record NodeProcess(long pid) {
     return Long.parseLong(total.group(1));
   }
 
-  /**
-   * Returns the number of sockets that the process has open.
-   */
+  /** Returns the number of sockets that the process has open. */
   long sockets() throws IOException {
     try (Stream<Path> files = Files.list(proc("fd"))) {
       List<Path> open = files.toList();

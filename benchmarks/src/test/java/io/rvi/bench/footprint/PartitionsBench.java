@@ -33,6 +33,7 @@ import org.HdrHistogram.Histogram;
 
 /**
  * Measures the cost of many partitions on three nodes, with 1 KiB records appended round robin.
+ *
  * <p>Arguments: {@code throughput|failover BACKEND PARTITIONS WARMUP_S DIRECTORY [key=value...]}.
  */
 final class PartitionsBench {
@@ -73,7 +74,8 @@ final class PartitionsBench {
   }
 
   /**
-   * Warms up the nodes. Each node leads one partition, so that all of them compile the leader's code.
+   * Warms up the nodes. Each node leads one partition, so that all of them compile the leader's
+   * code.
    */
   private void warmUp() throws Exception {
     List<ReplicatedLog> topic = create("warm", NODES);
@@ -115,7 +117,8 @@ final class PartitionsBench {
   }
 
   /**
-   * Compares the throughput of many partitions with that of one. The single partition is measured first, because the large topic's heartbeats would lower its throughput.
+   * Compares the throughput of many partitions with that of one. The single partition is measured
+   * first, because the large topic's heartbeats would lower its throughput.
    */
   private void throughput(int partitions) throws Exception {
     warmUp();
@@ -190,7 +193,8 @@ final class PartitionsBench {
   }
 
   private void printIdleCpu() throws InterruptedException, IOException {
-    TimeUnit.SECONDS.sleep(WINDOW.toSeconds()); // Let the timers and fsyncs of the previous load finish first.
+    TimeUnit.SECONDS.sleep(
+        WINDOW.toSeconds()); // Let the timers and fsyncs of the previous load finish first.
     long beforeNanos = cpuNanos();
     long compilerNanos = compilerNanos();
     long startNanos = System.nanoTime();

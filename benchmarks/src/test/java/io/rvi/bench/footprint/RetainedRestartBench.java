@@ -12,7 +12,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Measures the time from restarting a killed node to its first acknowledgement, with retention enabled. It measures once after RECORDS records of 1 KiB, and again after ten times as many. <p>Arguments: {@code DIRECTORY RECORDS RETENTION BACKEND[,key=value]...}, such as {@code restart.tmp 300000 64MiB isr raft}. RECORDS should be enough to exceed the retention limit plus one segment.
+ * Measures the time from restarting a killed node to its first acknowledgement, with retention
+ * enabled. It measures once after RECORDS records of 1 KiB, and again after ten times as many.
+ *
+ * <p>Arguments: {@code DIRECTORY RECORDS RETENTION BACKEND[,key=value]...}, such as {@code
+ * restart.tmp 300000 64MiB isr raft}. RECORDS should be enough to exceed the retention limit plus
+ * one segment.
  */
 final class RetainedRestartBench {
   private static final Payloads RECORDS = new Payloads(1_024, 1);
@@ -20,7 +25,8 @@ final class RetainedRestartBench {
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
   /**
-   * How long to wait for retention. The size limit does not delete records that are younger than twice the request deadline, and it is enforced by a timer.
+   * How long to wait for retention. The size limit does not delete records that are younger than
+   * twice the request deadline, and it is enforced by a timer.
    */
   private static final Duration SETTLING = DEADLINE.multipliedBy(2).plusSeconds(3);
 

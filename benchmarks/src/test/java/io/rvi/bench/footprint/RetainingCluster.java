@@ -86,9 +86,7 @@ record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
         : Arrays.stream(children).mapToLong(RetainingCluster::size).sum();
   }
 
-  /**
-   * Returns the largest live heap of any node. Each node pauses for a full collection.
-   */
+  /** Returns the largest live heap of any node. Each node pauses for a full collection. */
   long liveHeapBytes() throws Exception {
     long most = 0;
     for (NodeId node : cluster.nodes()) {

@@ -48,14 +48,16 @@ final class SideBySideBench {
       new WarmUpLimits(Duration.ZERO, Duration.ofMinutes(5));
 
   /**
-   * The number of initial rounds that are not counted. A different load reaches new code, which is compiled during these rounds.
+   * The number of initial rounds that are not counted. A different load reaches new code, which is
+   * compiled during these rounds.
    */
   private static final int UNCOUNTED_ROUNDS = 3;
 
   private static final Payloads RECORDS = new Payloads(1_024, 1);
 
   /**
-   * One cluster with two topics. One topic is replicated on all three nodes, and the other has a single replica on the first topic's leader.
+   * One cluster with two topics. One topic is replicated on all three nodes, and the other has a
+   * single replica on the first topic's leader.
    */
   private record Subject(String name, LogClient client, Operation three, Operation one) {}
 
@@ -166,9 +168,7 @@ final class SideBySideBench {
     return perSecond;
   }
 
-  /**
-   * Flushes dirty pages, because write-back from one cluster would throttle the next.
-   */
+  /** Flushes dirty pages, because write-back from one cluster would throttle the next. */
   private static void sync() throws Exception {
     new ProcessBuilder("sync").start().waitFor(1, TimeUnit.MINUTES);
   }

@@ -21,9 +21,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Shows whether heap use, disk use and latency stay level under retention. All backends run at the same time, each on three node processes with the default heap. Each gets an open loop of 10,000 records a second, with 100-byte records and without fsync. Heap and disk use are the maximum over the nodes.
- * <p>Arguments: {@code DIRECTORY LENGTH PERIOD RETENTION BACKEND[,key=value]...}, such as {@code soak.tmp 30min 5min 64MiB isr raft}. The exit code is 1 if a check fails.
- * <p>Measuring a heap takes a full collection. Appends that overlap one, or follow it closely, are counted but not timed.
+ * Shows whether heap use, disk use and latency stay level under retention. All backends run at the
+ * same time, each on three node processes with the default heap. Each gets an open loop of 10,000
+ * records a second, with 100-byte records and without fsync. Heap and disk use are the maximum over
+ * the nodes.
+ *
+ * <p>Arguments: {@code DIRECTORY LENGTH PERIOD RETENTION BACKEND[,key=value]...}, such as {@code
+ * soak.tmp 30min 5min 64MiB isr raft}. The exit code is 1 if a check fails.
+ *
+ * <p>Measuring a heap takes a full collection. Appends that overlap one, or follow it closely, are
+ * counted but not timed.
  */
 final class SoakBench {
   private static final int NODES = 3;
@@ -35,17 +42,17 @@ final class SoakBench {
   private static final long DISK_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /**
-   * The number of warm-up records. They are sent in a closed loop, because cold JVMs would fall behind a fixed rate and refuse appends.
+   * The number of warm-up records. They are sent in a closed loop, because cold JVMs would fall
+   * behind a fixed rate and refuse appends.
    */
   private static final int WARM_UP_RECORDS = 100_000;
 
-  /**
-   * How long appends stay untimed after a full collection, so that its backlog can drain.
-   */
+  /** How long appends stay untimed after a full collection, so that its backlog can drain. */
   private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * Settings that keep the leader in place. A full collection must not cause a failover, and a new leader would run code that is not compiled yet.
+   * Settings that keep the leader in place. A full collection must not cause a failover, and a new
+   * leader would run code that is not compiled yet.
    */
   private static final Map<String, String> CALM =
       Map.of("failureDetection", "3s", "leader.imbalance.check.interval", "0ms");
@@ -58,7 +65,8 @@ final class SoakBench {
   private final long startNs = System.nanoTime();
 
   /**
-   * An append is timed only if it was due at this time or later. While heaps are being sampled, this time is in the future.
+   * An append is timed only if it was due at this time or later. While heaps are being sampled,
+   * this time is in the future.
    */
   private volatile long undisturbedFromNs;
 
@@ -140,7 +148,8 @@ final class SoakBench {
   }
 
   /**
-   * Sends appends at a fixed rate. This does not use {@code OpenLoop}, which keeps the times of every append and could therefore run for only a few minutes at this rate.
+   * Sends appends at a fixed rate. This does not use {@code OpenLoop}, which keeps the times of
+   * every append and could therefore run for only a few minutes at this rate.
    */
   private void send(Subject subject) {
     AtomicBoolean hasFailed = new AtomicBoolean();
@@ -169,7 +178,8 @@ final class SoakBench {
                     room.release();
                   });
     }
-    room.acquireUninterruptibly(IN_FLIGHT_MAX); // This wait is bounded, because every append ends by its deadline.
+    room.acquireUninterruptibly(
+        IN_FLIGHT_MAX); // This wait is bounded, because every append ends by its deadline.
   }
 
   private void sampleDisks() {
@@ -181,7 +191,8 @@ final class SoakBench {
   }
 
   /**
-   * Samples the heaps during one period. Each sample is taken at a random time within its part of the period, so that the samples cannot stay in phase with a sawtooth in heap use.
+   * Samples the heaps during one period. Each sample is taken at a random time within its part of
+   * the period, so that the samples cannot stay in phase with a sawtooth in heap use.
    */
   private void sampleHeaps(int period, SplittableRandom random) throws Exception {
     long samples = Math.max(1, Math.min(HEAP_SAMPLES_MAX, periodNs / HEAP_EVERY_MIN_NS));
@@ -203,9 +214,7 @@ final class SoakBench {
     }
   }
 
-  /**
-   * Waits until the given time, and returns false if the thread is interrupted.
-   */
+  /** Waits until the given time, and returns false if the thread is interrupted. */
   private boolean awaitTime(long dueNs) {
     while (elapsedNs() < dueNs && !Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(dueNs - elapsedNs());

@@ -71,14 +71,16 @@ final class SoakPeriod {
   }
 
   /**
-   * Returns the mean heap use. There are too few samples to catch the peak of the heap's sawtooth pattern.
+   * Returns the mean heap use. There are too few samples to catch the peak of the heap's sawtooth
+   * pattern.
    */
   private synchronized double heapMiB() {
     return heap.getAverage() / MIB;
   }
 
   /**
-   * Returns the peak disk use. A period covers only a few cycles of the disk's sawtooth pattern, so the mean would depend on where the period begins.
+   * Returns the peak disk use. A period covers only a few cycles of the disk's sawtooth pattern, so
+   * the mean would depend on where the period begins.
    */
   private synchronized double diskMiB() {
     return disk.getMax() / MIB;
@@ -99,7 +101,8 @@ final class SoakPeriod {
   }
 
   /**
-   * Compares the later periods with the second period. The first period is ignored, because it fills the log and warms up the JVMs.
+   * Compares the later periods with the second period. The first period is ignored, because it
+   * fills the log and warms up the JVMs.
    *
    * @param due the number of appends that were due in all periods
    */

@@ -7,9 +7,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the checks that run at the end of a soak.
- */
+/** Tests the checks that run at the end of a soak. */
 final class SoakPeriodTest {
   @ParameterizedTest
   @CsvSource({

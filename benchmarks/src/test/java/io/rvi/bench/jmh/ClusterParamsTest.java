@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that a fork's messages, which end up in a bundle's JMH log, reveal no host name.
- */
+/** Checks that a fork's messages, which end up in a bundle's JMH log, reveal no host name. */
 final class ClusterParamsTest {
   @Test
   void shouldGiveOnlyTheNeutralNameOfAnUnusableHost() {

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that each configuration key either has the same effect on a JMH command as on {@code rvi run}, or is reported as not having it.
+ * Checks that each configuration key either has the same effect on a JMH command as on {@code rvi
+ * run}, or is reported as not having it.
  */
 final class ConfiguredJmhTest {
   /** Values to try for a key. Each type of key accepts at least one of them. */
@@ -61,9 +62,7 @@ final class ConfiguredJmhTest {
 
   @TempDir private Path directory;
 
-  /**
-   * A checked command line, with the warnings that rvi gives for it.
-   */
+  /** A checked command line, with the warnings that rvi gives for it. */
   private record Asked(JmhOptions options, Selection selection, List<String> warnings) {
     List<Combination> combinations() {
       return Combinations.of(options, selection);
@@ -73,9 +72,7 @@ final class ConfiguredJmhTest {
       return String.join(" ", new GivenOptions(options, null).arguments());
     }
 
-    /**
-     * Returns everything that determines what the forks do and where they write.
-     */
+    /** Returns everything that determines what the forks do and where they write. */
     List<Object> effect() {
       return List.of(
           combinations(),
@@ -109,9 +106,7 @@ final class ConfiguredJmhTest {
     assertPassedOrReported(keys, benchmark);
   }
 
-  /**
-   * Tests only one benchmark, because all of them take these keys through the same parameter.
-   */
+  /** Tests only one benchmark, because all of them take these keys through the same parameter. */
   @Test
   void shouldPassEachKeyOfABackendToJmhOrReportIt() throws Exception {
     Map<String, Setting<?>> keys = new LinkedHashMap<>();
@@ -146,9 +141,7 @@ final class ConfiguredJmhTest {
     assertThat(ignored).as("keys that were ignored silently").isEmpty();
   }
 
-  /**
-   * Returns the command with the key set to the first valid candidate that is not its default.
-   */
+  /** Returns the command with the key set to the first valid candidate that is not its default. */
   private Optional<Asked> change(String key, Setting<?> setting, String benchmark)
       throws Exception {
     List<String> values = WORDS.containsKey(key) ? List.of(WORDS.get(key)) : CANDIDATES;
@@ -265,7 +258,8 @@ final class ConfiguredJmhTest {
   }
 
   /**
-   * Builds and checks a command with a configuration file. Semicolons separate the lines of {@code yaml}.
+   * Builds and checks a command with a configuration file. Semicolons separate the lines of {@code
+   * yaml}.
    */
   private Asked ask(String yaml, String line) throws Exception {
     Path file = Files.writeString(directory.resolve("run.yaml"), yaml.replace(';', '\n'));

@@ -8,9 +8,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs one iteration of the benchmark in the same way as JMH does.
- */
+/** Runs one iteration of the benchmark in the same way as JMH does. */
 final class FailoverTest {
   @TempDir private Path directory;
 

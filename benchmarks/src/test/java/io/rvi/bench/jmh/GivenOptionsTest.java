@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Checks where a bundle records each of JMH's options.
- */
+/** Checks where a bundle records each of JMH's options. */
 final class GivenOptionsTest {
 
   @ParameterizedTest

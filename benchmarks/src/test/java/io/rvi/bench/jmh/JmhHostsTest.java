@@ -9,9 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Checks which hosts the launcher and the forks would connect to. No test opens a connection.
- */
+/** Checks which hosts the launcher and the forks would connect to. No test opens a connection. */
 final class JmhHostsTest {
   @ParameterizedTest
   @CsvSource({"AppendLatency, raft, abc", "AppendLatency, isr, abcd", "Failover, isr, abcdef"})

@@ -30,9 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks what a JMH command determines before its first fork.
- */
+/** Checks what a JMH command determines before its first fork. */
 final class JmhSetupTest {
 
   @TempDir private Path temp;

@@ -38,9 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailedFsyncTest {
   private static final int RECORD_BYTES = 65_536;
 
-  /**
-   * Enough appends to exceed the space that any backend preallocates on disk.
-   */
+  /** Enough appends to exceed the space that any backend preallocates on disk. */
   private static final int APPENDS_MAX = 2_000;
 
   @TempDir Path directory;

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Shows what an acknowledgement waits for, by stalling the disk of all nodes at once: the page cache still accepts writes, but no fsync returns. A frozen file system would block writes too, so the test freezes the outer file system that holds the image of the nodes' file system.
+ * Shows what an acknowledgement waits for, by stalling the disk of all nodes at once: the page
+ * cache still accepts writes, but no fsync returns. A frozen file system would block writes too, so
+ * the test freezes the outer file system that holds the image of the nodes' file system.
  */
 @Tag("clusters")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Runs two clusters in the same set of JVMs.
- */
+/** Runs two clusters in the same set of JVMs. */
 @Tag("slow")
 final class GuestClusterTest {
   @TempDir private Path directory;

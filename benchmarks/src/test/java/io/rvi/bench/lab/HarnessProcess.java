@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A harness in its own process, for tests of what happens when a harness dies. It starts a cluster of two nodes, pauses the second, prints the pids of its children and waits until its input ends.
+ * A harness in its own process, for tests of what happens when a harness dies. It starts a cluster
+ * of two nodes, pauses the second, prints the pids of its children and waits until its input ends.
  */
 final class HarnessProcess {
   private HarnessProcess() {}
@@ -40,9 +41,7 @@ final class HarnessProcess {
     lab.close();
   }
 
-  /**
-   * Starts a harness process and waits until it is ready.
-   */
+  /** Starts a harness process and waits until it is ready. */
   static Started start(Path base, Volumes volumes) throws IOException {
     return start(base, volumes, "stub");
   }
@@ -72,8 +71,6 @@ final class HarnessProcess {
     return new Started(process, children);
   }
 
-  /**
-   * A running harness and the pids of its children.
-   */
+  /** A running harness and the pids of its children. */
   record Started(Process process, List<Long> children) {}
 }

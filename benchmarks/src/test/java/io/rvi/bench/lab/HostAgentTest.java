@@ -13,9 +13,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the agent in its own process, started in the same way as by ssh.
- */
+/** Runs the agent in its own process, started in the same way as by ssh. */
 @EnabledOnOs(OS.LINUX)
 final class HostAgentTest {
   @TempDir private Path temp;

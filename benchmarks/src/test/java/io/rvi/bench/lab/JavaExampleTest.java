@@ -69,7 +69,8 @@ final class JavaExampleTest {
   }
 
   /**
-   * Runs the benchmark from its source. {@code .ci/install library} builds it with its {@code pom.xml}.
+   * Runs the benchmark from its source. {@code .ci/install library} builds it with its {@code
+   * pom.xml}.
    */
   @Test
   void shouldRunTheBenchmarkOfTheGuide() throws Exception {
@@ -124,7 +125,8 @@ final class JavaExampleTest {
   }
 
   /**
-   * The example must set the Surefire version, because the default in Maven 3.8 finds no JUnit Jupiter tests and still reports success.
+   * The example must set the Surefire version, because the default in Maven 3.8 finds no JUnit
+   * Jupiter tests and still reports success.
    */
   @Test
   void shouldRunTheContractSuiteWithTheToolsOfThisBuild() throws Exception {

@@ -14,9 +14,7 @@ import io.rvi.spi.Settings;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * These tests start no broker, because a client can be created without its cluster.
- */
+/** These tests start no broker, because a client can be created without its cluster. */
 final class KafkaObserverTest {
   private final LogBackend kafka = Lab.backend("kafka");
   private final Settings shortDeadline =

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that etcd servers end when their harness is killed. Unlike our nodes, an etcd server does not watch its standard input, and a paused server could not do so anyway.
+ * Checks that etcd servers end when their harness is killed. Unlike our nodes, an etcd server does
+ * not watch its standard input, and a paused server could not do so anyway.
  */
 @Tag("clusters")
 @Timeout(300)

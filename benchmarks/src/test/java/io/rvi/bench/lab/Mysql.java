@@ -5,14 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/**
- * A JUnit condition for tests that need a MySQL server.
- */
+/** A JUnit condition for tests that need a MySQL server. */
 final class Mysql {
   private Mysql() {}
 
   /**
-   * Whether mysqld is on the PATH. This does not use the backend's own lookup, because a bug in that lookup must not cause the backend's tests to be skipped.
+   * Whether mysqld is on the PATH. This does not use the backend's own lookup, because a bug in
+   * that lookup must not cause the backend's tests to be skipped.
    */
   static boolean isInstalled() {
     return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))

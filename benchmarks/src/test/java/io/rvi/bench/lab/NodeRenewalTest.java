@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests starting new nodes in the JVMs of the previous nodes.
- */
+/** Tests starting new nodes in the JVMs of the previous nodes. */
 @Tag("slow")
 final class NodeRenewalTest {
   private static final Map<String, String> PATIENT = Map.of("failureDetection", "3s");

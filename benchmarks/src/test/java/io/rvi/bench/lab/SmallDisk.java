@@ -11,9 +11,7 @@ import java.util.Optional;
 
 /** A file system of 100 MiB, for tests outside this package. */
 public record SmallDisk(LoopVolume volume) implements AutoCloseable {
-  /**
-   * Mounts a small disk, or skips the test if mounting is not allowed.
-   */
+  /** Mounts a small disk, or skips the test if mounting is not allowed. */
   public static SmallDisk in(Path directory) throws IOException {
     Optional<String> unavailable = LoopVolume.unavailable(directory);
     assumeTrue(unavailable.isEmpty(), () -> unavailable.orElse(""));
@@ -21,7 +19,8 @@ public record SmallDisk(LoopVolume volume) implements AutoCloseable {
   }
 
   /**
-   * Unmounts the disk, and fails if files were left open. They are listed first, because a garbage collection could close them while the unmount is retried.
+   * Unmounts the disk, and fails if files were left open. They are listed first, because a garbage
+   * collection could close them while the unmount is retried.
    */
   @Override
   public void close() throws IOException {

@@ -22,7 +22,8 @@ record StackedVolume(LoopVolume below, LoopVolume disk) implements AutoCloseable
   }
 
   /**
-   * Creates a volume without a journal, so that failed writes are lost but the file system keeps working.
+   * Creates a volume without a journal, so that failed writes are lost but the file system keeps
+   * working.
    */
   static StackedVolume withoutJournal(Path directory) throws IOException {
     StackedVolume volumes = create(directory);

@@ -23,21 +23,13 @@ import java.util.Set;
 public final class StubBackend implements LogBackend {
   /** How a node starts. */
   enum Mode {
-    /**
-     * The node starts normally.
-     */
+    /** The node starts normally. */
     FINE,
-    /**
-     * The node throws a StartException.
-     */
+    /** The node throws a StartException. */
     REFUSE,
-    /**
-     * The node's process exits before it is ready.
-     */
+    /** The node's process exits before it is ready. */
     DIE,
-    /**
-     * The node prints to standard output while it starts.
-     */
+    /** The node prints to standard output while it starts. */
     CHATTER
   }
 

@@ -26,12 +26,12 @@ import java.util.Objects;
  * A node that answers each request line with one line. The requests are:
  *
  * <ul>
- * <li>{@code echo X} returns X.
- * <li>{@code relay N X} returns node N's answer to {@code echo X}.
- * <li>{@code write X} returns {@code ok} once X is in the node's file.
- * <li>{@code sync X} returns {@code ok} once X is also on disk.
- * <li>{@code file} returns the contents of the node's file.
- * <li>{@code services} returns the node's connect string.
+ *   <li>{@code echo X} returns X.
+ *   <li>{@code relay N X} returns node N's answer to {@code echo X}.
+ *   <li>{@code write X} returns {@code ok} once X is in the node's file.
+ *   <li>{@code sync X} returns {@code ok} once X is also on disk.
+ *   <li>{@code file} returns the contents of the node's file.
+ *   <li>{@code services} returns the node's connect string.
  * </ul>
  */
 final class StubNode implements LogNode {

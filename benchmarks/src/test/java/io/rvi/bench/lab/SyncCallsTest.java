@@ -33,7 +33,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that a flush class causes the same sync calls on every backend that supports it. {@link FlushClassesTest} shows what an acknowledgement waits for, but cannot detect an fsync that nothing waits for.
+ * Checks that a flush class causes the same sync calls on every backend that supports it. {@link
+ * FlushClassesTest} shows what an acknowledgement waits for, but cannot detect an fsync that
+ * nothing waits for.
  */
 @Tag("clusters")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -45,7 +47,8 @@ final class SyncCallsTest {
   private static final String RECORD = "a record of SyncCallsTest";
 
   /**
-   * How much of a file is searched: everything that a test writes, but not all the space that a backend preallocates.
+   * How much of a file is searched: everything that a test writes, but not all the space that a
+   * backend preallocates.
    */
   private static final int SEARCHED_BYTES = 1 << 20;
 
@@ -99,7 +102,8 @@ final class SyncCallsTest {
   }
 
   /**
-   * Appends records and returns the number of sync calls per file. The appends are sent one at a time, so that no two can share a sync before they are acknowledged.
+   * Appends records and returns the number of sync calls per file. The appends are sent one at a
+   * time, so that no two can share a sync before they are acknowledged.
    */
   private Map<Path, Long> syncsOfAppends(Cluster cluster) throws Exception {
     LogClient client = cluster.connect("client", Map.of());

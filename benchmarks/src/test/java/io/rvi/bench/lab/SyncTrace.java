@@ -24,9 +24,7 @@ final class SyncTrace implements AutoCloseable {
   private final Path messages;
   private final Process strace;
 
-  /**
-   * Starts strace, or skips the test if strace is not installed.
-   */
+  /** Starts strace, or skips the test if strace is not installed. */
   SyncTrace(Set<Long> pids, Path directory) {
     calls = directory.resolve("strace.calls");
     messages = directory.resolve("strace.messages");

@@ -23,14 +23,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that the backends raft and ratis are isolated from each other, although they share a class path.
+ * Checks that the backends raft and ratis are isolated from each other, although they share a class
+ * path.
  */
 final class UnmodifiedRatisTest {
   private static final Path RAFT = Path.of("../raft-impl/src/main");
   private static final ClassLoader SHARED = ClassLoader.getSystemClassLoader();
 
   /**
-   * Returns the class loader of a ratis client. No server is needed, because the client connects only on first use.
+   * Returns the class loader of a ratis client. No server is needed, because the client connects
+   * only on first use.
    */
   private static ClassLoader stockLoader() throws Exception {
     LogBackend backend = Lab.backend("ratis");

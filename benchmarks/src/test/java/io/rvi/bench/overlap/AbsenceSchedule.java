@@ -11,25 +11,26 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Generates, from a seed, a round in which one node is down for a long time and is then needed for a quorum.
+ * Generates, from a seed, a round in which one node is down for a long time and is then needed for
+ * a quorum.
  *
- * <p>Partitions 0 and 1 have no replica on that node. While the node is absent, the round plays short fault scenarios, called scenes. Each scene breaks one of the three replicas of those partitions and checks that the other two keep working. The broken node leads partition 0 and follows in partition 1, so that every scene tests both roles.
+ * <p>Partitions 0 and 1 have no replica on that node. While the node is absent, the round plays
+ * short fault scenarios, called scenes. Each scene breaks one of the three replicas of those
+ * partitions and checks that the other two keep working. The broken node leads partition 0 and
+ * follows in partition 1, so that every scene tests both roles.
  *
  * <p>One node, the witness, is never restarted, because that would reset its reconnect backoff.
  */
 final class AbsenceSchedule {
-  /**
-   * An absence follows the first round of {@link Schedule}, and then every fourth round.
-   */
+  /** An absence follows the first round of {@link Schedule}, and then every fourth round. */
   static final int ROUNDS_APART = 4;
 
-  /**
-   * Long enough for gRPC's default reconnect backoff to grow to about half a minute.
-   */
+  /** Long enough for gRPC's default reconnect backoff to grow to about half a minute. */
   static final int ABSENCE_SECONDS = 50;
 
   /**
-   * Long enough for every producer to append, so that an isolated leader gets entries that no other replica has.
+   * Long enough for every producer to append, so that an isolated leader gets entries that no other
+   * replica has.
    */
   private static final int APPENDS_MS = 400;
 
@@ -41,9 +42,7 @@ final class AbsenceSchedule {
   private final List<NodeId> restartable;
   private final List<NodeId> present;
 
-  /**
-   * Selects a variant of the scenes that are too long to play in both variants in every round.
-   */
+  /** Selects a variant of the scenes that are too long to play in both variants in every round. */
   private final boolean isEven;
 
   private AbsenceSchedule(long seed, int number, boolean zooKeeper) {
@@ -59,7 +58,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Returns the absences for a campaign with the given number of rounds. A longer campaign starts with the same absences as a shorter one.
+   * Returns the absences for a campaign with the given number of rounds. A longer campaign starts
+   * with the same absences as a shorter one.
    *
    * @param volumes whether the nodes have loop volumes; without them, disks do not fail
    */
@@ -100,7 +100,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Brings the absent node back and kills the leader of partition 2. That partition is left with the returned node and the witness, which was not its leader.
+   * Brings the absent node back and kills the leader of partition 2. That partition is left with
+   * the returned node and the witness, which was not its leader.
    */
   private void returnFrom(Fault.Absence absence, NodeId leader) {
     if (!isEven) {
@@ -132,7 +133,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Holds a cut and checks progress twice. The second check catches a node that starts to disturb the others only after its timeout has expired.
+   * Holds a cut and checks progress twice. The second check catches a node that starts to disturb
+   * the others only after its timeout has expired.
    */
   private void lasting(Fault.Cut cut) {
     check(inject(cut, 0));
@@ -142,7 +144,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Restarts a follower while the leader's outgoing connections are refused. The leader has the newest log and answers queries, but cannot request votes.
+   * Restarts a follower while the leader's outgoing connections are refused. The leader has the
+   * newest log and answers queries, but cannot request votes.
    */
   private void restartBesideRefusedLeader() {
     NodeId node = leader(present);
@@ -157,7 +160,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Restarts a follower while the leader's disk hangs. The leader has the newest log and answers queries, but cannot store a term.
+   * Restarts a follower while the leader's disk hangs. The leader has the newest log and answers
+   * queries, but cannot store a term.
    */
   private void restartBesideHungDisk() {
     NodeId node = leader(restartable);
@@ -171,7 +175,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Fills the leader's disk. The first check uses large records, because small ones could still fit into blocks that are already allocated.
+   * Fills the leader's disk. The first check uses large records, because small ones could still fit
+   * into blocks that are already allocated.
    */
   private void fullDisk() {
     Fault.FullDisk full = inject(new Fault.FullDisk(leader(restartable)), 0);
@@ -181,7 +186,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Makes the quorum depend on a node that has missed large records, and whose slow links take one to two seconds to deliver each record.
+   * Makes the quorum depend on a node that has missed large records, and whose slow links take one
+   * to two seconds to deliver each record.
    */
   private void slowLinks() {
     NodeId node = pick(present);
@@ -196,9 +202,7 @@ final class AbsenceSchedule {
     heal(slow);
   }
 
-  /**
-   * Restarts a node after a power loss, and stops it again before any peer has sent it records.
-   */
+  /** Restarts a node after a power loss, and stops it again before any peer has sent it records. */
   private void stopSoonAfterPowerLoss() {
     NodeId node = leader(restartable);
     Fault.PowerLoss loss = inject(new Fault.PowerLoss(node), 0);
@@ -212,7 +216,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Restarts a killed node and stops it again while it rejoins. As soon as the node is back, the quorum depends on it.
+   * Restarts a killed node and stops it again while it rejoins. As soon as the node is back, the
+   * quorum depends on it.
    */
   private void stopSoonAfterKill() {
     NodeId node = leader(restartable);
@@ -241,9 +246,7 @@ final class AbsenceSchedule {
     return pick(choices.stream().filter(choice -> !choice.equals(node)).toList());
   }
 
-  /**
-   * Returns the other nodes, plus ZooKeeper in half of the calls.
-   */
+  /** Returns the other nodes, plus ZooKeeper in half of the calls. */
   private List<Party> others(NodeId node) {
     List<Party> servers = new ArrayList<>(otherNodes(node));
     if (random.nextBoolean() && zooKeeper) {

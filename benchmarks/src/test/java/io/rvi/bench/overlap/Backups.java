@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 /**
  * Takes crash-consistent copies of data directories and restores them.
  *
- * <p>A copy includes the lock file, which is harmless because a lock ends with its process. ISR's boot token is outside the directory and is not changed, so the token does not let a node distinguish a rollback from a process crash.
+ * <p>A copy includes the lock file, which is harmless because a lock ends with its process. ISR's
+ * boot token is outside the directory and is not changed, so the token does not let a node
+ * distinguish a rollback from a process crash.
  */
 final class Backups {
   private final Cluster cluster;
@@ -46,7 +48,8 @@ final class Backups {
   }
 
   /**
-   * Copies a node's data directory. Returns false if a file changed during the copy, which a system call that was in flight when the node was paused can cause.
+   * Copies a node's data directory. Returns false if a file changed during the copy, which a system
+   * call that was in flight when the node was paused can cause.
    */
   private boolean copy(NodeId node) throws IOException {
     if (Files.exists(backup(node))) {
@@ -62,7 +65,8 @@ final class Backups {
   }
 
   /**
-   * Restores the backup of a node, which must be down, and returns whether any file changed. The backup is kept as evidence.
+   * Restores the backup of a node, which must be down, and returns whether any file changed. The
+   * backup is kept as evidence.
    */
   boolean restore(NodeId node) throws IOException {
     long changed = changedFiles(node);

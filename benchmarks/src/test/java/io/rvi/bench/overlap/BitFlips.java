@@ -22,11 +22,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Damages a record on a running leader, and requires the leader to report the damage and give up its leadership.
+ * Damages a record on a running leader, and requires the leader to report the damage and give up
+ * its leadership.
  */
 final class BitFlips {
   /**
-   * How many records the load's readers must be past the damaged record. This keeps them out of the damaged segment, because they treat a storage error as a bug.
+   * How many records the load's readers must be past the damaged record. This keeps them out of the
+   * damaged segment, because they treat a storage error as a bug.
    */
   private static final int READER_LEAD = 3 * Layout.SEGMENT_BYTES / Layout.RECORD_BYTES;
 
@@ -50,7 +52,8 @@ final class BitFlips {
   private record Target(long offset, ByteBuffer payload, Segments.Location location, int bit) {}
 
   /**
-   * Injects the bit flip. The cluster must have recovered from earlier faults. The node is left running on its damaged log.
+   * Injects the bit flip. The cluster must have recovered from earlier faults. The node is left
+   * running on its damaged log.
    */
   void inject(Fault.BitFlip flip) throws Exception {
     NodeId node = flip.node();
@@ -90,9 +93,7 @@ final class BitFlips {
     load.awaitProgress();
   }
 
-  /**
-   * Flips a bit of a random old record and returns that record, or empty if it is unsuitable.
-   */
+  /** Flips a bit of a random old record and returns that record, or empty if it is unsuitable. */
   private Optional<Target> damage(ReplicatedLog log, Path segments, Random random)
       throws Exception {
     long old = load.consumed(log.partition()) - READER_LEAD;
@@ -132,7 +133,9 @@ final class BitFlips {
   }
 
   /**
-   * Makes the node read the damaged record, and returns whether the node's status names the damaged file. A correct read result proves nothing: it may come from a cache that the load has not yet displaced, or from a preferred leader that has taken the partition back.
+   * Makes the node read the damaged record, and returns whether the node's status names the damaged
+   * file. A correct read result proves nothing: it may come from a cache that the load has not yet
+   * displaced, or from a preferred leader that has taken the partition back.
    */
   private boolean provoke(NodeId node, ReplicatedLog log, Target target) throws Exception {
     if (reports(node, target)) {
@@ -156,9 +159,7 @@ final class BitFlips {
         .contains(String.valueOf(target.location().file().getFileName()));
   }
 
-  /**
-   * Whether the log returns the record. The read may fail, but must never return wrong bytes.
-   */
+  /** Whether the log returns the record. The read may fail, but must never return wrong bytes. */
   private boolean serves(ReplicatedLog log, Target target) throws Exception {
     Optional<ByteBuffer> served = read(log, target.offset());
     served.ifPresent(

@@ -30,17 +30,20 @@ import java.util.stream.Stream;
  */
 final class Campaign {
   /**
-   * The minimum number of successful requests per client and fault. An undisturbed reader completes two or more requests per fault.
+   * The minimum number of successful requests per client and fault. An undisturbed reader completes
+   * two or more requests per fault.
    */
   private static final double SUCCESSES_MIN = 0.25;
 
   /**
-   * The minimum share of transfers and reassignments that must complete. The others may be superseded, or may time out during an outage.
+   * The minimum share of transfers and reassignments that must complete. The others may be
+   * superseded, or may time out during an outage.
    */
   private static final double COMPLETED_MOVES_MIN = 0.1;
 
   /**
-   * The minimum share of rollbacks that must change a file. A node without a replica may have written nothing since its backup.
+   * The minimum share of rollbacks that must change a file. A node without a replica may have
+   * written nothing since its backup.
    */
   private static final double EFFECTIVE_ROLLBACKS_MIN = 0.5;
 
@@ -84,10 +87,13 @@ final class Campaign {
   }
 
   /**
-   * Runs a campaign and returns its summary. The directory is deleted on success, and holds the evidence after a failure.
+   * Runs a campaign and returns its summary. The directory is deleted on success, and holds the
+   * evidence after a failure.
    *
-   * @param rollbacks the steps from {@link RollbackSchedule}, which run first, while backups are small
-   * @param absences the rounds from {@link AbsenceSchedule}; absence n follows round n * {@link AbsenceSchedule#ROUNDS_APART}
+   * @param rollbacks the steps from {@link RollbackSchedule}, which run first, while backups are
+   *     small
+   * @param absences the rounds from {@link AbsenceSchedule}; absence n follows round n * {@link
+   *     AbsenceSchedule#ROUNDS_APART}
    */
   static List<String> run(
       ClusterSpec spec,
@@ -154,15 +160,14 @@ final class Campaign {
   }
 
   /**
-   * Whether to play an extra round. In a short campaign, outages can make every leadership transfer fail. In that case the rounds are repeated, at most once.
+   * Whether to play an extra round. In a short campaign, outages can make every leadership transfer
+   * fail. In that case the rounds are repeated, at most once.
    */
   private boolean needsAnother(int played) {
     return played < 2 * rounds.size() && moves.awaitTransfers() == 0;
   }
 
-  /**
-   * Plays one round. At least one outage is active from its first step to its last.
-   */
+  /** Plays one round. At least one outage is active from its first step to its last. */
   private void play(List<Step> round, Outages outages, Load load) throws Exception {
     for (int index = 0; index < round.size(); index++) {
       Step step = round.get(index);
@@ -183,7 +188,8 @@ final class Campaign {
   }
 
   /**
-   * Plays rollback or absence scenes. Their requests and moves do not count towards the minimums that the ordinary rounds must reach.
+   * Plays rollback or absence scenes. Their requests and moves do not count towards the minimums
+   * that the ordinary rounds must reach.
    */
   private void playScenes(List<Step> round, Outages outages, Load load) throws Exception {
     // Wait for earlier moves, because a late one would undo this round's replica placement.
@@ -269,7 +275,8 @@ final class Campaign {
   }
 
   /**
-   * Waits until the cluster has fully recovered. This ensures that it can survive the next storage fault, and that a later restart cannot hide a stuck replica.
+   * Waits until the cluster has fully recovered. This ensures that it can survive the next storage
+   * fault, and that a later restart cannot hide a stuck replica.
    */
   private void awaitRecovery(Load load) throws Exception {
     load.awaitProgress();
@@ -338,9 +345,7 @@ final class Campaign {
         .isGreaterThanOrEqualTo((long) Math.ceil(perFault * faults));
   }
 
-  /**
-   * Saves the nodes' logs and data, because closing the cluster deletes them.
-   */
+  /** Saves the nodes' logs and data, because closing the cluster deletes them. */
   private void keepEvidence(Throwable failure) {
     try {
       for (NodeId node : cluster.nodes()) {

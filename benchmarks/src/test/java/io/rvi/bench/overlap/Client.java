@@ -49,9 +49,7 @@ final class Client {
     }
   }
 
-  /**
-   * Records whether a disk is full. Storage errors are tolerated only while that is the case.
-   */
+  /** Records whether a disk is full. Storage errors are tolerated only while that is the case. */
   synchronized void diskIsFull(boolean isFull) {
     diskIsFull = isFull;
   }
@@ -71,7 +69,8 @@ final class Client {
   }
 
   /**
-   * Returns the number of successful requests that were both sent and completed since {@link #startPhase}.
+   * Returns the number of successful requests that were both sent and completed since {@link
+   * #startPhase}.
    */
   synchronized long successesInPhase() {
     return successesInPhase;

@@ -18,9 +18,7 @@ final class Directories {
     Files.createDirectory(root);
   }
 
-  /**
-   * Copies a directory tree. The target must not exist.
-   */
+  /** Copies a directory tree. The target must not exist. */
   static void copy(Path source, Path target) throws IOException {
     try (Stream<Path> tree = Files.walk(source)) {
       for (Path path : tree.toList()) {

@@ -47,9 +47,7 @@ sealed interface Fault {
   /** SIGKILL, healed by a restart no sooner than {@code seconds} later. */
   record Absence(NodeId node, int seconds) implements NodeOutage {}
 
-  /**
-   * The node's disk is full. Healed as the manual describes: by freeing space and restarting.
-   */
+  /** The node's disk is full. Healed as the manual describes: by freeing space and restarting. */
   record FullDisk(NodeId node) implements DiskOutage {}
 
   /** Writes and syncs hang. The node must recover without a restart. */
@@ -65,14 +63,16 @@ sealed interface Fault {
   record Wipe(NodeId node) implements StorageFault {}
 
   /**
-   * SIGKILL, after which the data directory is restored from its {@link Step.Backup}. Healed by a restart.
+   * SIGKILL, after which the data directory is restored from its {@link Step.Backup}. Healed by a
+   * restart.
    *
    * @param leading whether the node is first made a leader, unless it already is one
    */
   record Rollback(NodeId node, boolean leading) implements StorageFault {}
 
   /**
-   * A flipped bit in an old record of a partition that the node leads. Once the node has given up its leadership, it is taken down for repair. A restart completes the repair.
+   * A flipped bit in an old record of a partition that the node leads. Once the node has given up
+   * its leadership, it is taken down for repair. A restart completes the repair.
    *
    * @param seed selects the record and the bit
    */
@@ -117,8 +117,6 @@ sealed interface Fault {
   /** Transfers leadership to the follower with the given index. */
   record Transfer(int partition, int follower) implements Fault {}
 
-  /**
-   * Moves the replica with the given index to the node that has no replica of the partition.
-   */
+  /** Moves the replica with the given index to the node that has no replica of the partition. */
   record Reassign(int partition, int replica) implements Fault {}
 }

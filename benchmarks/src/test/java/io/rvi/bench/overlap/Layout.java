@@ -11,21 +11,18 @@ final class Layout {
   static final int PARTITIONS = 4;
   static final int REPLICAS = 3;
 
-  /**
-   * The segment size is small, so that one round leaves many closed segments.
-   */
+  /** The segment size is small, so that one round leaves many closed segments. */
   static final int SEGMENT_BYTES = 4 << 10;
 
   static final int RECORD_BYTES = 128;
 
   /**
-   * Large enough that a record needs new blocks on a full disk, and takes longer than the failure detection time to cross a slow link.
+   * Large enough that a record needs new blocks on a full disk, and takes longer than the failure
+   * detection time to cross a slow link.
    */
   static final int LARGE_RECORD_BYTES = 512 << 10;
 
-  /**
-   * There is one node more than there are replicas, so that a reassignment has a target.
-   */
+  /** There is one node more than there are replicas, so that a reassignment has a target. */
   static final List<NodeId> NODES =
       IntStream.rangeClosed(1, REPLICAS + 1).mapToObj(NodeId::new).toList();
 

@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes a node a leader. A schedule must name its nodes in advance to keep their outages apart, but cannot know in advance which nodes will lead.
+ * Makes a node a leader. A schedule must name its nodes in advance to keep their outages apart, but
+ * cannot know in advance which nodes will lead.
  */
 final class Leaders {
   private final Cluster cluster;
@@ -28,7 +29,8 @@ final class Leaders {
   }
 
   /**
-   * Returns a partition that the node leads, after moving one to the node if necessary. All servers must be reachable.
+   * Returns a partition that the node leads, after moving one to the node if necessary. All servers
+   * must be reachable.
    */
   int partitionLedBy(NodeId node) throws Exception {
     int led =
@@ -56,9 +58,7 @@ final class Leaders {
     Polls.until("partition " + partition + " on " + replicas, () -> reassign(partition, replicas));
   }
 
-  /**
-   * Requests a leadership transfer, waits for it, and returns whether it succeeded.
-   */
+  /** Requests a leadership transfer, waits for it, and returns whether it succeeded. */
   boolean transfer(int partition, NodeId node) {
     return await(
         "transfer of partition " + partition + " to " + node,

@@ -25,7 +25,8 @@ final class Load implements AutoCloseable {
   private static final long TICK_MS = 250;
 
   /**
-   * The deadline is shorter than the longer outages, so that some appends end with an unknown outcome.
+   * The deadline is shorter than the longer outages, so that some appends end with an unknown
+   * outcome.
    */
   private static final Map<String, String> SETTINGS = Map.of("request.deadline", "3s");
 
@@ -79,7 +80,8 @@ final class Load implements AutoCloseable {
   }
 
   /**
-   * Suspends the load and waits for the requests in flight. Until {@link #resume} is called, only new probes can be acknowledged.
+   * Suspends the load and waits for the requests in flight. Until {@link #resume} is called, only
+   * new probes can be acknowledged.
    */
   void suspend() throws Exception {
     synchronized (this) {
@@ -93,7 +95,8 @@ final class Load implements AutoCloseable {
   }
 
   /**
-   * Fails if an offset was acknowledged twice. Such a loss is reported immediately, because it may keep the cluster from ever reaching the final check.
+   * Fails if an offset was acknowledged twice. Such a loss is reported immediately, because it may
+   * keep the cluster from ever reaching the final check.
    */
   void requireNoReusedOffset() {
     partitions.forEach(PartitionLoad::requireNoReusedOffset);

@@ -18,7 +18,8 @@ final class Moves {
   private final List<CompletableFuture<Boolean>> reassignments = new ArrayList<>();
 
   /**
-   * The expected replicas of each partition, leader first. They are tracked here because an outage can block a request for them.
+   * The expected replicas of each partition, leader first. They are tracked here because an outage
+   * can block a request for them.
    */
   private final List<List<NodeId>> placement = new ArrayList<>();
 
@@ -31,9 +32,7 @@ final class Moves {
     this.journal = journal;
   }
 
-  /**
-   * Takes the placement of a fully replicated topic as the basis for the next requests.
-   */
+  /** Takes the placement of a fully replicated topic as the basis for the next requests. */
   void startFrom(TopicDescription topic) {
     for (TopicDescription.Partition before : previous) {
       if (!before.replicas().containsAll(topic.partitions().get(before.partition()).replicas())) {
@@ -50,7 +49,8 @@ final class Moves {
   }
 
   /**
-   * Forgets the previous placement, so that changes that no fault requested are not counted as completed reassignments.
+   * Forgets the previous placement, so that changes that no fault requested are not counted as
+   * completed reassignments.
    */
   void forgetPlacement() {
     previous = List.of();

@@ -37,9 +37,7 @@ final class Outages implements AutoCloseable {
   private final ExecutorService starter = Executors.newFixedThreadPool(Layout.NODES.size());
   private final Map<Fault.NodeOutage, Future<?>> restarts = new HashMap<>();
 
-  /**
-   * The {@link System#nanoTime} at which each active outage was injected.
-   */
+  /** The {@link System#nanoTime} at which each active outage was injected. */
   private final Map<Fault.Outage, Long> active = new LinkedHashMap<>();
 
   private long effectiveRollbacks;
@@ -104,9 +102,7 @@ final class Outages implements AutoCloseable {
     return outages;
   }
 
-  /**
-   * Returns the {@link System#nanoTime} at which an active outage was injected.
-   */
+  /** Returns the {@link System#nanoTime} at which an active outage was injected. */
   long sinceNs(Fault.Outage outage) {
     return Objects.requireNonNull(active.get(outage));
   }
@@ -205,9 +201,7 @@ final class Outages implements AutoCloseable {
     cluster.kill(node);
   }
 
-  /**
-   * Checks that a node is alive before it is killed, because its restart would hide a crash.
-   */
+  /** Checks that a node is alive before it is killed, because its restart would hide a crash. */
   private void requireAlive(NodeId node) {
     cluster
         .pid(node)

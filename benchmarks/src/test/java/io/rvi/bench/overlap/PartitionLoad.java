@@ -45,9 +45,7 @@ final class PartitionLoad implements AutoCloseable {
   private final Client probe;
   private final Client largeProbe;
 
-  /**
-   * Creates the partition's clients. No fault may cut the links of the {@code probing} client.
-   */
+  /** Creates the partition's clients. No fault may cut the links of the {@code probing} client. */
   PartitionLoad(
       int partition,
       Path directory,
@@ -146,9 +144,7 @@ final class PartitionLoad implements AutoCloseable {
     readers.stream().filter(Client::isIdle).forEach(Client::send);
   }
 
-  /**
-   * Returns the lowest position of any reader. No record below it will be requested again.
-   */
+  /** Returns the lowest position of any reader. No record below it will be requested again. */
   long consumed() {
     return positions.stream().mapToLong(AtomicLong::get).min().orElseThrow();
   }
@@ -168,9 +164,7 @@ final class PartitionLoad implements AutoCloseable {
     assertThat(problem).as("final scan of partition %d", partition).isEmpty();
   }
 
-  /**
-   * Adds a replica's stored log to the history, so that the checker can verify its deletions.
-   */
+  /** Adds a replica's stored log to the history, so that the checker can verify its deletions. */
   void scanDisk(Cluster cluster, NodeId node) throws IOException {
     try (OfflineLog log =
         cluster.backend().readOffline(cluster.dataDir(node), Layout.TOPIC, partition)) {

@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Requires acknowledged appends while outages last, and records how long each wait took.
- */
+/** Requires acknowledged appends while outages last, and records how long each wait took. */
 final class Progress {
   private final Cluster cluster;
   private final Journal journal;
@@ -52,9 +50,7 @@ final class Progress {
     return partitions.stream().filter(partition -> !load.probe(partition, sinceNs, large)).toList();
   }
 
-  /**
-   * Summarizes the waits, with one line for each kind of outage.
-   */
+  /** Summarizes the waits, with one line for each kind of outage. */
   List<String> summary() {
     return waitsMs.entrySet().stream()
         .map(

@@ -15,11 +15,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Decides which partitions must accept appends, based on what the campaign did and without asking the cluster.
+ * Decides which partitions must accept appends, based on what the campaign did and without asking
+ * the cluster.
  *
- * <p>A partition has a quorum if all but one of the nodes that may hold a replica are intact and can reach each other and ZooKeeper, if there is one. Those nodes form a majority in every configuration that a reassignment passes through.
+ * <p>A partition has a quorum if all but one of the nodes that may hold a replica are intact and
+ * can reach each other and ZooKeeper, if there is one. Those nodes form a majority in every
+ * configuration that a reassignment passes through.
  *
- * <p>For ISR at min ISR 2, two replicas are always known to hold all acknowledged records, and a damaged replica does not count as intact. A quorum therefore includes at least one such replica, so ISR is never blamed for waiting for the only replica that has all records.
+ * <p>For ISR at min ISR 2, two replicas are always known to hold all acknowledged records, and a
+ * damaged replica does not count as intact. A quorum therefore includes at least one such replica,
+ * so ISR is never blamed for waiting for the only replica that has all records.
  */
 final class Quorums {
   private final boolean zooKeeper;
@@ -31,16 +36,15 @@ final class Quorums {
     this.zooKeeper = zooKeeper;
   }
 
-  /**
-   * Records that the topic is fully replicated, and adopts its placement.
-   */
+  /** Records that the topic is fully replicated, and adopts its placement. */
   void recovered(TopicDescription topic) {
     repaired();
     topic.partitions().forEach(partition -> placed(partition.partition(), partition.replicas()));
   }
 
   /**
-   * Records a partition's replicas. The call is ignored if the last reassignment is pending or has failed, because that reassignment may still be carried out.
+   * Records a partition's replicas. The call is ignored if the last reassignment is pending or has
+   * failed, because that reassignment may still be carried out.
    */
   void placed(int partition, List<NodeId> nodes) {
     CompletableFuture<Void> move = lastMoves.get(partition);
@@ -50,7 +54,8 @@ final class Quorums {
   }
 
   /**
-   * Records that a reassignment was requested, and returns its future. Until {@link #placed} is called, any node may hold a replica of the partition.
+   * Records that a reassignment was requested, and returns its future. Until {@link #placed} is
+   * called, any node may hold a replica of the partition.
    */
   CompletableFuture<Void> moving(int partition, CompletableFuture<Void> reassignment) {
     replicas.remove(partition);
@@ -59,15 +64,14 @@ final class Quorums {
   }
 
   /**
-   * Marks a node as damaged. Even while it runs, it does not count as intact until {@link #repaired} is called.
+   * Marks a node as damaged. Even while it runs, it does not count as intact until {@link
+   * #repaired} is called.
    */
   void damaged(NodeId node) {
     damaged.add(node);
   }
 
-  /**
-   * Records that all damaged nodes have caught up.
-   */
+  /** Records that all damaged nodes have caught up. */
   void repaired() {
     damaged.clear();
   }
@@ -99,7 +103,8 @@ final class Quorums {
   }
 
   /**
-   * Whether the nodes can reach each other and ZooKeeper, if there is one. A slow link counts as connected, but a link with any kind of cut does not.
+   * Whether the nodes can reach each other and ZooKeeper, if there is one. A slow link counts as
+   * connected, but a link with any kind of cut does not.
    */
   private boolean areConnected(List<NodeId> nodes, Collection<Fault.Outage> outages) {
     List<Party> servers = new ArrayList<>(nodes.stream().map(Party::node).toList());

@@ -45,7 +45,8 @@ final class Replication {
   }
 
   /**
-   * Waits for full replication, and until every replica ends at the high watermark. The cluster must be idle.
+   * Waits for full replication, and until every replica ends at the high watermark. The cluster
+   * must be idle.
    */
   TopicDescription awaitConverged() throws InterruptedException {
     return await(
@@ -72,7 +73,8 @@ final class Replication {
   }
 
   /**
-   * Whether all replicas except the absent ones are in sync and have caught up. They must reach the first high watermark that was observed, because the load keeps raising the current one.
+   * Whether all replicas except the absent ones are in sync and have caught up. They must reach the
+   * first high watermark that was observed, because the load keeps raising the current one.
    */
   private static boolean isFullWithout(
       Set<NodeId> absent, TopicDescription.Partition partition, Map<Integer, Long> goals) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** Separates the failures that a fault explains from those that indicate a bug. */
 final class Requests {
   /**
-   * The errors that indicate a bug. No fault in the campaign deletes the topic or may invalidate an offset that was read, and the load never reads the record that a bit flip damages.
+   * The errors that indicate a bug. No fault in the campaign deletes the topic or may invalidate an
+   * offset that was read, and the load never reads the record that a bit flip damages.
    */
   private static final Set<ErrorCode> UNEXPECTED =
       Set.of(

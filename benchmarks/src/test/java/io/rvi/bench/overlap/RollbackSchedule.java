@@ -12,11 +12,17 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Generates, from a seed, fault scenarios (scenes) in which a rollback leaves acknowledged records on only one node, called the owner, while other faults hinder that node.
+ * Generates, from a seed, fault scenarios (scenes) in which a rollback leaves acknowledged records
+ * on only one node, called the owner, while other faults hinder that node.
  *
- * <p>Partitions 0 and 1 have replicas on the owner, the restored node and a lagging node, so the two replicas that lack the records form a majority. The owner leads partition 0 and follows in partition 1. Partitions 2 and 3 keep an intact majority, and must not be stopped by any mechanism that protects those records.
+ * <p>Partitions 0 and 1 have replicas on the owner, the restored node and a lagging node, so the
+ * two replicas that lack the records form a majority. The owner leads partition 0 and follows in
+ * partition 1. Partitions 2 and 3 keep an intact majority, and must not be stopped by any mechanism
+ * that protects those records.
  *
- * <p>A scene stays within what the backends promise. The owner has time to store its commit point. The owner runs whenever the restored node does, and at least one of the two can connect to the other.
+ * <p>A scene stays within what the backends promise. The owner has time to store its commit point.
+ * The owner runs whenever the restored node does, and at least one of the two can connect to the
+ * other.
  */
 final class RollbackSchedule {
   /** A replica learns of a commit and stores it within this time. */
@@ -26,13 +32,12 @@ final class RollbackSchedule {
   private static final int TIMERS_MS = 8_000;
 
   /**
-   * Extra time for ISR, whose timers start only after its controller has replaced a leader that accepts no connections.
+   * Extra time for ISR, whose timers start only after its controller has replaced a leader that
+   * accepts no connections.
    */
   private static final int REPLACEMENT_MS = 10_000;
 
-  /**
-   * Long enough for every producer to append.
-   */
+  /** Long enough for every producer to append. */
   private static final int APPENDS_MS = 500;
 
   /**
@@ -53,14 +58,13 @@ final class RollbackSchedule {
     ONE_WAY_CUT
   }
 
-  /**
-   * The handicaps that cut links. A scene has at most one, because two could isolate the owner.
-   */
+  /** The handicaps that cut links. A scene has at most one, because two could isolate the owner. */
   private static final List<Handicap> CUTS =
       List.of(Handicap.INBOUND_REFUSED, Handicap.OUTBOUND_REFUSED, Handicap.ONE_WAY_CUT);
 
   /**
-   * The scenes with which every schedule starts. Their order depends on the seed, so that each scene comes first for one of any three consecutive seeds.
+   * The scenes with which every schedule starts. Their order depends on the seed, so that each
+   * scene comes first for one of any three consecutive seeds.
    */
   private static final List<Set<Handicap>> FIRST_SCENES =
       List.of(
@@ -89,7 +93,8 @@ final class RollbackSchedule {
   }
 
   /**
-   * Returns the steps of the given number of scenes. A longer schedule starts with the same scenes as a shorter one. Six scenes are enough to cover every handicap.
+   * Returns the steps of the given number of scenes. A longer schedule starts with the same scenes
+   * as a shorter one. Six scenes are enough to cover every handicap.
    *
    * @param volumes whether the nodes have loop volumes; without them, no disk fills up
    */
@@ -122,7 +127,8 @@ final class RollbackSchedule {
   }
 
   /**
-   * Returns one scene for each kind of cut. Each other handicap is added to one or two of the scenes.
+   * Returns one scene for each kind of cut. Each other handicap is added to one or two of the
+   * scenes.
    */
   private List<Set<Handicap>> combinations() {
     List<Set<Handicap>> scenes = shuffled(CUTS).stream().<Set<Handicap>>map(EnumSet::of).toList();
@@ -196,9 +202,7 @@ final class RollbackSchedule {
     steps.add(new Step.Wait(COMMIT_STORED_MS));
   }
 
-  /**
-   * Kills the node that is to be restored, restores its backup, and returns its outage.
-   */
+  /** Kills the node that is to be restored, restores its backup, and returns its outage. */
   private Fault.Kill rollBack() {
     Fault.Kill kill = inject(new Fault.Kill(restored));
     // Resume the load, so that the owner's log gets an uncommitted tail.
@@ -229,9 +233,7 @@ final class RollbackSchedule {
     return new Fault.SlowLinks(node, Layout.LARGE_RECORD_BYTES / 2);
   }
 
-  /**
-   * Starts the restored node after the intact ones, as the manual requires.
-   */
+  /** Starts the restored node after the intact ones, as the manual requires. */
   private void startLast(Fault.Kill kill) {
     steps.add(new Step.AwaitRestarts());
     heal(kill);

@@ -27,7 +27,8 @@ final class Round {
   }
 
   /**
-   * Returns the active outages, oldest first. A rollback is left out, because it must outlast the other outages.
+   * Returns the active outages, oldest first. A rollback is left out, because it must outlast the
+   * other outages.
    */
   List<Fault.Outage> healable() {
     return active.stream().filter(outage -> !(outage instanceof Fault.Rollback)).toList();

@@ -27,7 +27,8 @@ final class Schedule {
   static final int OUTAGES_MAX = 3;
 
   /**
-   * The longest delay after a fault. Delays fall on both sides of the default failure detection time, so that some faults hit in the middle of a failover.
+   * The longest delay after a fault. Delays fall on both sides of the default failure detection
+   * time, so that some faults hit in the middle of a failover.
    */
   private static final int HOLD_MAX_MS = 1_200;
 
@@ -48,7 +49,8 @@ final class Schedule {
   }
 
   /**
-   * Generates the rounds. A longer schedule starts with the same rounds as a shorter one with the same seed.
+   * Generates the rounds. A longer schedule starts with the same rounds as a shorter one with the
+   * same seed.
    */
   static List<List<Step>> generate(long seed, int faults, boolean zooKeeper) {
     if (faults <= 0 || faults % FAULTS_PER_ROUND != 0) {
@@ -78,7 +80,8 @@ final class Schedule {
   }
 
   /**
-   * Generates one round. The bit flip is not in the first round, which fills the segments that the flip needs.
+   * Generates one round. The bit flip is not in the first round, which fills the segments that the
+   * flip needs.
    */
   private List<Step> round(int number) {
     return switch (number % 3) {
@@ -104,7 +107,8 @@ final class Schedule {
   }
 
   /**
-   * Generates a round in which a random node is rolled back, and stays down during the remaining faults.
+   * Generates a round in which a random node is rolled back, and stays down during the remaining
+   * faults.
    */
   private List<Step> rollbackRound() {
     List<Supplier<Fault>> kinds = kinds();
@@ -116,9 +120,7 @@ final class Schedule {
     return withBackup(draw(kinds).finish());
   }
 
-  /**
-   * Generates a round in which a leader is rolled back and restarts immediately.
-   */
+  /** Generates a round in which a leader is rolled back and restarts immediately. */
   private List<Step> leaderRollbackRound() {
     List<Supplier<Fault>> kinds = kinds();
     kinds.remove(kinds.lastIndexOf(anyCut));
@@ -158,7 +160,8 @@ final class Schedule {
   }
 
   /**
-   * Inserts a backup for each rollback. It is taken early in the round, so that it misses later records, elections and reassignments.
+   * Inserts a backup for each rollback. It is taken early in the round, so that it misses later
+   * records, elections and reassignments.
    */
   private List<Step> withBackup(List<Step> round) {
     List<Step> steps = new ArrayList<>(round);
@@ -171,7 +174,8 @@ final class Schedule {
   }
 
   /**
-   * Returns the round's faults, except for its storage fault, in random order. The first is always an outage.
+   * Returns the round's faults, except for its storage fault, in random order. The first is always
+   * an outage.
    */
   private List<Supplier<Fault>> kinds() {
     Supplier<Fault> kill = () -> new Fault.Kill(pick(Layout.NODES));

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 /** Finds and damages records in the closed segment files of a running replica. */
 final class Segments {
   /**
-   * Matches the file names of ISR's segments and of Ratis's closed segments. The first number in the name is the segment's first offset or index.
+   * Matches the file names of ISR's segments and of Ratis's closed segments. The first number in
+   * the name is the segment's first offset or index.
    */
   private static final Pattern NAME = Pattern.compile("(?:log_)?(\\d+)(?:\\.log|-\\d+)");
 
@@ -52,7 +53,8 @@ final class Segments {
   }
 
   /**
-   * Lists the subdirectories with a name prefix. Unlike {@link Files#walk}, this tolerates files that a running node renames.
+   * Lists the subdirectories with a name prefix. Unlike {@link Files#walk}, this tolerates files
+   * that a running node renames.
    */
   private static Stream<File> directoriesNamed(File parent, String prefix) {
     return Stream.ofNullable(parent.listFiles(File::isDirectory))
@@ -65,7 +67,8 @@ final class Segments {
   }
 
   /**
-   * Returns the location of the payload, or empty unless the closed segments hold it exactly once. Raft also logs a resent batch, and damaging that copy would not damage the record.
+   * Returns the location of the payload, or empty unless the closed segments hold it exactly once.
+   * Raft also logs a resent batch, and damaging that copy would not damage the record.
    */
   static Optional<Location> locate(Path directory, byte[] payload) throws IOException {
     List<Location> found = new ArrayList<>();
@@ -80,9 +83,7 @@ final class Segments {
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
 
-  /**
-   * Lists the segment files except the newest, which ISR still writes and Ratis still caches.
-   */
+  /** Lists the segment files except the newest, which ISR still writes and Ratis still caches. */
   private static List<Path> closed(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files

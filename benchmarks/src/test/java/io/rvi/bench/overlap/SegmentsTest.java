@@ -12,9 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Checks that a bit flip either hits the only stored copy of an old record or changes nothing.
- */
+/** Checks that a bit flip either hits the only stored copy of an old record or changes nothing. */
 final class SegmentsTest {
   @TempDir Path directory;
 

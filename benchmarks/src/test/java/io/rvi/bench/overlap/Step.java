@@ -11,9 +11,7 @@ sealed interface Step {
   /** Copies a node's data directory for a later {@link Fault.Rollback} or {@link Restore}. */
   record Backup(NodeId node) implements Step {}
 
-  /**
-   * Restores a node's data directory from its {@link Backup}. The node must be down.
-   */
+  /** Restores a node's data directory from its {@link Backup}. The node must be down. */
   record Restore(NodeId node) implements Step {}
 
   /** Stops the producers and readers, and waits for their requests in flight. */
@@ -45,9 +43,7 @@ sealed interface Step {
   /** Lets the active outages act for a while. */
   record Wait(int holdMs) implements Step {}
 
-  /**
-   * Waits until all nodes have caught up, except those that are down because of an outage.
-   */
+  /** Waits until all nodes have caught up, except those that are down because of an outage. */
   record Settle() implements Step {}
 
   /** Ends an outage. */

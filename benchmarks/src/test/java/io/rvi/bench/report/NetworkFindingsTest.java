@@ -42,9 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the reported figures for distant nodes and followers, using made-up latencies.
- */
+/** Tests the reported figures for distant nodes and followers, using made-up latencies. */
 final class NetworkFindingsTest {
 
   private static final Distance FAR = Distance.of(Duration.ofMillis(20));
@@ -195,7 +193,8 @@ final class NetworkFindingsTest {
   }
 
   /**
-   * Builds a load whose speed differs between repetitions and between rounds, as a host's speed does. Pairing must cancel out these differences.
+   * Builds a load whose speed differs between repetitions and between rounds, as a host's speed
+   * does. Pairing must cancel out these differences.
    */
   private static LoadFinding load(long ns, int set) {
     List<Slices.Slice> slices =

@@ -25,9 +25,7 @@ public final class PublishedReview {
         .current().stream().filter(Catalog.Entry::isPublished).toList();
   }
 
-  /**
-   * Returns the review of the published bundles.
-   */
+  /** Returns the review of the published bundles. */
   public static synchronized Review get() throws BundleException {
     if (review == null) {
       review = StoredReview.of(entries());

@@ -38,9 +38,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.logging.LogType;
 
-/**
- * Tests the results page in a browser: its controls, its URL and its citations.
- */
+/** Tests the results page in a browser: its controls, its URL and its citations. */
 @Tag("slow")
 final class ReviewInBrowserTest {
   private static final int CASES = 300;
@@ -56,9 +54,7 @@ final class ReviewInBrowserTest {
       });
       """;
 
-  /**
-   * Reads the clipboard once the page shows its "Copied" message, which follows the write.
-   */
+  /** Reads the clipboard once the page shows its "Copied" message, which follows the write. */
   private static final String CLIPBOARD =
       """
       const done = arguments[0], tip = document.getElementById('tip');

@@ -27,16 +27,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks properties that the review's Markdown must have for any requirements. The Markdown is checked in the form in which a reader sees it.
+ * Checks properties that the review's Markdown must have for any requirements. The Markdown is
+ * checked in the form in which a reader sees it.
  */
 final class ReviewPropertiesTest {
   private static final int CASES = 500;
   private static final int WORDS_MAX = 600;
   private static final List<String> PROTOCOLS = List.of("Raft", "ISR");
 
-  /**
-   * An origin line whose command uses every option.
-   */
+  /** An origin line whose command uses every option. */
   private static final Sentence ORIGIN =
       Sentence.of(
           "Written on 2027-01-01 by rvi 1.0 with rvi review --survive zone --zones 3 --p99 1s"
@@ -49,9 +48,7 @@ final class ReviewPropertiesTest {
       return text.lines().filter(one -> one.startsWith(start)).findFirst().orElse("");
     }
 
-    /**
-     * Counts the words including the markup, as wc does.
-     */
+    /** Counts the words including the markup, as wc does. */
     int words() {
       return text.strip().split("\\s+", -1).length;
     }
@@ -108,7 +105,8 @@ final class ReviewPropertiesTest {
   }
 
   /**
-   * Returns the requirements that give the longest reviews. Every option is given, and the hardware is similar enough to that of a run for the run's times to be quoted.
+   * Returns the requirements that give the longest reviews. Every option is given, and the hardware
+   * is similar enough to that of a run for the run's times to be quoted.
    */
   private static List<Requirements> longest() {
     List<Requirements> all = new ArrayList<>();

@@ -50,7 +50,8 @@ final class StoredReportsTest {
   }
 
   /**
-   * Splits the first table into its header, its separator line, and one entry per metric. An entry holds the rows of all replica counts.
+   * Splits the first table into its header, its separator line, and one entry per metric. An entry
+   * holds the rows of all replica counts.
    */
   private static List<String> firstTable(String markdown) {
     String table =

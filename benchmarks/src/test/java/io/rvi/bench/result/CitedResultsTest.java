@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that every figure that the project's pages cite exists, and that the bundles are small enough to clone.
+ * Checks that every figure that the project's pages cite exists, and that the bundles are small
+ * enough to clone.
  */
 final class CitedResultsTest {
   /** The placeholder id in examples, which belongs to no bundle. */
@@ -30,16 +31,12 @@ final class CitedResultsTest {
   private static final long BUNDLE_MAX = 30 << 20;
   private static final long PRESETS_MAX = 40 << 20;
 
-  /**
-   * Matches a row in the results page's table of bundles, if that bundle was run with a preset.
-   */
+  /** Matches a row in the results page's table of bundles, if that bundle was run with a preset. */
   private static final Pattern PRESET_ROW = Pattern.compile("(rvi:[0-9a-f]{12}).*--preset");
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
 
-  /**
-   * Returns the cited ids, grouped by bundle.
-   */
+  /** Returns the cited ids, grouped by bundle. */
   private static Map<String, Set<String>> citations() throws IOException {
     Map<String, Set<String>> citations = new TreeMap<>();
     for (Page page : Page.all()) {

@@ -38,9 +38,7 @@ final class PublishedFiguresTest {
   /** The one number among the findings that is not a figure. */
   private static final String KAFKA = "Kafka 4.4.0";
 
-  /**
-   * One unit of a figure's last digit must be at least this share of the width of its interval.
-   */
+  /** One unit of a figure's last digit must be at least this share of the width of its interval. */
   private static final double DIGIT_SHARE_MIN = 0.05;
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
@@ -158,7 +156,8 @@ final class PublishedFiguresTest {
   }
 
   /**
-   * Checks that numbers without an id appear only in the header and the first column. If a column header names a load, the figures in that column must have been measured at that load.
+   * Checks that numbers without an id appear only in the header and the first column. If a column
+   * header names a load, the figures in that column must have been measured at that load.
    */
   private void checkTable(List<List<String>> table) throws Exception {
     for (List<String> row : table.subList(2, table.size())) {
@@ -176,9 +175,7 @@ final class PublishedFiguresTest {
     }
   }
 
-  /**
-   * Returns the numbers in a text, with seconds converted to milliseconds.
-   */
+  /** Returns the numbers in a text, with seconds converted to milliseconds. */
   private static List<BigDecimal> numbers(String text) {
     int power = text.matches("[\\d.]+ s\\b.*") ? 3 : 0;
     return NUMBER
@@ -191,7 +188,8 @@ final class PublishedFiguresTest {
   }
 
   /**
-   * Asserts that the text shows the figure's rounded value, optionally its interval, and all its marks.
+   * Asserts that the text shows the figure's rounded value, optionally its interval, and all its
+   * marks.
    */
   private void assertShows(String text, String id) throws Exception {
     CitedFigure figure = figure(id);

@@ -110,7 +110,8 @@ public interface ExistingCluster extends AutoCloseable {
   List<String> ignoredSettings();
 
   /**
-   * The keys of the user's client settings that no client recognizes. Never display them, because they may be parts of secrets.
+   * The keys of the user's client settings that no client recognizes. Never display them, because
+   * they may be parts of secrets.
    */
   default Set<String> unknownSettings() {
     return Set.of();

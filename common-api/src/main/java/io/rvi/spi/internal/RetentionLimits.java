@@ -73,7 +73,8 @@ public record RetentionLimits(long bytesMax, long ageMsMax, long ageMsMin) {
   }
 
   /**
-   * Extends a type to accept Kafka's notation: -1 for no limit, and numbers without a unit. A bare 0 is rejected, because it would retain nothing in Kafka but everything here.
+   * Extends a type to accept Kafka's notation: -1 for no limit, and numbers without a unit. A bare
+   * 0 is rejected, because it would retain nothing in Kafka but everything here.
    */
   private static <T> SettingType<T> limit(SettingType<T> type, String unit) {
     return new SettingType<>(

@@ -75,7 +75,10 @@ public interface ServerBackend extends LogBackend {
   }
 
   /**
-   * Whether the product treats every crashed replica as unreliable and elects leaders without comparing logs. If all in-sync replicas have crashed, such a product waits for them and then elects the last known leader, even if that replica lost records that another replica still holds.
+   * Whether the product treats every crashed replica as unreliable and elects leaders without
+   * comparing logs. If all in-sync replicas have crashed, such a product waits for them and then
+   * elects the last known leader, even if that replica lost records that another replica still
+   * holds.
    */
   default boolean electsLastLeader() {
     return false;

@@ -64,7 +64,8 @@ public final class BatchBytes {
   }
 
   /**
-   * Classifies a header with an unexpected magic number. It reports a newer version only if the checksum is valid, so that a bit flip is not mistaken for a newer version.
+   * Classifies a header with an unexpected magic number. It reports a newer version only if the
+   * checksum is valid, so that a bit flip is not mistaken for a newer version.
    */
   private static BatchFault magicFault(ByteBuffer buffer, int position, int magic) {
     if (magic >>> 8 == MAGIC_WITHOUT_VERSION

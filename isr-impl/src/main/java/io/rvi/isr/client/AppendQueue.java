@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 /** Holds the appends that are not in a batch yet, oldest first, and decides how to batch them. */
 final class AppendQueue {
   /**
-   * Two appends go into separate batches if their deadlines differ by more than the request timeout divided by this value.
+   * Two appends go into separate batches if their deadlines differ by more than the request timeout
+   * divided by this value.
    */
   private static final int DEADLINE_SPREAD = 10;
 

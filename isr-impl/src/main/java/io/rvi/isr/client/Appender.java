@@ -358,7 +358,8 @@ final class Appender {
   }
 
   /**
-   * Looks up the leader if the oldest batch has gone unanswered for too long. If the lookup finds a newer leader epoch, {@link #leaderSucceeded} is called.
+   * Looks up the leader if the oldest batch has gone unanswered for too long. If the lookup finds a
+   * newer leader epoch, {@link #leaderSucceeded} is called.
    */
   private void suspect(long nowNanos) {
     OutgoingBatch oldest = batches.peekFirst();

@@ -30,7 +30,8 @@ record ClientSettings(
   private static final long TICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
-   * The client looks up the leader once a batch has gone unanswered for the failure detection time divided by this value.
+   * The client looks up the leader once a batch has gone unanswered for the failure detection time
+   * divided by this value.
    */
   private static final int SUSPICIONS_PER_DETECTION = 4;
 

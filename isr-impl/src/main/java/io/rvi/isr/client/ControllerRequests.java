@@ -9,9 +9,7 @@ import io.rvi.isr.wire.SessionMessage.Done;
 import io.rvi.isr.wire.SessionMessage.Failure;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends requests to the controller. Any node can tell the client which node is the controller.
- */
+/** Sends requests to the controller. Any node can tell the client which node is the controller. */
 final class ControllerRequests {
   private final IsrLogClient client;
   private final Nodes nodes;

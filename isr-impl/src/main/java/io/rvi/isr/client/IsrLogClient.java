@@ -69,9 +69,7 @@ public final class IsrLogClient implements LogClient {
     return settings;
   }
 
-  /**
-   * The limit on the payload bytes of one read, which applies even if the caller asks for more.
-   */
+  /** The limit on the payload bytes of one read, which applies even if the caller asks for more. */
   int readBytesMax() {
     return Math.max(settings.recordBytesMax(), settings.batchBytes());
   }
@@ -90,7 +88,8 @@ public final class IsrLogClient implements LogClient {
   }
 
   /**
-   * Passes an append to its appender. Returns false if the client is closed, in which case the caller must fail the append.
+   * Passes an append to its appender. Returns false if the client is closed, in which case the
+   * caller must fail the append.
    */
   boolean hand(Appender appender, PendingAppend append) {
     if (closing.get()) {
@@ -101,7 +100,8 @@ public final class IsrLogClient implements LogClient {
   }
 
   /**
-   * Returns a future that completes once the event loop has queued all earlier appends. Tests use it to control how appends are batched.
+   * Returns a future that completes once the event loop has queued all earlier appends. Tests use
+   * it to control how appends are batched.
    */
   Future<?> taken() {
     return loop.submit(() -> {});

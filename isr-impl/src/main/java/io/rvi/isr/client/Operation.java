@@ -62,9 +62,7 @@ final class Operation<T> {
     attempt.accept(this);
   }
 
-  /**
-   * The nanoseconds left until the deadline, but at least 1.
-   */
+  /** The nanoseconds left until the deadline, but at least 1. */
   long leftNanos() {
     return Math.max(1, endNanos - System.nanoTime());
   }

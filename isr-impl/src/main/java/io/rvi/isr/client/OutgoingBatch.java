@@ -94,9 +94,7 @@ final class OutgoingBatch {
     return producerEpoch;
   }
 
-  /**
-   * Returns a retained view of the batch's bytes for one attempt. Sending the view releases it.
-   */
+  /** Returns a retained view of the batch's bytes for one attempt. Sending the view releases it. */
   ByteBuf share() {
     return bytes.retainedDuplicate();
   }
@@ -111,7 +109,8 @@ final class OutgoingBatch {
   }
 
   /**
-   * Whether a retry is too risky because its reply might miss the deadline. Records that are now known not to be stored would then fail with an unknown outcome.
+   * Whether a retry is too risky because its reply might miss the deadline. Records that are now
+   * known not to be stored would then fail with an unknown outcome.
    */
   boolean isTooLateToRetry(long nowNanos, ClientSettings settings) {
     return !maybeStored && !awaiting && endNanos() - nowNanos < 2 * settings.tickNanos();

@@ -212,7 +212,8 @@ final class PartitionReader {
     }
 
     /**
-     * Handles an out-of-range reply. The read is retried if the offset is known to be committed, because the replica may still catch up. Otherwise the read fails.
+     * Handles an out-of-range reply. The read is retried if the offset is known to be committed,
+     * because the replica may still catch up. Otherwise the read fails.
      */
     private void outOfRange(String detail) {
       if (parameters.fromOffset() <= highWatermark) {

@@ -15,7 +15,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds proof that the cluster has returned to an earlier state of one topic, which invalidates the epochs, offsets and sequence numbers that the client remembers. Used only on the event loop. <p>A node may lag behind the others for any length of time, so its answers are compared only with its own earlier answers. A node's answers never regress unless ZooKeeper's state does, because they arrive in order and a restarted node syncs with ZooKeeper before it reads. <p>If only ZooKeeper was restored, the replicas raise the epoch again and the client can continue (R24). A lower epoch is therefore proof only once a replica reports that it leads in such an epoch.
+ * Finds proof that the cluster has returned to an earlier state of one topic, which invalidates the
+ * epochs, offsets and sequence numbers that the client remembers. Used only on the event loop.
+ *
+ * <p>A node may lag behind the others for any length of time, so its answers are compared only with
+ * its own earlier answers. A node's answers never regress unless ZooKeeper's state does, because
+ * they arrive in order and a restarted node syncs with ZooKeeper before it reads.
+ *
+ * <p>If only ZooKeeper was restored, the replicas raise the epoch again and the client can continue
+ * (R24). A lower epoch is therefore proof only once a replica reports that it leads in such an
+ * epoch.
  */
 final class RestoreDetector {
   private final String topic;
@@ -46,7 +55,9 @@ final class RestoreDetector {
   }
 
   /**
-   * Handles a node's reply that the topic is unknown. If that node knew the topic earlier, this proves a restore: topics are never deleted, and a node syncs with ZooKeeper before it reports a topic as unknown.
+   * Handles a node's reply that the topic is unknown. If that node knew the topic earlier, this
+   * proves a restore: topics are never deleted, and a node syncs with ZooKeeper before it reports a
+   * topic as unknown.
    */
   void unknownTo(int node) {
     if (named.containsKey(node)) {

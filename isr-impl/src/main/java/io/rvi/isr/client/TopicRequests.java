@@ -88,7 +88,8 @@ final class TopicRequests {
   }
 
   /**
-   * Refreshes the view and then runs {@code then}. If the cluster turns out to have been restored, fails the operation instead.
+   * Refreshes the view and then runs {@code then}. If the cluster turns out to have been restored,
+   * fails the operation instead.
    */
   private static void refresh(Operation<?> operation, TopicView view, Runnable then) {
     view.refresh(
@@ -120,7 +121,9 @@ final class TopicRequests {
   }
 
   /**
-   * Waits until the new leaders serve requests, because a leader is elected before it has created its log. Creating hundreds of logs can outlast the deadline, so the wait ends once half of the deadline has passed. Later requests then wait for the leader that they need.
+   * Waits until the new leaders serve requests, because a leader is elected before it has created
+   * its log. Creating hundreds of logs can outlast the deadline, so the wait ends once half of the
+   * deadline has passed. Later requests then wait for the leader that they need.
    */
   private void awaitServing(
       Operation<Void> operation, TopicView view, UUID topicId, Set<Integer> leaders) {
@@ -177,7 +180,8 @@ final class TopicRequests {
   }
 
   /**
-   * Retries until a node reports the new assignment. Nodes learn of the assignment at different times, but once this client has seen it, the client's view never reverts to the old one.
+   * Retries until a node reports the new assignment. Nodes learn of the assignment at different
+   * times, but once this client has seen it, the client's view never reverts to the old one.
    */
   private static void awaitPlaced(
       Operation<Void> operation, TopicView view, int partition, List<Integer> ids) {

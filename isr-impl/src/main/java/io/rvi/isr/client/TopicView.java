@@ -18,7 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's view of one topic: its id, and each partition's leader in the newest epoch that any node has reported. Used only on the event loop, except for {@link #watchLeader}.
+ * The client's view of one topic: its id, and each partition's leader in the newest epoch that any
+ * node has reported. Used only on the event loop, except for {@link #watchLeader}.
  */
 final class TopicView {
   private final String topic;

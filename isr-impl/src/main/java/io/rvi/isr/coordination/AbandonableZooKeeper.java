@@ -6,12 +6,19 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * A ZooKeeper handle that can be abandoned as if its process had been killed. If the client has given up the session but the servers have not expired it, a new handle can resume the session. <p>Both ZooKeeper's client and Curator give up a session when no server has responded for the session timeout. However, no session expires while the ensemble has no quorum, and each session gets its full timeout again once the quorum is back. If the nodes returned with new sessions, they would all be mistaken for restarted nodes and leave the in-sync sets at once.
+ * A ZooKeeper handle that can be abandoned as if its process had been killed. If the client has
+ * given up the session but the servers have not expired it, a new handle can resume the session.
+ *
+ * <p>Both ZooKeeper's client and Curator give up a session when no server has responded for the
+ * session timeout. However, no session expires while the ensemble has no quorum, and each session
+ * gets its full timeout again once the quorum is back. If the nodes returned with new sessions,
+ * they would all be mistaken for restarted nodes and leave the in-sync sets at once.
  */
 @SuppressWarnings("try") // The inherited close() can be interrupted; Curator calls it.
 final class AbandonableZooKeeper extends ZooKeeper {
   /**
-   * A timeout that stands for "endless": about six hours. It cannot be longer, because Curator multiplies it by 100 as an int.
+   * A timeout that stands for "endless": about six hours. It cannot be longer, because Curator
+   * multiplies it by 100 as an int.
    */
   static final int ENDLESS_MS = Integer.MAX_VALUE / 100;
 
@@ -84,7 +91,8 @@ final class AbandonableZooKeeper extends ZooKeeper {
   }
 
   /**
-   * Reports a practically endless timeout, because Curator gives up a session once it has been disconnected for the timeout that this method returns.
+   * Reports a practically endless timeout, because Curator gives up a session once it has been
+   * disconnected for the timeout that this method returns.
    */
   @Override
   public int getSessionTimeout() {

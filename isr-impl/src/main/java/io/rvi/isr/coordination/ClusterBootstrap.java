@@ -21,7 +21,8 @@ final class ClusterBootstrap {
   private final Listener listener;
 
   /**
-   * Receives the bootstrap's result on the event loop. A broken connection is not reported, because the bootstrap restarts after the reconnect.
+   * Receives the bootstrap's result on the event loop. A broken connection is not reported, because
+   * the bootstrap restarts after the reconnect.
    */
   interface Listener {
     /** Reports that the cluster's znodes exist. */
@@ -59,7 +60,8 @@ final class ClusterBootstrap {
   }
 
   /**
-   * Creates the cluster's znodes and then reads the cluster id. ZooKeeper executes a connection's requests in order, so only the last response matters.
+   * Creates the cluster's znodes and then reads the cluster id. ZooKeeper executes a connection's
+   * requests in order, so only the last response matters.
    */
   private void createZNodes(Session by) {
     for (String parent : paths.parents()) {
@@ -70,7 +72,8 @@ final class ClusterBootstrap {
   }
 
   /**
-   * Creates a znode and ignores the response, because the subsequent read of the cluster id shows the outcome.
+   * Creates a znode and ignores the response, because the subsequent read of the cluster id shows
+   * the outcome.
    */
   private void create(Session by, String path, byte[] content) {
     by.handle()

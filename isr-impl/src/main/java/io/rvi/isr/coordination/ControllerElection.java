@@ -62,7 +62,8 @@ final class ControllerElection {
   }
 
   /**
-   * Adopts a connected session. Elections in this session may rely only on what the mirror reads from now on.
+   * Adopts a connected session. Elections in this session may rely only on what the mirror reads
+   * from now on.
    */
   void connected(Session connected) {
     Session before = session;
@@ -169,7 +170,8 @@ final class ControllerElection {
   }
 
   /**
-   * Records that this node has won the election. The listener is notified only after the mirror has completed its reads for all earlier watch events, which have all arrived by now.
+   * Records that this node has won the election. The listener is notified only after the mirror has
+   * completed its reads for all earlier watch events, which have all arrived by now.
    */
   private void win(Session by, long won) {
     if (epoch != won) {

@@ -33,7 +33,8 @@ public final class Coordination {
   private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
 
   /**
-   * The interval between attempts to register a node id that is in use. A killed node's id becomes free once its session ends.
+   * The interval between attempts to register a node id that is in use. A killed node's id becomes
+   * free once its session ends.
    */
   private static final int ID_RETRY_MS = 50;
 
@@ -227,9 +228,7 @@ public final class Coordination {
     connection.abandon();
   }
 
-  /**
-   * Fails the start if it is still pending, because no later event could complete it.
-   */
+  /** Fails the start if it is still pending, because no later event could complete it. */
   private void endStart() {
     started.completeExceptionally(
         new StartException(

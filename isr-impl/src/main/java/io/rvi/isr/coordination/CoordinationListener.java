@@ -11,7 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the cluster's events on the node's event loop. Events may repeat or skip intermediate states, but never regress within a session. Events may be stale, so any decision that is based on them must be made by compare-and-set.
+ * Receives the cluster's events on the node's event loop. Events may repeat or skip intermediate
+ * states, but never regress within a session. Events may be stale, so any decision that is based on
+ * them must be made by compare-and-set.
  */
 public interface CoordinationListener {
   /** This node has registered as a new incarnation. Anything meant for an earlier one is void. */

@@ -101,7 +101,8 @@ final class StateText {
   }
 
   /**
-   * Parses the reassignment fields, or returns null if the partition was never reassigned and so has no such fields.
+   * Parses the reassignment fields, or returns null if the partition was never reassigned and so
+   * has no such fields.
    */
   private static @Nullable Placement placement(Fields fields) {
     return fields.has(TARGET)

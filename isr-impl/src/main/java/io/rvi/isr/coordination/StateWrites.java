@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateWrites {
   /**
-   * The maximum number of writes that wait for a connection, which exceeds any node's partition count. Further writes are not sent, and their outcome is reported as unknown.
+   * The maximum number of writes that wait for a connection, which exceeds any node's partition
+   * count. Further writes are not sent, and their outcome is reported as unknown.
    */
   private static final int WAITING_MAX = 65_536;
 
@@ -189,7 +190,8 @@ final class StateWrites {
   }
 
   /**
-   * Reads the state that caused a write to be rejected. The read goes to the same server after the rejection, so its result is at least as new as that state.
+   * Reads the state that caused a write to be rejected. The read goes to the same server after the
+   * rejection, so its result is at least as new as that state.
    */
   private void readCurrent(Session by, String path, Consumer<WriteOutcome> outcome) {
     by.handle()
@@ -232,7 +234,8 @@ final class StateWrites {
   }
 
   /**
-   * Rejects a negative version. ZooKeeper takes -1 to mean any version, so a version that was never read must not be sent.
+   * Rejects a negative version. ZooKeeper takes -1 to mean any version, so a version that was never
+   * read must not be sent.
    */
   private static int checked(int version) {
     if (version < 0) {

@@ -102,7 +102,9 @@ final class ZNodeMirror {
   }
 
   /**
-   * Forgets the connection and drops any responses that still arrive. This method is also called when a response is lost, because an incomplete scan must not treat the znodes that it missed as deleted.
+   * Forgets the connection and drops any responses that still arrive. This method is also called
+   * when a response is lost, because an incomplete scan must not treat the znodes that it missed as
+   * deleted.
    */
   void disconnected() {
     generation++;
@@ -253,7 +255,8 @@ final class ZNodeMirror {
   }
 
   /**
-   * Caches a znode and reports it if it has changed. A session receives its responses in order, so the new value is never older than the cached one.
+   * Caches a znode and reports it if it has changed. A session receives its responses in order, so
+   * the new value is never older than the cached one.
    */
   private void store(ZNode node) {
     ZNode before = nodes.put(node.path(), node);

@@ -11,9 +11,7 @@ import java.util.ArrayDeque;
 final class DurableOffset {
   private final ArrayDeque<Capture> captures = new ArrayDeque<>();
 
-  /**
-   * The durable offset, which never exceeds the log end offset.
-   */
+  /** The durable offset, which never exceeds the log end offset. */
   private long value;
 
   DurableOffset(long value) {

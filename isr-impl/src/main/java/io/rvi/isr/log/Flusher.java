@@ -20,7 +20,8 @@ final class Flusher {
   private boolean directoryChanged;
 
   /**
-   * Three counts of truncations: all of them, those that the last flush to start covers, and those that are durable.
+   * Three counts of truncations: all of them, those that the last flush to start covers, and those
+   * that are durable.
    */
   private long cuts;
 

@@ -340,7 +340,8 @@ final class Recovery {
   }
 
   /**
-   * Whether a segment that is not the newest ends in a torn tail. A sealed segment can be incomplete only if power was lost before it was flushed.
+   * Whether a segment that is not the newest ends in a torn tail. A sealed segment can be
+   * incomplete only if power was lost before it was flushed.
    */
   private boolean tornBeforeFollowing(@Nullable BatchFault fault, SegmentScan scan)
       throws IOException {

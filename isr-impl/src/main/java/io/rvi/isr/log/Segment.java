@@ -24,7 +24,8 @@ final class Segment {
   private SegmentIndex index;
 
   /**
-   * The offset after the last record; {@code baseOffset <= endOffset}. It is rebuilt when the log is opened.
+   * The offset after the last record; {@code baseOffset <= endOffset}. It is rebuilt when the log
+   * is opened.
    */
   private long endOffset;
 

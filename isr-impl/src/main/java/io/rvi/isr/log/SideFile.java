@@ -16,7 +16,8 @@ import java.util.zip.CRC32C;
  */
 final class SideFile {
   /**
-   * The size limit, which is far more than a partition's epoch history or a node's replica list needs.
+   * The size limit, which is far more than a partition's epoch history or a node's replica list
+   * needs.
    */
   private static final int BYTES_MAX = 16 << 20;
 

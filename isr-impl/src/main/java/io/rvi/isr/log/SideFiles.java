@@ -7,11 +7,15 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Writes a log's side files and indexes, one at a time, on a pool thread. It enforces two ordering rules:
+ * Writes a log's side files and indexes, one at a time, on a pool thread. It enforces two ordering
+ * rules:
  *
  * <ul>
- * <li>The epoch history is made durable before any recovery point that lets recovery skip the batches from which that history was built.
- * <li>A truncation is made durable before any epoch history that lacks the truncated epochs. A process kill between the two can break this order; recovery then corrects the history from the log.
+ *   <li>The epoch history is made durable before any recovery point that lets recovery skip the
+ *       batches from which that history was built.
+ *   <li>A truncation is made durable before any epoch history that lacks the truncated epochs. A
+ *       process kill between the two can break this order; recovery then corrects the history from
+ *       the log.
  * </ul>
  */
 final class SideFiles {

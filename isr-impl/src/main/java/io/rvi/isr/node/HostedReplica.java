@@ -125,7 +125,8 @@ final class HostedReplica implements LogListener {
   }
 
   /**
-   * Describes the records that a log comparison gave up. Returns null if there are none, or once the replicas that the comparison skipped are in sync again.
+   * Describes the records that a log comparison gave up. Returns null if there are none, or once
+   * the replicas that the comparison skipped are in sync again.
    */
   @Nullable String givenUp(VersionedState stored) {
     if (skipped != null && skipped.haveRejoined(stored, context.view().live())) {
@@ -139,7 +140,8 @@ final class HostedReplica implements LogListener {
   }
 
   /**
-   * Explains why the partition is offline and what to do about it, or returns null if this node knows of no cause.
+   * Explains why the partition is offline and what to do about it, or returns null if this node
+   * knows of no cause.
    */
   @Nullable String offlineCause() {
     return OfflineCause.of(partition, context.view(), core.obstacle());

@@ -112,7 +112,9 @@ final class Membership {
   }
 
   /**
-   * Reports how far this node knows its logs to be committed (R26). If the settings allow committed records to be lost, this method erases every node's report instead, so that no report outlives the records that it describes. Thread-safe.
+   * Reports how far this node knows its logs to be committed (R26). If the settings allow committed
+   * records to be lost, this method erases every node's report instead, so that no report outlives
+   * the records that it describes. Thread-safe.
    */
   synchronized void reportCommitted() {
     if (!replicas.isStarted()) {

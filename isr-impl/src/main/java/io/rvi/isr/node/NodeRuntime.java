@@ -206,7 +206,8 @@ final class NodeRuntime {
   }
 
   /**
-   * Requests the replacement of this runtime, because its knowledge of the cluster is no longer valid.
+   * Requests the replacement of this runtime, because its knowledge of the cluster is no longer
+   * valid.
    */
   void startOver(String reason) {
     if (noteFailed(reason)) {

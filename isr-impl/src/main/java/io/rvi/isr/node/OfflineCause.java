@@ -16,7 +16,8 @@ final class OfflineCause {
           + " which may lose acknowledged records";
 
   /**
-   * The explanation for a missing ZooKeeper connection. It mentions restores because a ZooKeeper server refuses a client that has seen later transactions than the server has.
+   * The explanation for a missing ZooKeeper connection. It mentions restores because a ZooKeeper
+   * server refuses a client that has seen later transactions than the server has.
    */
   static final String NO_ZOOKEEPER =
       "no connection to ZooKeeper, so neither leaders nor in-sync sets can change: start and connect ZooKeeper, or restart this node if ZooKeeper was restored from a backup";
@@ -82,17 +83,13 @@ final class OfflineCause {
     };
   }
 
-  /**
-   * Explains why a leader refuses an append when it has too few in-sync followers.
-   */
+  /** Explains why a leader refuses an append when it has too few in-sync followers. */
   static String ofSmallIsr(TopicPartition partition) {
     return partition
         + " has fewer than min.insync.replicas replicas in sync: start the others and connect them to the leader";
   }
 
-  /**
-   * Explains why a replica on this node is offline when ZooKeeper does not have its topic.
-   */
+  /** Explains why a replica on this node is offline when ZooKeeper does not have its topic. */
   static String ofUnknownTopic(ReplicaName name) {
     return name.partition()
         + " has records in "

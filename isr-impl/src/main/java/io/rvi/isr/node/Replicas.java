@@ -124,7 +124,8 @@ final class Replicas {
   }
 
   /**
-   * Whether this node is ready to report its committed records: {@link #committed} covers all logs, and the node's earlier report has been read from ZooKeeper. Thread-safe.
+   * Whether this node is ready to report its committed records: {@link #committed} covers all logs,
+   * and the node's earlier report has been read from ZooKeeper. Thread-safe.
    */
   boolean isStarted() {
     return hosting && synced;
@@ -139,7 +140,8 @@ final class Replicas {
   }
 
   /**
-   * Returns the end of the committed records in a log that has no replica yet because the node has not reached ZooKeeper, or null if there is no such log.
+   * Returns the end of the committed records in a log that has no replica yet because the node has
+   * not reached ZooKeeper, or null if there is no such log.
    */
   @Nullable OffsetAndEpoch committedOnDisk(ReplicaKey key) {
     return storage.found().entrySet().stream()
@@ -150,7 +152,8 @@ final class Replicas {
   }
 
   /**
-   * Returns the replicas that hold records of a topic that is missing from ZooKeeper, as can happen after a restore.
+   * Returns the replicas that hold records of a topic that is missing from ZooKeeper, as can happen
+   * after a restore.
    */
   List<ReplicaName> ofUnknownTopics() {
     unclaimed.removeIf(name -> context.view().topic(name.topicId()) != null);
@@ -158,7 +161,8 @@ final class Replicas {
   }
 
   /**
-   * Returns a replica that holds records of a topic with this name that is missing from ZooKeeper, or null if there is none. A new topic with the same name would hide those records.
+   * Returns a replica that holds records of a topic with this name that is missing from ZooKeeper,
+   * or null if there is none. A new topic with the same name would hide those records.
    */
   @Nullable ReplicaName hiddenBy(String topic) {
     return ofUnknownTopics().stream()

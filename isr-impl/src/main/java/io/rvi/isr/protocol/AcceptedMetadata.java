@@ -18,7 +18,8 @@ final class AcceptedMetadata {
   enum Change {
     REJECTED,
     /**
-     * The metadata has the current epoch and contains nothing new, except perhaps the list of running replicas.
+     * The metadata has the current epoch and contains nothing new, except perhaps the list of
+     * running replicas.
      */
     REPEATED,
     UPDATED,

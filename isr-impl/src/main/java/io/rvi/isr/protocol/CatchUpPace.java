@@ -10,7 +10,8 @@ package io.rvi.isr.protocol;
  */
 final class CatchUpPace {
   /**
-   * The delay per response. It equals the clock's resolution, and is negligible on a slow link or disk.
+   * The delay per response. It equals the clock's resolution, and is negligible on a slow link or
+   * disk.
    */
   private static final long REST_MS = 1;
 

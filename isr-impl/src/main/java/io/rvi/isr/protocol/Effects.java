@@ -26,23 +26,17 @@ public final class Effects {
   private final List<ReplicaEffect.Acknowledge> acknowledge = new ArrayList<>();
   private boolean turnWanted;
 
-  /**
-   * The effects of step 1, as a view that changes with the next turn.
-   */
+  /** The effects of step 1, as a view that changes with the next turn. */
   public List<ReplicaEffect.Persist> persist() {
     return Collections.unmodifiableList(persist);
   }
 
-  /**
-   * The effects of step 2, as a view that changes with the next turn.
-   */
+  /** The effects of step 2, as a view that changes with the next turn. */
   public List<ReplicaEffect.Send> send() {
     return Collections.unmodifiableList(send);
   }
 
-  /**
-   * The effects of step 3, as a view that changes with the next turn.
-   */
+  /** The effects of step 3, as a view that changes with the next turn. */
   public List<ReplicaEffect.Acknowledge> acknowledge() {
     return Collections.unmodifiableList(acknowledge);
   }

@@ -76,7 +76,9 @@ final class Election {
   }
 
   /**
-   * Moves leadership to the first of the given nodes that is an eligible leader replica, or returns null if there is no such node. The former ISR members become eligible leader replicas, so that leadership does not move straight back to them.
+   * Moves leadership to the first of the given nodes that is an eligible leader replica, or returns
+   * null if there is no such node. The former ISR members become eligible leader replicas, so that
+   * leadership does not move straight back to them.
    */
   @Nullable Elected moveToEligible(PartitionState state, Collection<NodeId> nodes) {
     Member member = first(state.elr(), nodes);

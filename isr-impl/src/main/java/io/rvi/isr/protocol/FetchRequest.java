@@ -72,7 +72,9 @@ public record FetchRequest(
   }
 
   /**
-   * Whether this request is a probe, in which an elected replica asks how far the recipient knows its log to be committed (R26). The sender is the epoch's leader, so a node that predates probes refuses a probe as a misdirected fetch.
+   * Whether this request is a probe, in which an elected replica asks how far the recipient knows
+   * its log to be committed (R26). The sender is the epoch's leader, so a node that predates probes
+   * refuses a probe as a misdirected fetch.
    */
   public boolean isProbe() {
     return correlationId < 0;

@@ -10,8 +10,14 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * Tracks the highest commit point that each replica, including this one, knows of (R26). A <em>report</em> is a high watermark with the epoch of the record before it, and so identifies a prefix of the log.
- * <p>Reports arrive by two routes, so that a single broken link cannot hide a report. Nodes store their reports in ZooKeeper, and a replica in any state answers a {@linkplain FetchRequest#isProbe probe} with its report. A node's report stays valid while the node is silent, and only its next report replaces it.
+ * Tracks the highest commit point that each replica, including this one, knows of (R26). A
+ * <em>report</em> is a high watermark with the epoch of the record before it, and so identifies a
+ * prefix of the log.
+ *
+ * <p>Reports arrive by two routes, so that a single broken link cannot hide a report. Nodes store
+ * their reports in ZooKeeper, and a replica in any state answers a {@linkplain FetchRequest#isProbe
+ * probe} with its report. A node's report stays valid while the node is silent, and only its next
+ * report replaces it.
  */
 final class KnownCommits {
   private static final BinaryOperator<OffsetAndEpoch> NEWER =
@@ -50,9 +56,7 @@ final class KnownCommits {
     reports.values().forEach(log::reportedCommitted);
   }
 
-  /**
-   * Forgets a node's answer to a probe if the node's log now ends before the reported position.
-   */
+  /** Forgets a node's answer to a probe if the node's log now ends before the reported position. */
   void logEndsAt(NodeId node, OffsetAndEpoch end) {
     answers.computeIfPresent(
         node, (same, answer) -> NEWER.apply(end, answer).equals(end) ? answer : null);
@@ -81,9 +85,7 @@ final class KnownCommits {
         probe.requestId(), request, FetchError.NOT_LEADER, request.leaderEpoch(), own(), out);
   }
 
-  /**
-   * Handles the event if it is the outcome of a probe, and returns whether it was handled.
-   */
+  /** Handles the event if it is the outcome of a probe, and returns whether it was handled. */
   boolean takes(ReplicaEvent event) {
     if (event instanceof ReplicaEvent.FetchAnswered answered
         && answered.response().correlationId() < 0) {

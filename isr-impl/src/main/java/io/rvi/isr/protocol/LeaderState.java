@@ -341,7 +341,8 @@ final class LeaderState {
   }
 
   /**
-   * Whether every other electable replica still followed this leader after the given confirmation round began.
+   * Whether every other electable replica still followed this leader after the given confirmation
+   * round began.
    */
   private boolean isConfirmed(long wanted) {
     return followers.haveEchoed(isr.state(), wanted);
@@ -373,7 +374,9 @@ final class LeaderState {
   }
 
   /**
-   * Whether to store the state even though it is unchanged. This is needed if the ISR is too small and no follower has joined it. The write tells the controller that the log comparison is over, so the controller no longer allows extra time for it (R25).
+   * Whether to store the state even though it is unchanged. This is needed if the ISR is too small
+   * and no follower has joined it. The write tells the controller that the log comparison is over,
+   * so the controller no longer allows extra time for it (R25).
    */
   private boolean mustAnnounce(PartitionState stored, long nowMs) {
     return !isr.hasProposed()

@@ -14,17 +14,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The phase in which an elected replica compares its log with the other replicas' logs before it leads (R21).
- * <p>A restarted replica cannot tell from its own disk whether its log is complete or an older version of itself. If the log lacks committed records, it either lacks the stored {@link CommonPrefix} or ranks below the log of every intact electable replica. One such replica is therefore enough to expose the loss. The other replicas report their log ends in their fetches. Those log ends do not change during the comparison: a follower that fetches in this epoch accepts no more records from earlier leaders, and does not truncate while its fetches are refused.
- * <p>Timeouts end the wait for replicas that are absent or cannot be fetched from. However, a timeout never lets a log win if it lacks a record that any node has reported as committed (R26).
- * <p>Nothing is stored until the outcome is known, so another restart or election simply compares again.
+ * The phase in which an elected replica compares its log with the other replicas' logs before it
+ * leads (R21).
+ *
+ * <p>A restarted replica cannot tell from its own disk whether its log is complete or an older
+ * version of itself. If the log lacks committed records, it either lacks the stored {@link
+ * CommonPrefix} or ranks below the log of every intact electable replica. One such replica is
+ * therefore enough to expose the loss. The other replicas report their log ends in their fetches.
+ * Those log ends do not change during the comparison: a follower that fetches in this epoch accepts
+ * no more records from earlier leaders, and does not truncate while its fetches are refused.
+ *
+ * <p>Timeouts end the wait for replicas that are absent or cannot be fetched from. However, a
+ * timeout never lets a log win if it lacks a record that any node has reported as committed (R26).
+ *
+ * <p>Nothing is stored until the outcome is known, so another restart or election simply compares
+ * again.
  */
 final class LogComparison {
   static final Comparator<OffsetAndEpoch> COMPLETENESS =
       Comparator.comparingLong(OffsetAndEpoch::epoch).thenComparingLong(OffsetAndEpoch::offset);
 
   /**
-   * A running replica counts as cut off once it has been silent for this multiple of {@code lagTimeMaxMs}.
+   * A running replica counts as cut off once it has been silent for this multiple of {@code
+   * lagTimeMaxMs}.
    */
   private static final int CUT_OFF_LAG_LIMITS = 4;
 
@@ -115,7 +127,9 @@ final class LogComparison {
   }
 
   /**
-   * Restarts the wait if no other replica has confirmed this log yet. Called when evidence may be delayed: records from an earlier leader are still arriving, or the reports in ZooKeeper cannot be read.
+   * Restarts the wait if no other replica has confirmed this log yet. Called when evidence may be
+   * delayed: records from an earlier leader are still arriving, or the reports in ZooKeeper cannot
+   * be read.
    */
   void keepWaiting(long nowMs) {
     changedMs = awaited().isEmpty() ? changedMs : nowMs;
@@ -183,9 +197,7 @@ final class LogComparison {
     }
   }
 
-  /**
-   * Returns the other replicas' reports of committed records that this comparison must respect.
-   */
+  /** Returns the other replicas' reports of committed records that this comparison must respect. */
   private Map<NodeId, OffsetAndEpoch> reports() {
     boolean binding = PrefixRule.appliesTo(config) && state.restored() == null;
     Map<NodeId, OffsetAndEpoch> reports = commits.of(binding ? metadata.replicas() : List.of());
@@ -209,7 +221,8 @@ final class LogComparison {
   }
 
   /**
-   * Returns the newest report of committed records. It covers the records of all other reports, except for records that were given up before it was made.
+   * Returns the newest report of committed records. It covers the records of all other reports,
+   * except for records that were given up before it was made.
    */
   private OffsetAndEpoch committed() {
     return reports().values().stream().reduce(commits.own(), BinaryOperator.maxBy(COMPLETENESS));
@@ -318,9 +331,13 @@ final class LogComparison {
   }
 
   /**
-   * Whether to disregard the longer log of a replica that is not electable, because its extra records may have been given up and this replica does not need them. As leader, that replica would report those records as committed again while it has the only copy. Its crash would then stop all other replicas.
+   * Whether to disregard the longer log of a replica that is not electable, because its extra
+   * records may have been given up and this replica does not need them. As leader, that replica
+   * would report those records as committed again while it has the only copy. Its crash would then
+   * stop all other replicas.
    *
-   * <p>If no prefix is stored and this is the only electable replica, the longer log is not disregarded, because no other log could expose a loss in this replica's log.
+   * <p>If no prefix is stored and this is the only electable replica, the longer log is not
+   * disregarded, because no other log could expose a loss in this replica's log.
    */
   private boolean mayHoldGivenUp(FetchRequest fetch) {
     if (!PrefixRule.appliesTo(config) || state.isElectable(fetch.follower()) || lacksCommitted()) {
@@ -332,7 +349,9 @@ final class LogComparison {
   }
 
   /**
-   * Whether to disregard a more complete log because it cannot be fetched. Records that are known to be committed are never given up: either this replica or a reachable electable replica must have them.
+   * Whether to disregard a more complete log because it cannot be fetched. Records that are known
+   * to be committed are never given up: either this replica or a reachable electable replica must
+   * have them.
    */
   private boolean isPassedOver(FetchRequest fetch) {
     return unreachable.contains(fetch.follower())
@@ -363,7 +382,11 @@ final class LogComparison {
   }
 
   /**
-   * Returns a running electable replica to hand leadership to, or null if no handover is due (R25). A handover is due if this replica cannot serve without the replicas that it is cut off from, and those replicas are enough to serve by themselves. If this replica lacks committed records, a single such replica is enough, because it may be able to reach the followers that have fetched from this replica.
+   * Returns a running electable replica to hand leadership to, or null if no handover is due (R25).
+   * A handover is due if this replica cannot serve without the replicas that it is cut off from,
+   * and those replicas are enough to serve by themselves. If this replica lacks committed records,
+   * a single such replica is enough, because it may be able to reach the followers that have
+   * fetched from this replica.
    */
   private @Nullable Member beyondCut(long nowMs) {
     boolean stuck =

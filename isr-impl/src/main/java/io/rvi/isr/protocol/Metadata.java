@@ -66,7 +66,9 @@ public record Metadata(
   }
 
   /**
-   * Whether the partition was created while {@code self} was running, and has kept its first leader. Only then is it certain that a node without a log for it never had one. In any other case, the node may have lost its log when its disk was restored from a backup (R21).
+   * Whether the partition was created while {@code self} was running, and has kept its first
+   * leader. Only then is it certain that a node without a log for it never had one. In any other
+   * case, the node may have lost its log when its disk was restored from a backup (R21).
    */
   public boolean isNewTo(Member self) {
     return current.state().leaderEpoch() == 0 && current.state().isr().contains(self);

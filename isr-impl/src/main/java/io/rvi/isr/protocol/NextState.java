@@ -12,17 +12,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class NextState {
   /**
-   * How many retry intervals a leader gets to readmit a running eligible replica. Such a replica lacks only uncommitted records, so it needs a few round trips unless it is cut off from the leader.
+   * How many retry intervals a leader gets to readmit a running eligible replica. Such a replica
+   * lacks only uncommitted records, so it needs a few round trips unless it is cut off from the
+   * leader.
    */
   private static final int READMISSION_RETRIES = 10;
 
   /**
-   * The maximum number of times that the wait for readmission doubles when replacing the leader does not help. The wait grows because the links may only be slow, and each replacement interrupts the followers' catch-up.
+   * The maximum number of times that the wait for readmission doubles when replacing the leader
+   * does not help. The wait grows because the links may only be slow, and each replacement
+   * interrupts the followers' catch-up.
    */
   private static final int DOUBLINGS_MAX = 4;
 
   /**
-   * The lowest possible log rank, so that any replica may take over. It is stored when the leader changes during the recovery from a restored ZooKeeper, because the stored rank described the previous leader's log.
+   * The lowest possible log rank, so that any replica may take over. It is stored when the leader
+   * changes during the recovery from a restored ZooKeeper, because the stored rank described the
+   * previous leader's log.
    */
   private static final OffsetAndEpoch RANKLESS = new OffsetAndEpoch(0, EpochHistory.NO_EPOCH);
 
@@ -91,9 +97,12 @@ final class NextState {
   /**
    * Replaces a leader whose ISR is too small because of broken links (R25). There are two cases.
    *
-   * <p>If the controller cannot reach the leader, the leader may be unable to use the replica on the controller's node. Leadership then moves to an in-sync follower that responds to the controller, because that follower has working links to both nodes.
+   * <p>If the controller cannot reach the leader, the leader may be unable to use the replica on
+   * the controller's node. Leadership then moves to an in-sync follower that responds to the
+   * controller, because that follower has working links to both nodes.
    *
-   * <p>The leader may also be cut off from replicas that are enough to serve by themselves. The controller cannot see those links, so it tries the eligible replicas in turn.
+   * <p>The leader may also be cut off from replicas that are enough to serve by themselves. The
+   * controller cannot see those links, so it tries the eligible replicas in turn.
    */
   private Election.@Nullable Elected replaceCutOff(
       PartitionControl control, PartitionState state, long nowMs) {

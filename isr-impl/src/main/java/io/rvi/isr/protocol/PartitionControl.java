@@ -269,7 +269,8 @@ final class PartitionControl {
   }
 
   /**
-   * Returns how long an eligible replica has been waiting for the leader to readmit it to the ISR. If {@code waiting} is false, resets the timer and returns 0.
+   * Returns how long an eligible replica has been waiting for the leader to readmit it to the ISR.
+   * If {@code waiting} is false, resets the timer and returns 0.
    */
   long awaitReadmission(boolean waiting, long nowMs) {
     if (!waiting) {
@@ -283,7 +284,10 @@ final class PartitionControl {
   }
 
   /**
-   * Returns how many leader replacements in a row did not help. A replacement did not help if nothing has been committed since, and the leader was short of replicas again within {@code soonMs}. The current leader may be the replaced one, if a log comparison has handed leadership back to it.
+   * Returns how many leader replacements in a row did not help. A replacement did not help if
+   * nothing has been committed since, and the leader was short of replicas again within {@code
+   * soonMs}. The current leader may be the replaced one, if a log comparison has handed leadership
+   * back to it.
    */
   int futileReplacements(PartitionState state, long soonMs) {
     Replacement last = replacement;

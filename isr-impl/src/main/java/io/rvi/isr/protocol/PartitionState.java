@@ -8,18 +8,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition's state as stored in ZooKeeper: its leader, and the replicas that have every committed record. The state changes only by compare-and-set on the znode's version. The leader changes the ISR and the eligible replicas within its epoch. The controller raises the leader epoch with every change that it makes. A replica also raises the leader epoch when it hands over leadership after a log comparison (R21), or finds that ZooKeeper was restored (R24).
+ * A partition's state as stored in ZooKeeper: its leader, and the replicas that have every
+ * committed record. The state changes only by compare-and-set on the znode's version. The leader
+ * changes the ISR and the eligible replicas within its epoch. The controller raises the leader
+ * epoch with every change that it makes. A replica also raises the leader epoch when it hands over
+ * leadership after a log comparison (R21), or finds that ZooKeeper was restored (R24).
  *
  * @param topicId distinguishes the topic from a deleted one with the same name
  * @param leader always a member of {@code isr}
  * @param leaderEpoch 0 or more; never decreases
  * @param isr the in-sync replicas; never empty, and each node appears once (G15)
- * @param elr the eligible leader replicas (R18), disjoint from {@code isr}. Typically their removal left the ISR below {@code min.insync.replicas}. That freezes the high watermark, so these replicas still have every committed record. A log comparison or an unclean election can also add entries (R21)
+ * @param elr the eligible leader replicas (R18), disjoint from {@code isr}. Typically their removal
+ *     left the ISR below {@code min.insync.replicas}. That freezes the high watermark, so these
+ *     replicas still have every committed record. A log comparison or an unclean election can also
+ *     add entries (R21)
  * @param controllerEpoch the epoch of the last controller that changed this state
  * @param nonce identifies the write that stored this state
- * @param placement the assignment after a reassignment, or null if the partition still has the assignment that it was created with
- * @param prefix the log prefix that every electable replica holds (R23), or null if that is not tracked
- * @param restored the rank of the leader's log while the partition is recovering from a restored ZooKeeper (R24), or null at all other times
+ * @param placement the assignment after a reassignment, or null if the partition still has the
+ *     assignment that it was created with
+ * @param prefix the log prefix that every electable replica holds (R23), or null if that is not
+ *     tracked
+ * @param restored the rank of the leader's log while the partition is recovering from a restored
+ *     ZooKeeper (R24), or null at all other times
  */
 public record PartitionState(
     UUID topicId,
@@ -88,9 +98,7 @@ public record PartitionState(
     this(topicId, leader, leaderEpoch, isr, elr, controllerEpoch, nonce, null);
   }
 
-  /**
-   * Returns the state of a new partition, whose leader is the first member of {@code isr}.
-   */
+  /** Returns the state of a new partition, whose leader is the first member of {@code isr}. */
   public static PartitionState first(
       UUID topicId, List<Member> isr, long controllerEpoch, Nonce nonce) {
     return new PartitionState(

@@ -3,9 +3,14 @@ package io.rvi.isr.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a leader stores the {@link CommonPrefix} in its epoch, and when the records that it inherited from earlier leaders may commit (R23).
+ * Decides when a leader stores the {@link CommonPrefix} in its epoch, and when the records that it
+ * inherited from earlier leaders may commit (R23).
  *
- * <p>A log comparison ranks logs by their last epoch. An old copy of a log may end in uncommitted records of an epoch that this leader's log skips. That copy would outrank the logs that hold the inherited records. Inherited records from before a skipped epoch therefore commit in only two ways: together with a record of this epoch, as in Raft, or once the stored prefix covers them, which disqualifies the old copy.
+ * <p>A log comparison ranks logs by their last epoch. An old copy of a log may end in uncommitted
+ * records of an epoch that this leader's log skips. That copy would outrank the logs that hold the
+ * inherited records. Inherited records from before a skipped epoch therefore commit in only two
+ * ways: together with a record of this epoch, as in Raft, or once the stored prefix covers them,
+ * which disqualifies the old copy.
  */
 final class PrefixRule {
   private final ReplicaLog log;
@@ -24,7 +29,8 @@ final class PrefixRule {
   }
 
   /**
-   * Whether the prefix is tracked under this configuration. It is not tracked if the settings allow committed records to be truncated, because no prefix is then certain to stay common.
+   * Whether the prefix is tracked under this configuration. It is not tracked if the settings allow
+   * committed records to be truncated, because no prefix is then certain to stay common.
    */
   static boolean appliesTo(ReplicaConfig config) {
     return !config.uncleanElection() && !config.truncation().cutsToHighWatermark();
@@ -43,7 +49,8 @@ final class PrefixRule {
   }
 
   /**
-   * Whether to store the prefix now. The write would be pointless while the high watermark is frozen.
+   * Whether to store the prefix now. The write would be pointless while the high watermark is
+   * frozen.
    */
   boolean isWriteDue(IsrState isr, int required) {
     return writeDue && HighWatermark.mayMove(isr, required);

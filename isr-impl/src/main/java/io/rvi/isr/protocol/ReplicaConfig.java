@@ -141,9 +141,7 @@ public record ReplicaConfig(
       }
     }
 
-    /**
-     * Returns the default times for a given {@code lagTimeMaxMs}.
-     */
+    /** Returns the default times for a given {@code lagTimeMaxMs}. */
     public static Times ofLagTimeMax(long lagTimeMaxMs) {
       return new Times(
           lagTimeMaxMs,

@@ -208,15 +208,14 @@ public final class ReplicaCore {
     return commits.own();
   }
 
-  /**
-   * Receives the value of {@link #committed} that each node has stored in ZooKeeper (R26).
-   */
+  /** Receives the value of {@link #committed} that each node has stored in ZooKeeper (R26). */
   public void commitsReported(Map<NodeId, OffsetAndEpoch> reports) {
     commits.stored(reports);
   }
 
   /**
-   * Records where the log really ends after a failed write, so that no record beyond that offset is reported as committed.
+   * Records where the log really ends after a failed write, so that no record beyond that offset is
+   * reported as committed.
    */
   public void writesEndAt(long offset) {
     commits.writesEndAt(offset);

@@ -189,7 +189,8 @@ public sealed interface ReplicaEffect {
    *
    * @param ends the log end and last epoch of each replica that took part
    * @param leader the replica with the most complete log
-   * @param missed the replicas that did not take part. They are listed only if no other electable replica fetched in time, a probe is still unanswered, or the election may have been unclean
+   * @param missed the replicas that did not take part. They are listed only if no other electable
+   *     replica fetched in time, a probe is still unanswered, or the election may have been unclean
    */
   record LogsCompared(Map<NodeId, OffsetAndEpoch> ends, NodeId leader, List<NodeId> missed)
       implements Acknowledge {}

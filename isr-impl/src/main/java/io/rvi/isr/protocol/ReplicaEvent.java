@@ -121,7 +121,8 @@ public sealed interface ReplicaEvent {
     }
 
     /**
-     * Creates an event without the lists of replicas and nodes. Such an event cannot start the recovery from a restored ZooKeeper.
+     * Creates an event without the lists of replicas and nodes. Such an event cannot start the
+     * recovery from a restored ZooKeeper.
      */
     public StateSeen(VersionedState state) {
       this(state, List.of(), List.of());

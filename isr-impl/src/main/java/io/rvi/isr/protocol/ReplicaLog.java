@@ -66,7 +66,8 @@ final class ReplicaLog {
   }
 
   /**
-   * The log start offset and the epoch of the record before it. A follower whose log ends below that offset resumes here.
+   * The log start offset and the epoch of the record before it. A follower whose log ends below
+   * that offset resumes here.
    */
   OffsetAndEpoch startPosition() {
     return new OffsetAndEpoch(start, epochs.lastRecordEpoch(start));
@@ -122,7 +123,8 @@ final class ReplicaLog {
   }
 
   /**
-   * Whether this log contains the prefix that ends at {@code end}. A prefix below the log start counts as contained, because retention deletes only committed records.
+   * Whether this log contains the prefix that ends at {@code end}. A prefix below the log start
+   * counts as contained, because retention deletes only committed records.
    */
   boolean holds(OffsetAndEpoch end) {
     return end.offset() <= start
@@ -130,7 +132,8 @@ final class ReplicaLog {
   }
 
   /**
-   * Applies a node's report of committed records. The report can be ahead of the checkpointed high watermark from which this log restarted.
+   * Applies a node's report of committed records. The report can be ahead of the checkpointed high
+   * watermark from which this log restarted.
    */
   void reportedCommitted(OffsetAndEpoch report) {
     if (report.offset() > reportedEnd && PrefixRule.appliesTo(config) && holds(report)) {
@@ -157,7 +160,8 @@ final class ReplicaLog {
   }
 
   /**
-   * The offset below which this replica's records count towards a commit: the durable offset with fsync, and otherwise the log end (R6).
+   * The offset below which this replica's records count towards a commit: the durable offset with
+   * fsync, and otherwise the log end (R6).
    */
   long counted() {
     return config.flush() == Flush.NONE ? logEnd : durableOffset;

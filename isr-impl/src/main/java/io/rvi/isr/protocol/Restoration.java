@@ -6,8 +6,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recovers a partition whose state in ZooKeeper was restored from a backup (R24).
- * <p>A replica that reads an epoch below one that it has accepted tries to replace that state by compare-and-set. If the read was merely stale, the write fails. If it succeeds, ZooKeeper has gone back in time, and neither its ISR nor its assignment can be trusted. The new state assigns the partition to every node, makes the writer the only electable replica, and stores the rank of the writer's log. A replica with a higher rank takes over in the same way; the others fetch. Once all have fetched, the {@link LogComparison} ends the recovery, and the usual reassignment removes the extra replicas.
- * <p>Logs are ranked first by the newest epoch that started in them, even if it has no records, and then by their log end. The leader of the last epoch that started has every committed record, and no other replica outranks it.
+ *
+ * <p>A replica that reads an epoch below one that it has accepted tries to replace that state by
+ * compare-and-set. If the read was merely stale, the write fails. If it succeeds, ZooKeeper has
+ * gone back in time, and neither its ISR nor its assignment can be trusted. The new state assigns
+ * the partition to every node, makes the writer the only electable replica, and stores the rank of
+ * the writer's log. A replica with a higher rank takes over in the same way; the others fetch. Once
+ * all have fetched, the {@link LogComparison} ends the recovery, and the usual reassignment removes
+ * the extra replicas.
+ *
+ * <p>Logs are ranked first by the newest epoch that started in them, even if it has no records, and
+ * then by their log end. The leader of the last epoch that started has every committed record, and
+ * no other replica outranks it.
  */
 final class Restoration {
   private final ReplicaLog log;
@@ -42,14 +52,16 @@ final class Restoration {
   }
 
   /**
-   * Whether ZooKeeper is known to have stored a later epoch. A replica whose disk was restored has forgotten its accepted epoch, and this check still keeps it from following a deposed leader.
+   * Whether ZooKeeper is known to have stored a later epoch. A replica whose disk was restored has
+   * forgotten its accepted epoch, and this check still keeps it from following a deposed leader.
    */
   boolean isSuperseded(long epoch) {
     return newest != null && epoch < newest.state().leaderEpoch();
   }
 
   /**
-   * Whether this replica may take the role that a state gives it. During a recovery, it must not follow a leader that it outranks, because a fetch tells the leader that its rank is accepted.
+   * Whether this replica may take the role that a state gives it. During a recovery, it must not
+   * follow a leader that it outranks, because a fetch tells the leader that its rank is accepted.
    */
   boolean admits(PartitionState state) {
     if (state.restored() != null) {
@@ -113,7 +125,9 @@ final class Restoration {
   }
 
   /**
-   * Whether this replica should claim leadership of the recovery. It does so if it outranks the stored rank. It also does so if the stored rank describes storage that this node has since lost, so that the ranking starts again.
+   * Whether this replica should claim leadership of the recovery. It does so if it outranks the
+   * stored rank. It also does so if the stored rank describes storage that this node has since
+   * lost, so that the ranking starts again.
    */
   private boolean takesOver(PartitionState state, Member self) {
     boolean replaced =

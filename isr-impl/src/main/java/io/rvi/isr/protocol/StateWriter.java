@@ -4,7 +4,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the partition state when a replica that is not serving needs to begin a new epoch. One proposal is in flight at a time, and the next one waits for the retry interval.
+ * Writes the partition state when a replica that is not serving needs to begin a new epoch. One
+ * proposal is in flight at a time, and the next one waits for the retry interval.
  */
 final class StateWriter {
   private final long retryMs;

@@ -26,7 +26,8 @@ final class TopicCreation {
   private final Map<Long, Pending> pending = new LinkedHashMap<>();
 
   /**
-   * Creates an instance for a cluster. {@code nodes} lists all its nodes, whether registered or not.
+   * Creates an instance for a cluster. {@code nodes} lists all its nodes, whether registered or
+   * not.
    */
   TopicCreation(ControllerConfig config, Collection<NodeId> nodes) {
     this.config = config;

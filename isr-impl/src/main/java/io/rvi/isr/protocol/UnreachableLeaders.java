@@ -8,8 +8,15 @@ import java.util.stream.Collectors;
 
 /**
  * The leaders from which this replica has been unable to fetch, across epochs.
- * <p>A node that can dial out but cannot be dialled still reports its log in every {@link LogComparison}. If that log is the longest, the node would regain leadership each time the controller replaces it, and the partition would never accept writes.
- * <p>Failed fetches alone do not prove such a one-way cut. If the link was cut in both directions, the node's report means that the link works again, and its log may hold acknowledged records. A node therefore counts as unreachable only if a fetch from it has also failed <i>after</i> it reported its log.
+ *
+ * <p>A node that can dial out but cannot be dialled still reports its log in every {@link
+ * LogComparison}. If that log is the longest, the node would regain leadership each time the
+ * controller replaces it, and the partition would never accept writes.
+ *
+ * <p>Failed fetches alone do not prove such a one-way cut. If the link was cut in both directions,
+ * the node's report means that the link works again, and its log may hold acknowledged records. A
+ * node therefore counts as unreachable only if a fetch from it has also failed <i>after</i> it
+ * reported its log.
  */
 final class UnreachableLeaders {
   private final long waitMs;
@@ -18,9 +25,7 @@ final class UnreachableLeaders {
   /** The incarnation of each node that has reported its log since it last answered a fetch. */
   private final Map<NodeId, Member> reported = new HashMap<>();
 
-  /**
-   * A series of failed fetches from one incarnation of a leader, with no response in between.
-   */
+  /** A series of failed fetches from one incarnation of a leader, with no response in between. */
   private record Failures(Member leader, long firstMs, long lastMs, boolean oneWay) {}
 
   /** A leader counts as unreachable once fetches from it have failed for {@code waitMs}. */
@@ -28,9 +33,7 @@ final class UnreachableLeaders {
     this.waitMs = waitMs;
   }
 
-  /**
-   * Records the outcome of a fetch. Other events are ignored.
-   */
+  /** Records the outcome of a fetch. Other events are ignored. */
   void observe(ReplicaEvent event, FollowerState follower, long nowMs) {
     if (event instanceof ReplicaEvent.FetchAnswered late
         && !follower.hasSent(late.response().correlationId())) {
@@ -53,7 +56,8 @@ final class UnreachableLeaders {
   }
 
   /**
-   * Records that another replica has reported its log, in a fetch that this replica could not serve.
+   * Records that another replica has reported its log, in a fetch that this replica could not
+   * serve.
    */
   void reportedBy(Member replica) {
     reported.put(replica.node(), replica);
@@ -68,7 +72,8 @@ final class UnreachableLeaders {
   }
 
   /**
-   * Whether the failures are recent enough to count. Old failures prove nothing, because the link may have been repaired since.
+   * Whether the failures are recent enough to count. Old failures prove nothing, because the link
+   * may have been repaired since.
    */
   private boolean isRecent(Failures failures, long nowMs) {
     return nowMs - failures.lastMs <= Math.max(waitMs, ReplicaConfig.Times.RECOVERY_WAIT_MS);

@@ -23,11 +23,13 @@ public enum Fault {
   /** A replica falls a little behind, then leadership moves. */
   LAG_AND_MOVE,
   /**
-   * Leadership moves to a replica that lacks the newest records. It then returns to a replica that did not notice the move, while messages from both epochs are still in flight.
+   * Leadership moves to a replica that lacks the newest records. It then returns to a replica that
+   * did not notice the move, while messages from both epochs are still in flight.
    */
   AWAY_AND_BACK,
   /**
-   * A replica loses its disk while its fetch is in flight. That fetch arrives after the replica's first fetch with the new disk.
+   * A replica loses its disk while its fetch is in flight. That fetch arrives after the replica's
+   * first fetch with the new disk.
    */
   LATE_AND_WIPED,
   /** A partition is moved to other nodes, or another node is asked to lead it. */
@@ -47,7 +49,8 @@ public enum Fault {
    */
   RETENTION,
   /**
-   * One node crashes, alone or together with all others, and silently loses fsynced records beyond its checkpoint.
+   * One node crashes, alone or together with all others, and silently loses fsynced records beyond
+   * its checkpoint.
    */
   LOST_TAIL,
   /**
@@ -66,16 +69,12 @@ public enum Fault {
   /** A leader stays cut off from all other nodes until writes have resumed. */
   ISOLATED_LEADER;
 
-  /**
-   * Whether this fault leaves stored state out of date without any sign of damage.
-   */
+  /** Whether this fault leaves stored state out of date without any sign of damage. */
   boolean isSilentDamage() {
     return this == LOST_TAIL || this == ROLLBACK || this == ZOOKEEPER_ROLLBACK;
   }
 
-  /**
-   * Whether this fault happens at a planned moment, rather than throughout the walk.
-   */
+  /** Whether this fault happens at a planned moment, rather than throughout the walk. */
   boolean isEvent() {
     return this != MESSAGES && this != ZOOKEEPER && this != UNCLEAN_ELECTION && this != RETENTION;
   }

@@ -198,7 +198,8 @@ final class FaultInjector {
   }
 
   /**
-   * Whether the node's disk may be destroyed. That requires every ISR that may be stored to have another member with an intact disk, unless unclean elections are enabled.
+   * Whether the node's disk may be destroyed. That requires every ISR that may be stored to have
+   * another member with an intact disk, unless unclean elections are enabled.
    */
   private boolean isSpare(SimNode node) {
     if (cluster.config().uncleanElection()) {
@@ -223,7 +224,9 @@ final class FaultInjector {
   }
 
   /**
-   * Crashes a node and damages its storage, unless the protocol could not tolerate that. The protocol tolerates one damaged replica, provided that it can reach an intact replica within the recovery wait.
+   * Crashes a node and damages its storage, unless the protocol could not tolerate that. The
+   * protocol tolerates one damaged replica, provided that it can reach an intact replica within the
+   * recovery wait.
    */
   void damage(SimNode node, SimRandom random, Runnable toStorage) {
     boolean second = cluster.nodes().stream().anyMatch(other -> other != node && other.isDamaged());

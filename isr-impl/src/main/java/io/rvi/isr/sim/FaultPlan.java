@@ -86,7 +86,8 @@ record FaultPlan(List<Planned> faults, Quality quality) {
   }
 
   /**
-   * Adds retention events to the plan, at the combined rate of all other faults. Retention is harmless by itself, so it does not replace any of those faults.
+   * Adds retention events to the plan, at the combined rate of all other faults. Retention is
+   * harmless by itself, so it does not replace any of those faults.
    */
   private static void addRetention(List<Planned> faults, SimRandom random, long untilMs) {
     for (long atMs = 0; atMs < untilMs; atMs += random.between(1, 2 * EVERY_MS)) {

@@ -166,7 +166,8 @@ final class Invariants {
   }
 
   /**
-   * Records that an operator has accepted a loss. Records may then be lost without an unclean election.
+   * Records that an operator has accepted a loss. Records may then be lost without an unclean
+   * election.
    */
   void givenUp() {
     givenUp = true;
@@ -241,9 +242,7 @@ final class Invariants {
     }
   }
 
-  /**
-   * Whether a disk holds all records before an offset, and all of those records are committed.
-   */
+  /** Whether a disk holds all records before an offset, and all of those records are committed. */
   boolean isCommitted(SimDisk disk, long offset) {
     return offset <= Math.min(committedEnd, disk.end())
         && disk.prefixHash(offset) == committedHash(offset);

@@ -49,14 +49,17 @@ final class LastingCuts {
   }
 
   /**
-   * Whether a lasting cut may begin. It may not if one already exists, or if a replica is damaged, because a damaged replica must be able to reach an intact one.
+   * Whether a lasting cut may begin. It may not if one already exists, or if a replica is damaged,
+   * because a damaged replica must be able to reach an intact one.
    */
   private boolean isAllowed() {
     return !cluster.network().isSevered() && cluster.nodes().stream().noneMatch(SimNode::isDamaged);
   }
 
   /**
-   * Whether a partition may be unable to accept writes during the cut. The cut removes at most one replica. Writes therefore stop only if the partition has no replica to spare, or if the isolated node has the only intact electable replica.
+   * Whether a partition may be unable to accept writes during the cut. The cut removes at most one
+   * replica. Writes therefore stop only if the partition has no replica to spare, or if the
+   * isolated node has the only intact electable replica.
    */
   boolean mayStopWrites(SimPartition partition) {
     int required = cluster.config().minInsyncReplicas();

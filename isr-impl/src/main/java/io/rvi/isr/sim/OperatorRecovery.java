@@ -11,7 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Simulates an operator who recovers an offline partition with unclean elections, once or twice, and then disables them. A minority of <em>late</em> nodes misses each recovery and returns with records that were given up. The other nodes must keep the recovered log and accept writes, no matter when the late nodes return or die, and no matter how the other nodes restart.
+ * Simulates an operator who recovers an offline partition with unclean elections, once or twice,
+ * and then disables them. A minority of <em>late</em> nodes misses each recovery and returns with
+ * records that were given up. The other nodes must keep the recovered log and accept writes, no
+ * matter when the late nodes return or die, and no matter how the other nodes restart.
  */
 final class OperatorRecovery {
   private static final int RESTARTS_MAX = 5;
@@ -79,7 +82,8 @@ final class OperatorRecovery {
   }
 
   /**
-   * Stops the cluster and rolls most nodes back. Only {@code keepers} nodes keep the newest records, and they become late nodes.
+   * Stops the cluster and rolls most nodes back. Only {@code keepers} nodes keep the newest
+   * records, and they become late nodes.
    */
   private void loseRecords(int keepers) {
     if (random.percent(70)) {

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Rolls back a follower's storage, and impairs the leader's links or disk for many recovery waits. The leader may have the only remaining copy of the newest committed records. It keeps running and can reach either ZooKeeper or its peers, so no record may be lost (R26).
+ * Rolls back a follower's storage, and impairs the leader's links or disk for many recovery waits.
+ * The leader may have the only remaining copy of the newest committed records. It keeps running and
+ * can reach either ZooKeeper or its peers, so no record may be lost (R26).
  */
 final class OverlappingRollback {
   private static final int RECOVERY_WAITS = 12;
@@ -79,7 +81,8 @@ final class OverlappingRollback {
   }
 
   /**
-   * Impairs the links or disk of the replica that has the newest records. Returns whether that replica can still serve them.
+   * Impairs the links or disk of the replica that has the newest records. Returns whether that
+   * replica can still serve them.
    */
   private boolean hinder(SimReplica keeper) {
     SimNode node = keeper.node();

@@ -2,20 +2,12 @@ package io.rvi.isr.sim;
 
 /** What happens to a leader's proposal in a script. */
 enum ProposalFate {
-  /**
-   * The proposal is applied, and the leader receives the response.
-   */
+  /** The proposal is applied, and the leader receives the response. */
   APPLIED,
-  /**
-   * The proposal is applied, but the response is still in flight.
-   */
+  /** The proposal is applied, but the response is still in flight. */
   APPLIED_UNHEARD,
-  /**
-   * The proposal is applied, but the response is lost.
-   */
+  /** The proposal is applied, but the response is lost. */
   APPLIED_LOST,
-  /**
-   * The proposal has not reached ZooKeeper yet.
-   */
+  /** The proposal has not reached ZooKeeper yet. */
   UNDER_WAY
 }

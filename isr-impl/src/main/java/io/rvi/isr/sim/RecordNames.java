@@ -39,9 +39,7 @@ final class RecordNames {
         .collect(Collectors.joining(" ", "[", "]"));
   }
 
-  /**
-   * Returns the message with each batch that it mentions rewritten in the script's notation.
-   */
+  /** Returns the message with each batch that it mentions rewritten in the script's notation. */
   String inWords(String message) {
     return BATCH
         .matcher(message)

@@ -4,7 +4,8 @@ import io.rvi.isr.protocol.VersionedState;
 import java.util.List;
 
 /**
- * Restores a node's storage or ZooKeeper to an earlier state. Only one node, or ZooKeeper, is out of date at a time, and an intact copy of every committed record returns within the recovery wait.
+ * Restores a node's storage or ZooKeeper to an earlier state. Only one node, or ZooKeeper, is out
+ * of date at a time, and an intact copy of every committed record returns within the recovery wait.
  */
 final class Rollbacks {
   private static final long COPY_AGE_MAX_MS = 600;
@@ -21,7 +22,8 @@ final class Rollbacks {
   }
 
   /**
-   * Rolls back a node's storage, either later to a copy that is taken now, or at once to its state before the topic existed.
+   * Rolls back a node's storage, either later to a copy that is taken now, or at once to its state
+   * before the topic existed.
    */
   void ofNode(SimNode node, SimRandom random) {
     boolean beforeTopic = random.percent(25);

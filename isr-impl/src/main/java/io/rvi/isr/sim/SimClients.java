@@ -119,7 +119,8 @@ final class SimClients {
   }
 
   /**
-   * Returns the lowest offset that a log must retain to detect duplicates. For each producer, the log must retain the batch that precedes the producer's oldest unacknowledged batch.
+   * Returns the lowest offset that a log must retain to detect duplicates. For each producer, the
+   * log must retain the batch that precedes the producer's oldest unacknowledged batch.
    */
   long neededFrom(SimPartition partition, SimDisk disk) {
     long from = disk.durableEnd();

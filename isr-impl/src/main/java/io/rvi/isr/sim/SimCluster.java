@@ -216,9 +216,7 @@ final class SimCluster {
     node.start(member, replicaConfigAtStart(), controllerConfigAtStart());
   }
 
-  /**
-   * Enables or disables unclean elections for the nodes that start from now on.
-   */
+  /** Enables or disables unclean elections for the nodes that start from now on. */
   void allowUncleanElections(boolean allowed) {
     uncleanElection = allowed;
   }
@@ -268,16 +266,15 @@ final class SimCluster {
         });
   }
 
-  /**
-   * Ends the node's ZooKeeper session. The node keeps running without one.
-   */
+  /** Ends the node's ZooKeeper session. The node keeps running without one. */
   void deregister(SimNode node) {
     zooKeeper.expire(node.self());
     simController.lose(node);
   }
 
   /**
-   * Registers the node as a new incarnation. The node loses everything that its previous session owned.
+   * Registers the node as a new incarnation. The node loses everything that its previous session
+   * owned.
    */
   void registerAgain(SimNode node) {
     simController.lose(node);

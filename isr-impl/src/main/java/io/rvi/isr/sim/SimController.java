@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Tracks the active controller, and runs the effects of each node that believes it is active. A controller learns only after a delay that it has been deposed.
+ * Tracks the active controller, and runs the effects of each node that believes it is active. A
+ * controller learns only after a delay that it has been deposed.
  */
 final class SimController {
   private static final long DETECTION_MAX_MS = 20;
@@ -181,7 +182,8 @@ final class SimController {
   }
 
   /**
-   * Asks the controller, if there is one, to move leadership away from a node that is about to stop.
+   * Asks the controller, if there is one, to move leadership away from a node that is about to
+   * stop.
    */
   void askForLeave(SimNode node, Consumer<Boolean> answer) {
     NodeId holder = cluster.zooKeeper().controller();
@@ -261,7 +263,8 @@ final class SimController {
   }
 
   /**
-   * Simulates the watch through which a node learns of a reassignment. The node may see a stale state first.
+   * Simulates the watch through which a node learns of a reassignment. The node may see a stale
+   * state first.
    */
   void look(SimReplica replica) {
     SimPartition partition = replica.partition();
@@ -314,7 +317,8 @@ final class SimController {
   }
 
   /**
-   * Schedules another read if the state that was read is stale. A stale read sets a watch on a lagging ZooKeeper server, and that watch fires once the server has caught up.
+   * Schedules another read if the state that was read is stale. A stale read sets a watch on a
+   * lagging ZooKeeper server, and that watch fires once the server has caught up.
    */
   private void lookAgainIfStale(SimPartition partition, VersionedState seen) {
     if (seen.version() != partition.stored().version()) {

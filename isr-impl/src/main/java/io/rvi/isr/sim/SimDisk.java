@@ -111,7 +111,8 @@ final class SimDisk {
   }
 
   /**
-   * Reads at most {@code max} whole batches whose first offset is at least {@code from} and below {@code upTo}.
+   * Reads at most {@code max} whole batches whose first offset is at least {@code from} and below
+   * {@code upTo}.
    */
   List<SimBatch> read(long from, long upTo, int max) {
     if (from < start && from < upTo) {
@@ -154,7 +155,8 @@ final class SimDisk {
   }
 
   /**
-   * Returns the number of truncations so far. An fsync that began before a truncation does not cover the records written after that truncation.
+   * Returns the number of truncations so far. An fsync that began before a truncation does not
+   * cover the records written after that truncation.
    */
   int cuts() {
     return cuts;
@@ -180,7 +182,8 @@ final class SimDisk {
   }
 
   /**
-   * Stores the accepted epoch. It is kept outside the log, so neither a truncation nor a power loss removes it.
+   * Stores the accepted epoch. It is kept outside the log, so neither a truncation nor a power loss
+   * removes it.
    */
   void persistAcceptedEpoch(long epoch) {
     acceptedEpoch = Math.max(acceptedEpoch, epoch);
@@ -198,7 +201,9 @@ final class SimDisk {
   }
 
   /**
-   * Discards the unflushed tail, starting at a random batch. A torn batch or a gap is equivalent to a shorter log, because recovery keeps the longest valid prefix (R15). Epoch starts are flushed separately, so they may now lie beyond the log end.
+   * Discards the unflushed tail, starting at a random batch. A torn batch or a gap is equivalent to
+   * a shorter log, because recovery keeps the longest valid prefix (R15). Epoch starts are flushed
+   * separately, so they may now lie beyond the log end.
    */
   void losePower(SimRandom random, UUID identityAfter) {
     long lost = random.between(durableEnd, end);
@@ -211,7 +216,8 @@ final class SimDisk {
   }
 
   /**
-   * Discards a random tail of the log, even if it was flushed. Records below the checkpoint are kept, because recovery would notice their loss.
+   * Discards a random tail of the log, even if it was flushed. Records below the checkpoint are
+   * kept, because recovery would notice their loss.
    */
   void loseTail(SimRandom random) {
     long kept = random.between(Math.min(end, Math.max(start, highWatermark)), end);
@@ -225,7 +231,8 @@ final class SimDisk {
   }
 
   /**
-   * Returns a copy of this disk. If {@code beforeTopic} is true, the copy has the same storage id but no replica.
+   * Returns a copy of this disk. If {@code beforeTopic} is true, the copy has the same storage id
+   * but no replica.
    */
   SimDisk copy(boolean beforeTopic) {
     SimDisk copy = new SimDisk(storageId);
@@ -237,7 +244,8 @@ final class SimDisk {
   }
 
   /**
-   * Replaces the contents of this disk with those of a copy, including the storage id and the accepted epoch.
+   * Replaces the contents of this disk with those of a copy, including the storage id and the
+   * accepted epoch.
    */
   void restore(SimDisk copy) {
     mayLack(longest);
@@ -258,7 +266,8 @@ final class SimDisk {
   }
 
   /**
-   * Notes the replica's high watermark. The damage of a rollback ends once the replica durably holds enough committed records.
+   * Notes the replica's high watermark. The damage of a rollback ends once the replica durably
+   * holds enough committed records.
    */
   void committed(long offset) {
     if (Math.min(offset, end) >= endBeforeRollback) {
@@ -273,7 +282,8 @@ final class SimDisk {
   }
 
   /**
-   * Marks the log as repaired once its counted offset has reached the log end from before the damage.
+   * Marks the log as repaired once its counted offset has reached the log end from before the
+   * damage.
    */
   void checkRepaired(boolean countsDurable) {
     if ((countsDurable ? durableEnd : end) >= endBeforeDamage) {

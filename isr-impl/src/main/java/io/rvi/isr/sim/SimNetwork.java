@@ -63,7 +63,8 @@ final class SimNetwork {
   }
 
   /**
-   * Prevents the node's peers from fetching from it until {@link #reconnect}. The node can still fetch from them.
+   * Prevents the node's peers from fetching from it until {@link #reconnect}. The node can still
+   * fetch from them.
    */
   void refuseInbound(NodeId node) {
     refusing.add(node);

@@ -108,9 +108,7 @@ final class SimNode {
     }
   }
 
-  /**
-   * Discards fsynced records at the end of each log, without changing the storage id.
-   */
+  /** Discards fsynced records at the end of each log, without changing the storage id. */
   void loseTails(SimRandom random) {
     lostData = true;
     for (SimReplica replica : replicas) {
@@ -136,9 +134,7 @@ final class SimNode {
     }
   }
 
-  /**
-   * Whether this node's storage has ever lost data that the node had acknowledged.
-   */
+  /** Whether this node's storage has ever lost data that the node had acknowledged. */
   boolean hasLostData() {
     return lostData;
   }
@@ -152,15 +148,14 @@ final class SimNode {
     return keptDown;
   }
 
-  /**
-   * Notes that this node holds committed records that the other nodes have given up.
-   */
+  /** Notes that this node holds committed records that the other nodes have given up. */
   void holdGivenUpRecords() {
     holdsGivenUpRecords = true;
   }
 
   /**
-   * Whether this node holds records that were given up, in which case its replicas may halt rather than truncate (R4).
+   * Whether this node holds records that were given up, in which case its replicas may halt rather
+   * than truncate (R4).
    */
   boolean holdsGivenUpRecords() {
     return holdsGivenUpRecords;
@@ -260,9 +255,7 @@ final class SimNode {
     return Math.max(0, pausedUntilMs - world.nowMs());
   }
 
-  /**
-   * The events that this node's controller will receive when the pause ends.
-   */
+  /** The events that this node's controller will receive when the pause ends. */
   ArrayDeque<ControllerEvent> postponed() {
     return postponed;
   }
@@ -281,9 +274,7 @@ final class SimNode {
     controllerEpoch = epoch;
   }
 
-  /**
-   * Delivers an event to all replicas of this node.
-   */
+  /** Delivers an event to all replicas of this node. */
   void receive(ReplicaEvent event) {
     for (SimReplica replica : replicas) {
       replica.receive(event);

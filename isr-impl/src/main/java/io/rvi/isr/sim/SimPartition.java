@@ -80,7 +80,8 @@ final class SimPartition {
   }
 
   /**
-   * Returns the deleted records that precede a log start. When a replica adopts that log start, G9 checks that these records are committed.
+   * Returns the deleted records that precede a log start. When a replica adopts that log start, G9
+   * checks that these records are committed.
    */
   List<SimBatch> deletedBefore(OffsetAndEpoch start) {
     List<SimBatch> before = start.offset() == 0 ? List.of() : deleted.get(start);

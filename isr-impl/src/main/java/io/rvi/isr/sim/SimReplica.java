@@ -194,9 +194,7 @@ final class SimReplica implements ReplicaView {
     }
   }
 
-  /**
-   * Lets the node read the stored state itself, in case the controller cannot reach it (R22).
-   */
+  /** Lets the node read the stored state itself, in case the controller cannot reach it (R22). */
   void readStoredState() {
     long epoch = core == null ? -1 : core.status().leaderEpoch();
     boolean compares = core != null && core.obstacle() != null;
@@ -220,7 +218,8 @@ final class SimReplica implements ReplicaView {
   }
 
   /**
-   * Reads the reports of committed records, and stores this replica's report if the cluster has changed (R26). As on a real node, enabling unclean elections erases all reports instead.
+   * Reads the reports of committed records, and stores this replica's report if the cluster has
+   * changed (R26). As on a real node, enabling unclean elections erases all reports instead.
    */
   void exchangeReports() {
     if (core == null || node.isPaused() || cluster.network().isCut(id(), SimNetwork.ZOOKEEPER)) {

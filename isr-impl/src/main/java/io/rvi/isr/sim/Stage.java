@@ -192,9 +192,7 @@ final class Stage {
     return this;
   }
 
-  /**
-   * Delivers fetches and responses until the named replicas have caught up.
-   */
+  /** Delivers fetches and responses until the named replicas have caught up. */
   Stage replicate(String... names) {
     for (String name : names) {
       for (int i = 0; i < 4; i++) {

@@ -8,7 +8,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One random run. It first injects faults, during which no record may be lost. Once the faults have ended, the cluster must converge.
+ * One random run. It first injects faults, during which no record may be lost. Once the faults have
+ * ended, the cluster must converge.
  */
 final class Walk {
   private static final long REST_MAX_MS = 3_000;

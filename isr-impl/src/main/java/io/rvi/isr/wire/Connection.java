@@ -48,7 +48,9 @@ public final class Connection {
   private final ArrayDeque<Pending> overdueOrder = new ArrayDeque<>();
 
   /**
-   * When the peer's current silence began. This is the time of the last read, or of the last request that was sent while no other was in flight. It is valid only while requests are in flight.
+   * When the peer's current silence began. This is the time of the last read, or of the last
+   * request that was sent while no other was in flight. It is valid only while requests are in
+   * flight.
    */
   private long heardNanos;
 
@@ -127,7 +129,8 @@ public final class Connection {
    * Sends a request.
    *
    * @param payload record batches, or null; the connection takes ownership of the buffer
-   * @param timeoutNanos the timeout, above 0; it is extended while the reply may still be in transit
+   * @param timeoutNanos the timeout, above 0; it is extended while the reply may still be in
+   *     transit
    * @param handler receives the outcome, immediately if the connection is closed
    */
   public void request(
@@ -274,7 +277,8 @@ public final class Connection {
   }
 
   /**
-   * Tells the peer that this end is still receiving its frame. The peer cannot see that progress from its own socket.
+   * Tells the peer that this end is still receiving its frame. The peer cannot see that progress
+   * from its own socket.
    */
   void reportProgress() {
     tell(new SessionMessage.Done());
@@ -403,7 +407,9 @@ public final class Connection {
   }
 
   /**
-   * Pings the peer to find out whether overdue requests have been answered. The reply to the ping arrives after everything that the peer sent earlier. If a request is still unanswered at that point, the peer had not sent its reply.
+   * Pings the peer to find out whether overdue requests have been answered. The reply to the ping
+   * arrives after everything that the peer sent earlier. If a request is still unanswered at that
+   * point, the peer had not sent its reply.
    */
   private void probe(List<Pending> overdue) {
     long timeoutNanos = overdue.stream().mapToLong(one -> one.timeoutNanos).max().orElseThrow();

@@ -36,9 +36,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
 
   private long bytesRead;
 
-  /**
-   * The time of the last progress report, or of the last read that began at a frame boundary.
-   */
+  /** The time of the last progress report, or of the last read that began at a frame boundary. */
   private long progressNanos;
 
   // The byte count and the incomplete frame that the last stall check saw.

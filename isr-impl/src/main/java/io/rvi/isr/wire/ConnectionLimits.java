@@ -10,7 +10,9 @@ final class ConnectionLimits {
   static final int UNANSWERED_MAX = 8_192;
 
   /**
-   * The most bytes that may be queued for a peer that is not reading. {@link Connection#hasRoom} refuses records at a much lower limit, so this limit only guards against a flood of small replies.
+   * The most bytes that may be queued for a peer that is not reading. {@link Connection#hasRoom}
+   * refuses records at a much lower limit, so this limit only guards against a flood of small
+   * replies.
    */
   static final long OUTBOUND_BYTES_MAX = 128L << 20;
 

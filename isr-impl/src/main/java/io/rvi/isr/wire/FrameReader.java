@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
  * memory ahead of the bytes received.
  */
 final class FrameReader {
-  /**
-   * The most memory that is allocated for a frame based on its declared length alone.
-   */
+  /** The most memory that is allocated for a frame based on its declared length alone. */
   private static final int GATHER_BYTES_FIRST = 64 << 10;
 
   private final ByteBufAllocator allocator;
@@ -143,9 +141,7 @@ final class FrameReader {
     held = 0;
   }
 
-  /**
-   * Moves bytes until the target holds {@code upTo} bytes or the source is empty.
-   */
+  /** Moves bytes until the target holds {@code upTo} bytes or the source is empty. */
   private static void take(ByteBuf in, ByteBuf target, int upTo) {
     int bytes = Math.min(in.readableBytes(), upTo - target.readableBytes());
     if (bytes > 0) {

@@ -28,7 +28,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class HostNames extends AddressResolverGroup<InetSocketAddress> {
   /**
-   * How long to wait for a lookup before using the last good address. It is longer than a reachable DNS server needs, and much shorter than any connect timeout.
+   * How long to wait for a lookup before using the last good address. It is longer than a reachable
+   * DNS server needs, and much shorter than any connect timeout.
    */
   private static final long PATIENCE_MS = 200;
 

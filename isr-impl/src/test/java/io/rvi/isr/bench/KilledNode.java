@@ -38,9 +38,7 @@ final class KilledNode {
   private static final int PAYLOAD_BYTES = 256 << 10;
   private static final int UNDER_WAY_MAX = 64;
 
-  /**
-   * The size of two segments, so that there is unflushed data at every kill.
-   */
+  /** The size of two segments, so that there is unflushed data at every kill. */
   private static final long BYTES_BETWEEN_KILLS = 256L << 20;
 
   private static final Map<String, String> SETTINGS =
@@ -184,7 +182,8 @@ final class KilledNode {
   }
 
   /**
-   * Describes the median and range of this node's start times, and the ratio of its median to that of {@code first}.
+   * Describes the median and range of this node's start times, and the ratio of its median to that
+   * of {@code first}.
    */
   String summary(KilledNode first) {
     List<Double> sorted = seconds.stream().sorted().toList();

@@ -70,7 +70,8 @@ class AppendQueueTest {
   }
 
   /**
-   * Returns the record count of each request that is sent, assuming that no response arrives before the in-flight limit is reached.
+   * Returns the record count of each request that is sent, assuming that no response arrives before
+   * the in-flight limit is reached.
    */
   private static List<Integer> batches(AppendQueue queue) {
     List<Integer> sizes = new ArrayList<>();

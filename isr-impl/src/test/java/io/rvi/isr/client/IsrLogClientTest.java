@@ -568,7 +568,8 @@ class IsrLogClientTest {
   }
 
   /**
-   * Describes the topic repeatedly and returns the client. Each describe call queries every node twice, so it completes only after all earlier requests to the nodes have completed.
+   * Describes the topic repeatedly and returns the client. Each describe call queries every node
+   * twice, so it completes only after all earlier requests to the nodes have completed.
    */
   private static IsrLogClient described(IsrLogClient client) throws Exception {
     for (int i = 0; i < 3; i++) {

@@ -114,9 +114,7 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
     epoch = newEpoch;
   }
 
-  /**
-   * Sets whether this node's replica reports that it is serving when this node is the leader.
-   */
+  /** Sets whether this node's replica reports that it is serving when this node is the leader. */
   void serve(boolean value) {
     serving = value;
   }

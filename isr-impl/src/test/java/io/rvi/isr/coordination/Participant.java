@@ -26,13 +26,12 @@ import org.jspecify.annotations.Nullable;
 /** A node that only takes part in coordination, and records the notifications it receives. */
 final class Participant implements CoordinationListener, AutoCloseable {
   /**
-   * A session timeout that is long enough to survive any pause of the machine, so that a session expires only when a test forces it to.
+   * A session timeout that is long enough to survive any pause of the machine, so that a session
+   * expires only when a test forces it to.
    */
   private static final Duration SESSION = Duration.ofSeconds(30);
 
-  /**
-   * The session timeout for tests in which a session expires by itself.
-   */
+  /** The session timeout for tests in which a session expires by itself. */
   static final Duration SHORT_SESSION = Duration.ofSeconds(1);
 
   final NodeId node;

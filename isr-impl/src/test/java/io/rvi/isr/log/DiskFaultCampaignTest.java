@@ -168,7 +168,8 @@ class DiskFaultCampaignTest {
     }
 
     /**
-     * Reopens the log and returns whether it opened. If it did not, asserts that the error message names the directory and an offset.
+     * Reopens the log and returns whether it opened. If it did not, asserts that the error message
+     * names the directory and an offset.
      */
     private boolean restart() {
       try {

@@ -161,7 +161,8 @@ class FlushTest {
   }
 
   /**
-   * The first restart finds the epoch in a batch and must store it, because the second restart does not scan that batch.
+   * The first restart finds the epoch in a batch and must store it, because the second restart does
+   * not scan that batch.
    */
   @Test
   void shouldRememberAnEpochThatTheStartBeforeFoundInBatches() throws Exception {

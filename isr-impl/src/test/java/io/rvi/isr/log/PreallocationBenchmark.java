@@ -36,9 +36,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class PreallocationBenchmark {
   private static final int RECORD_BYTES = 150;
 
-  /**
-   * The preallocated size, which is more than one iteration writes.
-   */
+  /** The preallocated size, which is more than one iteration writes. */
   private static final int ZEROS_BYTES = 16 << 20;
 
   /** A file that is recreated for each iteration. */

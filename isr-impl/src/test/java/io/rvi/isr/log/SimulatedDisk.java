@@ -53,7 +53,8 @@ final class SimulatedDisk implements Disk {
   private List<Path> fsyncs = new ArrayList<>();
 
   /**
-   * Fails a write after {@code more} successful ones. Unless {@code onlyOnce} is set, all later writes fail too.
+   * Fails a write after {@code more} successful ones. Unless {@code onlyOnce} is set, all later
+   * writes fail too.
    */
   synchronized void failWriteAfter(int more, boolean onlyOnce) {
     writesLeft = more;
@@ -66,7 +67,8 @@ final class SimulatedDisk implements Disk {
   }
 
   /**
-   * Fails a flush after {@code more} successful ones. Unless {@code onlyOnce} is set, all later flushes fail too.
+   * Fails a flush after {@code more} successful ones. Unless {@code onlyOnce} is set, all later
+   * flushes fail too.
    */
   synchronized void failForceAfter(int more, boolean onlyOnce) {
     forcesLeft = more;

@@ -10,9 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that the boot token stays the same only if the machine is known not to have rebooted.
- */
+/** Tests that the boot token stays the same only if the machine is known not to have rebooted. */
 final class BootTokenTest {
   @Test
   void shouldAskTheCommandWhereThereIsNoFile() {

@@ -47,7 +47,8 @@ final class CutOffLeaderTest {
   }
 
   /**
-   * The old leader has the longest log because of an unacknowledged record, so it wins every log comparison. However, the other replicas cannot fetch from it.
+   * The old leader has the longest log because of an unacknowledged record, so it wins every log
+   * comparison. However, the other replicas cannot fetch from it.
    */
   @Test
   void shouldStopYieldingToALongerLogThatCannotBeFetched() throws Exception {

@@ -48,16 +48,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(150)
 @Tag("slow")
 class DiskStallTest {
-  /**
-   * A session timeout long enough that no session expires merely because the machine is busy.
-   */
+  /** A session timeout long enough that no session expires merely because the machine is busy. */
   private static final int SESSION_MS = 30_000;
 
   private static final Duration STALL_MAX = Duration.ofSeconds(1);
 
-  /**
-   * A stall limit that is longer than any test, so that the disk never counts as hung.
-   */
+  /** A stall limit that is longer than any test, so that the disk never counts as hung. */
   private static final Duration NEVER = Duration.ofMinutes(10);
 
   /** The maximum time from the first blocked append to its acknowledgement by a new leader. */
@@ -94,7 +90,8 @@ class DiskStallTest {
   }
 
   /**
-   * Blocks the disk operation that an append waits for: the write with flush=none, and otherwise only the fsync.
+   * Blocks the disk operation that an append waits for: the write with flush=none, and otherwise
+   * only the fsync.
    */
   private static void stall(StallingDisk disk, Flush flush) {
     if (flush == Flush.NONE) {

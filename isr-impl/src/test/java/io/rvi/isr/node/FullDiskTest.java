@@ -29,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Fills the disk at each disk operation in turn, and checks that the node starts once there is space again.
+ * Fills the disk at each disk operation in turn, and checks that the node starts once there is
+ * space again.
  */
 @Tag("slow")
 final class FullDiskTest {

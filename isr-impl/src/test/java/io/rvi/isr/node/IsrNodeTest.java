@@ -37,7 +37,8 @@ import org.junit.jupiter.api.Test;
 
 class IsrNodeTest {
   /**
-   * A long session timeout. Appends are not retried here, so a session must expire only when a test forces it to.
+   * A long session timeout. Appends are not retried here, so a session must expire only when a test
+   * forces it to.
    */
   private static final int SESSION_MS = 30_000;
 

@@ -133,7 +133,8 @@ class LostTailTest {
   }
 
   /**
-   * The point at which the node that missed a recovery comes back with the records that the recovery gave up.
+   * The point at which the node that missed a recovery comes back with the records that the
+   * recovery gave up.
    */
   enum Return {
     BEFORE_THE_OTHERS_RESTART,

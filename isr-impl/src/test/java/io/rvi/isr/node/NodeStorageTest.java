@@ -116,9 +116,7 @@ class NodeStorageTest {
         new StorageDirectory.Tenant("c", NODE.value(), "boot-1", UUID::randomUUID));
   }
 
-  /**
-   * The topic's name resembles that of a deleted replica's leftover directory.
-   */
+  /** The topic's name resembles that of a deleted replica's leftover directory. */
   @Test
   void shouldKeepTheReplicaOfATopicWhateverItIsCalled() throws Exception {
     // given

@@ -47,13 +47,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ReportedFaultsTest {
   /**
-   * A short session timeout, because most tests wait for an expiry. A busy machine may cause extra expiries.
+   * A short session timeout, because most tests wait for an expiry. A busy machine may cause extra
+   * expiries.
    */
   private static final int SESSION_MS = 2_000;
 
-  /**
-   * A session timeout long enough that no session expires merely because the machine is busy.
-   */
+  /** A session timeout long enough that no session expires merely because the machine is busy. */
   private static final int STEADY_SESSION_MS = 30_000;
 
   private static final String PATIENT = "30s";

@@ -483,7 +483,9 @@ final class RestoredStateTest {
   }
 
   /**
-   * Leaves only n1 running. Its log has 60 committed records and an uncommitted one, while the log of n2 is rolled back to 10 records. n1 stays cut off from ZooKeeper, which therefore knows nothing of the last 50 committed records.
+   * Leaves only n1 running. Its log has 60 committed records and an uncommitted one, while the log
+   * of n2 is rolled back to 10 records. n1 stays cut off from ZooKeeper, which therefore knows
+   * nothing of the last 50 committed records.
    */
   private void rollBackTheOnlyFollower(TestCluster cluster) throws Exception {
     create(cluster, 3);
@@ -589,7 +591,8 @@ final class RestoredStateTest {
   }
 
   /**
-   * Asserts that appends and reads fail with the given cause. A short deadline may expire before any node has responded, so each request is retried until a node does respond.
+   * Asserts that appends and reads fail with the given cause. A short deadline may expire before
+   * any node has responded, so each request is retried until a node does respond.
    */
   private static void assertRefused(TestCluster cluster, String cause) throws StartException {
     try (LogClient client = cluster.connect("refused", "500ms")) {

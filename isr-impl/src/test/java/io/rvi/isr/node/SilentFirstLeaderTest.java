@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests topic creation when an elected leader does not confirm its leadership before the client's deadline.
+ * Tests topic creation when an elected leader does not confirm its leadership before the client's
+ * deadline.
  */
 @Tag("slow")
 final class SilentFirstLeaderTest {

@@ -26,7 +26,8 @@ final class SlowLinkTest {
   private static final NodeId OTHER = new NodeId(3);
 
   /**
-   * Starts a cluster with the default lag limit and a long session timeout, which keeps a busy machine from moving leadership.
+   * Starts a cluster with the default lag limit and a long session timeout, which keeps a busy
+   * machine from moving leadership.
    */
   private static TestCluster cluster() throws Exception {
     return new TestCluster(

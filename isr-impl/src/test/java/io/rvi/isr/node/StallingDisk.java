@@ -47,15 +47,14 @@ final class StallingDisk implements Disk {
     failsNextWrite.set(true);
   }
 
-  /**
-   * Fails the next file fsync that completes, and no later ones.
-   */
+  /** Fails the next file fsync that completes, and no later ones. */
   void failNextFsync() {
     failsNextFsync.set(true);
   }
 
   /**
-   * Allows this many more changes and fsyncs, then fails all further ones. A failing write stores half its bytes.
+   * Allows this many more changes and fsyncs, then fails all further ones. A failing write stores
+   * half its bytes.
    */
   void fillUpAfter(int more) {
     changesLeft.set(more);

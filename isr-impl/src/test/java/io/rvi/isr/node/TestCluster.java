@@ -170,9 +170,7 @@ final class TestCluster implements AutoCloseable {
     running.put(node, IsrNode.start(spec(node), settings, disks.apply(node)));
   }
 
-  /**
-   * Changes the settings for the nodes that start from now on.
-   */
+  /** Changes the settings for the nodes that start from now on. */
   void configure(NodeSettings changed) {
     settings = changed;
   }

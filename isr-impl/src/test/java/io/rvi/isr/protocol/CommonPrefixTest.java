@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the common prefix (R23). Node 1 has 50 records of epoch 2, and knows that 40 of them are committed.
+ * Tests the common prefix (R23). Node 1 has 50 records of epoch 2, and knows that 40 of them are
+ * committed.
  */
 final class CommonPrefixTest {
   private static final long WAIT_MS = ReplicaConfig.Times.RECOVERY_WAIT_MS;
@@ -32,9 +33,7 @@ final class CommonPrefixTest {
     return new Driver(M1, log, config(minInsync, Flush.NONE));
   }
 
-  /**
-   * Restarts node 1 and elects it in epoch 9, with all nodes running.
-   */
+  /** Restarts node 1 and elects it in epoch 9, with all nodes running. */
   private static Driver elected(@Nullable CommonPrefix prefix, Member... isr) {
     PartitionState state =
         new PartitionState(

@@ -20,7 +20,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the log comparison (R21). Node 1 restarts with 50 records of epoch 2 and is elected in epoch 4.
+ * Tests the log comparison (R21). Node 1 restarts with 50 records of epoch 2 and is elected in
+ * epoch 4.
  */
 final class LogComparisonTest {
   private static final long WAIT_MS = ReplicaConfig.Times.RECOVERY_WAIT_MS;
@@ -289,16 +290,15 @@ final class LogComparisonTest {
     assertThat(leads(replica.fetchedBy(M2, 1, 60, 0).fetchedBy(M3, 1, 50, 2))).isTrue();
   }
 
-  /**
-   * Tells the replica that node 2 has reported this many committed records in ZooKeeper.
-   */
+  /** Tells the replica that node 2 has reported this many committed records in ZooKeeper. */
   private static Driver reported(Driver replica, long committed) {
     replica.core.commitsReported(Map.of(N2, new OffsetAndEpoch(committed, 2)));
     return replica;
   }
 
   /**
-   * Makes node 1 follow node 2 in epoch 3. Node 1 receives a fetch from node 2, but its own fetches fail for {@code ms} milliseconds.
+   * Makes node 1 follow node 2 in epoch 3. Node 1 receives a fetch from node 2, but its own fetches
+   * fail for {@code ms} milliseconds.
    */
   private static Driver failingToFetch(long ms) {
     return failing(following().fetchedBy(M2, 1, 70, 2), ms);
@@ -316,7 +316,8 @@ final class LogComparisonTest {
   }
 
   /**
-   * Elects node 1 and lets the other nodes report their logs. Node 2 has 70 records. Node 3 has 50, like node 1, if {@code committed} is 0, and 55 otherwise.
+   * Elects node 1 and lets the other nodes report their logs. Node 2 has 70 records. Node 3 has 50,
+   * like node 1, if {@code committed} is 0, and 55 otherwise.
    */
   private static Driver compared(Driver replica, Member second, long committed) {
     PartitionState state =

@@ -134,7 +134,8 @@ final class ReassignmentTest {
   }
 
   /**
-   * The first request names the current replicas and waits for one of them to catch up. Once it is superseded, its retry must not move the partition back.
+   * The first request names the current replicas and waits for one of them to catch up. Once it is
+   * superseded, its retry must not move the partition back.
    */
   @Test
   void shouldReplaceAWishThatWaitsForAReplicaToBeInSync() {
@@ -312,7 +313,8 @@ final class ReassignmentTest {
   }
 
   /**
-   * ZooKeeper was restored to a time before the partition moved to this node, so this replica may be the only copy.
+   * ZooKeeper was restored to a time before the partition moved to this node, so this replica may
+   * be the only copy.
    */
   @Test
   void shouldKeepAReplicaThatTookPartInALaterEpochThanTheStateThatExcludesIt() {

@@ -321,9 +321,7 @@ final class Mutations {
               "a log comparison brings back records that were given up",
               edit("protocol/LogComparison.java", " && !mayHoldGivenUp(fetch)", "")));
 
-  /**
-   * Further mutations, which exercise the invariant checks that the other mutations do not.
-   */
+  /** Further mutations, which exercise the invariant checks that the other mutations do not. */
   static final List<Mutation> OF_CHECKS =
       List.of(
           Mutation.of(

@@ -28,7 +28,8 @@ final class SimulationTest {
   }
 
   /**
-   * A replica that is assigned again in the same turn that deletes it must be recreated and catch up.
+   * A replica that is assigned again in the same turn that deletes it must be recreated and catch
+   * up.
    */
   @Test
   void shouldHostAReplicaAgainThatComesBackWhileItIsDeleted() {

@@ -47,7 +47,8 @@ final class Stories {
   }
 
   /**
-   * B sends a fetch that acknowledges x. The fetch is delayed until B has truncated x and A leads again.
+   * B sends a fetch that acknowledges x. The fetch is delayed until B has truncated x and A leads
+   * again.
    */
   private static void lateFetch(Stage stage) {
     withTail(stage)
@@ -65,7 +66,8 @@ final class Stories {
   }
 
   /**
-   * Like {@link #lateFetch}, but the fetch is not delayed, so A receives it in its earlier epoch as leader.
+   * Like {@link #lateFetch}, but the fetch is not delayed, so A receives it in its earlier epoch as
+   * leader.
    */
   private static void earlierEpoch(Stage stage) {
     withTail(stage)
@@ -112,7 +114,9 @@ final class Stories {
   }
 
   /**
-   * B's log ends in epoch 3, which A lacks. That epoch ends in the middle of a batch that A has from another epoch. If A kept half of that batch, it would hold a batch that no leader wrote, with the same offset and epoch as a batch that a leader did write.
+   * B's log ends in epoch 3, which A lacks. That epoch ends in the middle of a batch that A has
+   * from another epoch. If A kept half of that batch, it would hold a batch that no leader wrote,
+   * with the same offset and epoch as a batch that a leader did write.
    */
   private static void cutInsideBatch(Stage stage) {
     stage

@@ -11,14 +11,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Each node's latest explanation of why a group has no leader. All explanations are reported, because only a node that withholds its vote knows the reason. Not thread-safe.
+ * Each node's latest explanation of why a group has no leader. All explanations are reported,
+ * because only a node that withholds its vote knows the reason. Not thread-safe.
  */
 final class Explanations {
   private final Map<NodeId, String> latest = new TreeMap<>();
 
-  /**
-   * Stores a node's explanation. An empty text removes it.
-   */
+  /** Stores a node's explanation. An empty text removes it. */
   void put(NodeId node, String text) {
     if (text.isEmpty()) {
       latest.remove(node);
@@ -31,9 +30,7 @@ final class Explanations {
     latest.clear();
   }
 
-  /**
-   * Returns a summary that lists each distinct explanation once, with the nodes that gave it.
-   */
+  /** Returns a summary that lists each distinct explanation once, with the nodes that gave it. */
   Optional<String> summary() {
     Map<String, String> nodesByText =
         latest.entrySet().stream()

@@ -42,7 +42,8 @@ final class LeaderTracker {
   private static final int ROUNDS_OF_DOUBT = 4;
 
   /**
-   * After this many rounds, a search has outlasted a normal election. It then asks the nodes every few rounds why there is no leader.
+   * After this many rounds, a search has outlasted a normal election. It then asks the nodes every
+   * few rounds why there is no leader.
    */
   private static final int ROUNDS_BEFORE_INQUIRY = 12;
 
@@ -60,7 +61,8 @@ final class LeaderTracker {
   private volatile @Nullable Leader known;
 
   /**
-   * Why the group has no leader. Null unless the search has outlasted a normal election, and cleared once a leader is found.
+   * Why the group has no leader. Null unless the search has outlasted a normal election, and
+   * cleared once a leader is found.
    */
   private volatile @Nullable String obstacle;
 
@@ -303,7 +305,9 @@ final class LeaderTracker {
   }
 
   /**
-   * Fails the search if a majority confirms a leader with a stale term. Usually such a leader has just been deposed. If a majority still confirms it, that majority has forgotten the later term, and the search would never end.
+   * Fails the search if a majority confirms a leader with a stale term. Usually such a leader has
+   * just been deposed. If a majority still confirms it, that majority has forgotten the later term,
+   * and the search would never end.
    */
   private void checkForRollback(NodeId node) {
     if (search == null || !confirming.add(node)) {

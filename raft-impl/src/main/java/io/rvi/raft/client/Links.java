@@ -35,7 +35,8 @@ final class Links {
   }
 
   /**
-   * Returns advice about the transport setting, for the error when no node responds. It is empty if this client detects the nodes' transport itself.
+   * Returns advice about the transport setting, for the error when no node responds. It is empty if
+   * this client detects the nodes' transport itself.
    */
   String transportAdvice() {
     return RaftSettings.requiredTransport(spec.settings())

@@ -7,16 +7,20 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits how many of a client's partitions send to one node at a time while that node is overloaded. A partition must hold a <em>turn</em> to send.
+ * Limits how many of a client's partitions send to one node at a time while that node is
+ * overloaded. A partition must hold a <em>turn</em> to send.
  *
- * <p>Each busy Raft group keeps several threads runnable. With dozens of busy groups, heartbeats and the garbage collector wait so long for a core that followers start elections. Clients then resend their appends, which adds more load. Records that wait in the client instead cost the node nothing, and are sent in larger batches.
+ * <p>Each busy Raft group keeps several threads runnable. With dozens of busy groups, heartbeats
+ * and the garbage collector wait so long for a core that followers start elections. Clients then
+ * resend their appends, which adds more load. Records that wait in the client instead cost the node
+ * nothing, and are sent in larger batches.
  *
- * <p>There is no limit at first. The limit halves when responses become slower than the node's best response time, and otherwise grows by one per round. A distant node is slow at any load, so it is not limited. This class is thread-safe, and all times are monotonic.
+ * <p>There is no limit at first. The limit halves when responses become slower than the node's best
+ * response time, and otherwise grows by one per round. A distant node is slow at any load, so it is
+ * not limited. This class is thread-safe, and all times are monotonic.
  */
 final class NodeTurns {
-  /**
-   * The lowest limit. With two turns, the node has work while a response travels back.
-   */
+  /** The lowest limit. With two turns, the node has work while a response travels back. */
   private static final int LIMIT_MIN = 2;
 
   private final long toleranceNanos;
@@ -24,7 +28,8 @@ final class NodeTurns {
   private final Set<Turn> waiting = new LinkedHashSet<>();
 
   /**
-   * The number of turns that are granted or in use. It is below the limit only while no partition is waiting.
+   * The number of turns that are granted or in use. It is below the limit only while no partition
+   * is waiting.
    */
   private int held;
 
@@ -75,22 +80,22 @@ final class NodeTurns {
     }
   }
 
-  /**
-   * One partition's turn at this node, or its place in the queue for a turn.
-   */
+  /** One partition's turn at this node, or its place in the queue for a turn. */
   final class Turn {
     private final Runnable onGrant;
     private State state = State.IDLE;
 
     /**
-     * Creates an idle turn. {@code onGrant} runs under a lock, so it must only schedule the next {@link #take}.
+     * Creates an idle turn. {@code onGrant} runs under a lock, so it must only schedule the next
+     * {@link #take}.
      */
     Turn(Runnable onGrant) {
       this.onGrant = onGrant;
     }
 
     /**
-     * Ends the turn in use, if any, and tries to start another. Returns false if the partition must wait in the queue.
+     * Ends the turn in use, if any, and tries to start another. Returns false if the partition must
+     * wait in the queue.
      */
     boolean take() {
       synchronized (NodeTurns.this) {
@@ -109,7 +114,8 @@ final class NodeTurns {
     }
 
     /**
-     * Whether the partition may send another batch while others are in flight. If not, it must wait for those batches to complete.
+     * Whether the partition may send another batch while others are in flight. If not, it must wait
+     * for those batches to complete.
      */
     boolean mayPipeline() {
       synchronized (NodeTurns.this) {

@@ -8,11 +8,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the state that a client's partitions share for each node: the number of batches in flight, and the {@link NodeTurns}.
+ * Holds the state that a client's partitions share for each node: the number of batches in flight,
+ * and the {@link NodeTurns}.
  */
 final class NodeWindows {
   /**
-   * The number of partitions up to which turns are never limited. So few partitions cannot keep enough threads busy to overload a node.
+   * The number of partitions up to which turns are never limited. So few partitions cannot keep
+   * enough threads busy to overload a node.
    */
   private static final int PARTITIONS_FREE = 24;
 
@@ -20,9 +22,7 @@ final class NodeWindows {
   private final Map<NodeId, AtomicInteger> batches = new ConcurrentHashMap<>();
   private final Map<NodeId, NodeTurns> turns = new ConcurrentHashMap<>();
 
-  /**
-   * Returns the turns at a node. Every call must pass the same {@code tolerance}.
-   */
+  /** Returns the turns at a node. Every call must pass the same {@code tolerance}. */
   NodeTurns turnsAt(NodeId node, Duration tolerance) {
     return turns.computeIfAbsent(
         node, unused -> new NodeTurns(tolerance, () -> partitions.get() > PARTITIONS_FREE));

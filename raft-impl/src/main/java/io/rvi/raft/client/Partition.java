@@ -20,9 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The client's handle to one partition, shared by all callers that open it. */
 final class Partition implements ReplicatedLog {
-  /**
-   * A placeholder group id. A partition's state machine ignores the group id in a status query.
-   */
+  /** A placeholder group id. A partition's state machine ignores the group id in a status query. */
   private static final UUID NO_GROUP = new UUID(0, 0);
 
   private final String topic;
@@ -75,7 +73,8 @@ final class Partition implements ReplicatedLog {
   }
 
   /**
-   * Finds the start offset by reading at an invalid offset. The refusal contains the start offset, and nodes of every release send it.
+   * Finds the start offset by reading at an invalid offset. The refusal contains the start offset,
+   * and nodes of every release send it.
    */
   @Override
   public CompletableFuture<Long> startOffset() {
@@ -104,7 +103,10 @@ final class Partition implements ReplicatedLog {
   }
 
   /**
-   * Retries until a reply is neither empty nor stale. A reply is stale if its high watermark is below the one that this client had seen when the read began. A stale reply usually comes from a deposed leader, so the retries are linearizable. A stale reply to a linearizable read proves that the cluster was rolled back.
+   * Retries until a reply is neither empty nor stale. A reply is stale if its high watermark is
+   * below the one that this client had seen when the read began. A stale reply usually comes from a
+   * deposed leader, so the retries are linearizable. A stale reply to a linearizable read proves
+   * that the cluster was rolled back.
    */
   private <R, T> CompletableFuture<T> ask(
       String what,

@@ -224,7 +224,8 @@ final class PartitionAppender {
   }
 
   /**
-   * Fails a batch for which the leader has no room. A retry would not help, because only an operator can make room.
+   * Fails a batch for which the leader has no room. A retry would not help, because only an
+   * operator can make room.
    */
   private void failWithoutRetry(SentBatch batch, String why) {
     window.remove(batch);

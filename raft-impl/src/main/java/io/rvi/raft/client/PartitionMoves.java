@@ -154,7 +154,8 @@ final class PartitionMoves {
   }
 
   /**
-   * Confirms that the wanted node really leads, and repeats the transfer if it does not. The tracker's cached leader may have been replaced.
+   * Confirms that the wanted node really leads, and repeats the transfer if it does not. The
+   * tracker's cached leader may have been replaced.
    */
   private CompletableFuture<Void> confirm(Leader wanted, LeaderTracker leaders, long deadline) {
     return links

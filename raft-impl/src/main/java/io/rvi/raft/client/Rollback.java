@@ -4,13 +4,15 @@ import io.rvi.api.ErrorCode;
 import io.rvi.api.RequestFailedException;
 
 /**
- * Creates the error for a cluster that was rolled back, that is, one whose majority confirms an earlier state than this client has already seen.
+ * Creates the error for a cluster that was rolled back, that is, one whose majority confirms an
+ * earlier state than this client has already seen.
  */
 final class Rollback {
   private Rollback() {}
 
   /**
-   * Returns the error for a proven rollback. The evidence must come from a linearizable read that began after the client saw the later state.
+   * Returns the error for a proven rollback. The evidence must come from a linearizable read that
+   * began after the client saw the later state.
    */
   static RequestFailedException provenBy(String evidence) {
     return new RequestFailedException(

@@ -8,7 +8,8 @@ record Routes(
     PartitionLeaders leaders, ClientLimits limits, NodeWindows windows, Links links, Clock clock) {
 
   /**
-   * Finds the leader and opens a route to it. {@code onTurn} runs on the clock's thread when {@code NodeTurns} lets this partition send.
+   * Finds the leader and opens a route to it. {@code onTurn} runs on the clock's thread when {@code
+   * NodeTurns} lets this partition send.
    */
   CompletableFuture<Route> open(Runnable onTurn) {
     return leaders

@@ -48,15 +48,14 @@ final class SentBatch {
   }
 
   /**
-   * Whether the batch was sent more than once. If so, the refusal of one attempt does not prove that no other attempt was stored.
+   * Whether the batch was sent more than once. If so, the refusal of one attempt does not prove
+   * that no other attempt was stored.
    */
   boolean wasResent() {
     return sends > 1;
   }
 
-  /**
-   * Whether all records of this batch have completed.
-   */
+  /** Whether all records of this batch have completed. */
   boolean ended() {
     // Records can expire out of order, because appending threads read the clock before they
     // enqueue.

@@ -175,15 +175,14 @@ final class Topics {
   }
 
   /**
-   * Returns why no leader is found for a partition. While the topic is unknown, returns why no leader is found for the catalog instead.
+   * Returns why no leader is found for a partition. While the topic is unknown, returns why no
+   * leader is found for the catalog instead.
    */
   Optional<String> obstacle(String name, int partition) {
     return trackers.getOrDefault(Names.partition(cluster, name, partition), catalog).obstacle();
   }
 
-  /**
-   * Returns why no leader is found for the catalog.
-   */
+  /** Returns why no leader is found for the catalog. */
   Optional<String> obstacle() {
     return catalog.obstacle();
   }
@@ -284,7 +283,9 @@ final class Topics {
   }
 
   /**
-   * Calls {@code onGone} if the catalog lacks a topic that this client knows. Topics are never deleted, so such a catalog was rolled back. The read goes to every node, because the leader of a rolled-back catalog may have a term that this client rejects.
+   * Calls {@code onGone} if the catalog lacks a topic that this client knows. Topics are never
+   * deleted, so such a catalog was rolled back. The read goes to every node, because the leader of
+   * a rolled-back catalog may have a term that this client rejects.
    */
   private void checkExists(String name, Consumer<RequestFailedException> onGone) {
     for (NodeId node : nodes) {

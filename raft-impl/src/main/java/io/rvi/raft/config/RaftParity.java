@@ -80,7 +80,8 @@ public final class RaftParity {
   }
 
   /**
-   * Lists the changes to Ratis that affect measured requests. The full list is in raft-impl/README.md.
+   * Lists the changes to Ratis that affect measured requests. The full list is in
+   * raft-impl/README.md.
    */
   private static String implementation(Settings settings, boolean isGrpc) {
     return "Ratis "
@@ -115,7 +116,9 @@ public final class RaftParity {
   }
 
   /**
-   * Returns the mean failure detection time. This is the common setting, unless Ratis's timeouts are set explicitly. In that case the result is empty if the maximum timeout is not twice the minimum.
+   * Returns the mean failure detection time. This is the common setting, unless Ratis's timeouts
+   * are set explicitly. In that case the result is empty if the maximum timeout is not twice the
+   * minimum.
    */
   public static Optional<Duration> meanDetection(Settings settings, int nodes) {
     Duration asked = settings.get(CommonSettings.FAILURE_DETECTION);

@@ -15,8 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * This backend's settings: the common ones, and Ratis's own keys under their upstream names. The defaults are this backend's, not upstream's. If a default is derived from other settings, the key's description names them. The default shown for such a key is its value for three nodes and default common settings.
- * <p>Ratis keys that would change the meaning of an acknowledgement are not exposed. The common {@code flush} setting takes the place of {@code unsafe-flush} and {@code async-flush}, and the corruption policy is fixed.
+ * This backend's settings: the common ones, and Ratis's own keys under their upstream names. The
+ * defaults are this backend's, not upstream's. If a default is derived from other settings, the
+ * key's description names them. The default shown for such a key is its value for three nodes and
+ * default common settings.
+ *
+ * <p>Ratis keys that would change the meaning of an acknowledgement are not exposed. The common
+ * {@code flush} setting takes the place of {@code unsafe-flush} and {@code async-flush}, and the
+ * corruption policy is fixed.
  */
 public final class RaftSettings {
   static final Setting<Duration> TIMEOUT_MIN =
@@ -102,7 +108,8 @@ public final class RaftSettings {
           "Maximum messages in flight per follower; replicationWindow also sets it.");
 
   /**
-   * Whether appends use this backend's fast paths, such as skipping thread handoffs, in both nodes and clients.
+   * Whether appends use this backend's fast paths, such as skipping thread handoffs, in both nodes
+   * and clients.
    */
   public static final Setting<Boolean> EAGER_APPENDER =
       flag(
@@ -123,7 +130,8 @@ public final class RaftSettings {
           "Whether many groups share heartbeats, pace retries and stretch timeouts. Not a Ratis key.");
 
   /**
-   * The transport setting. Its value is only a default, and {@link #requiredTransport} decides which transport is required.
+   * The transport setting. Its value is only a default, and {@link #requiredTransport} decides
+   * which transport is required.
    */
   static final Setting<Transport> TRANSPORT =
       Setting.of(
@@ -149,7 +157,8 @@ public final class RaftSettings {
       bytes("raft.grpc.flow.control.window", "1MiB", "gRPC flow control window.");
 
   /**
-   * The keys that select gRPC when they are set, because the TCP transport would ignore them in whole or in part.
+   * The keys that select gRPC when they are set, because the TCP transport would ignore them in
+   * whole or in part.
    */
   private static final List<Setting<?>> GRPC_KEYS =
       List.of(
@@ -318,7 +327,8 @@ public final class RaftSettings {
   }
 
   /**
-   * Returns a type that parses sizes as Ratis does: a bare number counts bytes, and both 32MB and 32m mean 32 MiB.
+   * Returns a type that parses sizes as Ratis does: a bare number counts bytes, and both 32MB and
+   * 32m mean 32 MiB.
    */
   private static <T> SettingType<T> size(SettingType<T> type) {
     return new SettingType<>(

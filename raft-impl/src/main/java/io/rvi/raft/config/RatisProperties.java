@@ -37,15 +37,14 @@ public final class RatisProperties {
   private static final int ENVELOPE_BYTES = 64 << 10;
 
   /**
-   * The minimum size of the appender's buffer. With less, a message to a follower would carry too few entries under load.
+   * The minimum size of the appender's buffer. With less, a message to a follower would carry too
+   * few entries under load.
    */
   private static final int APPENDER_BYTES_MIN = 2 << 20;
 
   private static final int MIB = 1 << 20;
 
-  /**
-   * Open segments may take 1/32 of the heap, and cached closed segments another 1/32.
-   */
+  /** Open segments may take 1/32 of the heap, and cached closed segments another 1/32. */
   private static final int HEAP_SHARES = 32;
 
   private static final int SEGMENT_BYTES_MIN = MIB;
@@ -161,7 +160,8 @@ public final class RatisProperties {
   }
 
   /**
-   * Checks that a size exceeds the appender's buffer by a margin, because Ratis does not start otherwise.
+   * Checks that a size exceeds the appender's buffer by a margin, because Ratis does not start
+   * otherwise.
    */
   private static void requireRoom(RaftProperties properties, Setting<Integer> size, int margin) {
     String appender = RaftSettings.APPENDER_BYTES.key();

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AnyHostResolver extends NameResolverProvider {
   /**
-   * The URI scheme of this resolver. It is not a valid host name, so a plain {@code host:port} is never mistaken for a target of this resolver.
+   * The URI scheme of this resolver. It is not a valid host name, so a plain {@code host:port} is
+   * never mistaken for a target of this resolver.
    */
   private static final String SCHEME = "rvi+host";
 

@@ -27,9 +27,7 @@ final class OffsetIndex {
   /** Invariant: {@code 0 <= runs <= offsets.length}. */
   private int runs;
 
-  /**
-   * The offset of the first retained record. Invariant: {@code start <= end}.
-   */
+  /** The offset of the first retained record. Invariant: {@code start <= end}. */
   private long start;
 
   /** The offset after the last record. It starts at 0 and never decreases. */

@@ -76,7 +76,8 @@ public final class PartitionMachine extends BaseStateMachine {
   /**
    * Replaces the oldest segments with a snapshot, and has Ratis delete them. Blocks on the disk.
    *
-   * @param expired closed and applied segments; when they were chosen, the first one directly followed the snapshot
+   * @param expired closed and applied segments; when they were chosen, the first one directly
+   *     followed the snapshot
    */
   public void purge(List<SegmentFile> expired, RaftServer.Division replica) throws IOException {
     SnapshotBuilder builder = new SnapshotBuilder(snapshots.latest());
@@ -130,7 +131,8 @@ public final class PartitionMachine extends BaseStateMachine {
   }
 
   /**
-   * Restores the state from the new snapshot. Ratis calls this after {@link #pause}, on the thread that applies entries.
+   * Restores the state from the new snapshot. Ratis calls this after {@link #pause}, on the thread
+   * that applies entries.
    */
   @Override
   public void reinitialize() {
@@ -256,7 +258,8 @@ public final class PartitionMachine extends BaseStateMachine {
   }
 
   /**
-   * Returns the failure if this replica still leads, and otherwise an empty answer. An empty answer makes the client retry at the next leader, whose log may be intact.
+   * Returns the failure if this replica still leads, and otherwise an empty answer. An empty answer
+   * makes the client retry at the next leader, whose log may be intact.
    */
   private static Message ifStillLeading(GroupView view, Message failure) {
     try {

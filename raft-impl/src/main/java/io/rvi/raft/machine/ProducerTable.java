@@ -29,7 +29,8 @@ import java.util.UUID;
  */
 final class ProducerTable {
   /**
-   * The maximum number of producers, which is far more than the clients of one partition. Each producer takes a few dozen bytes.
+   * The maximum number of producers, which is far more than the clients of one partition. Each
+   * producer takes a few dozen bytes.
    */
   static final int PRODUCERS_MAX = 10_000;
 
@@ -122,9 +123,7 @@ final class ProducerTable {
     /** The next expected sequence number. It starts at 0 and never decreases. */
     long next;
 
-    /**
-     * The batches that the producer may still retry, oldest first.
-     */
+    /** The batches that the producer may still retry, oldest first. */
     final ArrayDeque<Batch> unsettled = new ArrayDeque<>();
 
     void settle(long floor) {

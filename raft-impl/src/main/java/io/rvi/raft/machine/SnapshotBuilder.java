@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the next snapshot from the previous one and the segments that are about to be deleted.
- * <p>The running state machine is far past that point, so this class reads the segments again. That adds no cost to appends, and needs no copy of the producer table for each retained segment.
+ *
+ * <p>The running state machine is far past that point, so this class reads the segments again. That
+ * adds no cost to appends, and needs no copy of the producer table for each retained segment.
  */
 final class SnapshotBuilder {
-  /**
-   * The maximum number of terms that a snapshot records. Each takes 16 bytes.
-   */
+  /** The maximum number of terms that a snapshot records. Each takes 16 bytes. */
   static final int TERMS_MAX = 1_024;
 
   private final RecordOrder records = new RecordOrder();
@@ -28,9 +28,7 @@ final class SnapshotBuilder {
   private @Nullable LogEntryProto configuration;
   private long nextIndex;
 
-  /**
-   * Signals that a segment lacks an entry. Other I/O errors may be temporary.
-   */
+  /** Signals that a segment lacks an entry. Other I/O errors may be temporary. */
   static final class Damage extends IOException {
     Damage(String message) {
       super(message);

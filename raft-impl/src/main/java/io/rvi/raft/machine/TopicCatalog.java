@@ -28,7 +28,9 @@ final class TopicCatalog {
   private final Map<String, Topic> topics = new TreeMap<>();
 
   /**
-   * Each topic's initial assignment, plus every ready report received since. The current row does not distinguish a node that never held its replica from a node that lost it and was removed from the voters.
+   * Each topic's initial assignment, plus every ready report received since. The current row does
+   * not distinguish a node that never held its replica from a node that lost it and was removed
+   * from the voters.
    */
   private final Map<String, Topic> origins = new TreeMap<>();
 

@@ -29,9 +29,7 @@ public final class NoMetrics extends MetricRegistries {
     return new NoRegistry(info);
   }
 
-  /**
-   * Always returns empty, so that the caller creates a registry.
-   */
+  /** Always returns empty, so that the caller creates a registry. */
   @Override
   public Optional<RatisMetricRegistry> get(MetricRegistryInfo info) {
     return Optional.empty();

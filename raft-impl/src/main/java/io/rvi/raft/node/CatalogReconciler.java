@@ -51,7 +51,8 @@ final class CatalogReconciler {
   private static final String REPAIR = "joining the catalog";
 
   /**
-   * How many consecutive polls may find no leader before this node checks that it is still a voter. These polls take longer than a normal election, so that a failover causes no extra requests.
+   * How many consecutive polls may find no leader before this node checks that it is still a voter.
+   * These polls take longer than a normal election, so that a failover causes no extra requests.
    */
   private static final int LEADERLESS_POLLS_MAX = 40;
 
@@ -62,7 +63,8 @@ final class CatalogReconciler {
   private static final Duration FOUNDING_MAX = Duration.ofSeconds(30);
 
   /**
-   * How long a founder waits for a node that does not respond. Founding needs a response from every node, so once a node is down, no other node can become a founder.
+   * How long a founder waits for a node that does not respond. Founding needs a response from every
+   * node, so once a node is down, no other node can become a founder.
    */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 

@@ -12,9 +12,13 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * A node's commit points. The node pushes them to its peers, because the peers may be unable to connect to it.
+ * A node's commit points. The node pushes them to its peers, because the peers may be unable to
+ * connect to it.
  *
- * <p>The notice is encoded as version 3 of {@link Query.Standings}. The first id holds the version and the sender. Each group's id is followed by an id that holds a term and an index. A node of an earlier release treats these ids as unknown groups, whereas a new kind of query would make it close the connection.
+ * <p>The notice is encoded as version 3 of {@link Query.Standings}. The first id holds the version
+ * and the sender. Each group's id is followed by an id that holds a term and an index. A node of an
+ * earlier release treats these ids as unknown groups, whereas a new kind of query would make it
+ * close the connection.
  */
 record CommitNotice(NodeId sender, Map<RaftGroupId, TermIndex> committed) {
   private static final long VERSION = 3;
@@ -29,9 +33,7 @@ record CommitNotice(NodeId sender, Map<RaftGroupId, TermIndex> committed) {
     return new Query.Standings(ids);
   }
 
-  /**
-   * Decodes the notice in a query, or returns empty if the query has an earlier version.
-   */
+  /** Decodes the notice in a query, or returns empty if the query has an earlier version. */
   static Optional<CommitNotice> from(Query.Standings query) {
     List<UUID> ids = query.groups();
     if (ids.isEmpty() || ids.get(0).getMostSignificantBits() != VERSION) {

@@ -46,9 +46,7 @@ final class CommitPoint {
     this.stored = stored;
   }
 
-  /**
-   * Returns the path of the commit point's file. Its name includes the format version.
-   */
+  /** Returns the path of the commit point's file. Its name includes the format version. */
   static Path fileIn(Path home) {
     return home.resolve("current").resolve("committed-1");
   }
@@ -100,7 +98,8 @@ final class CommitPoint {
   }
 
   /**
-   * Lowers the commit point to below {@code index}, because the entries from there on are about to be truncated.
+   * Lowers the commit point to below {@code index}, because the entries from there on are about to
+   * be truncated.
    */
   void withdrawFrom(long index) {
     RaftServer.Division current = replica;
@@ -112,7 +111,8 @@ final class CommitPoint {
   }
 
   /**
-   * Returns the current commit point, and never blocks on the disk. Ratis commits no entry before the local log has written it.
+   * Returns the current commit point, and never blocks on the disk. Ratis commits no entry before
+   * the local log has written it.
    */
   TermIndex get() {
     RaftServer.Division current = replica;
@@ -130,9 +130,7 @@ final class CommitPoint {
     }
   }
 
-  /**
-   * Writes the file if the point has changed. May block on the disk.
-   */
+  /** Writes the file if the point has changed. May block on the disk. */
   synchronized void store() {
     TermIndex entry = get();
     if (entry.equals(stored)) {

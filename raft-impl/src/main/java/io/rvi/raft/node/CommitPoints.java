@@ -19,9 +19,7 @@ final class CommitPoints {
    */
   private static final long PERIOD_MS = 200;
 
-  /**
-   * How long {@link #close} waits for a hung disk.
-   */
+  /** How long {@link #close} waits for a hung disk. */
   private static final long CLOSE_MAX_S = 1;
 
   private final Map<RaftGroupId, CommitPoint> points = new ConcurrentHashMap<>();
@@ -36,9 +34,7 @@ final class CommitPoints {
         thread.scheduleWithFixedDelay(this::store, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Stores the commit points one last time.
-   */
+  /** Stores the commit points one last time. */
   void close() {
     thread.execute(this::store);
     thread.shutdown();
@@ -51,7 +47,8 @@ final class CommitPoints {
   }
 
   /**
-   * Returns a group's commit point, and reads it from the closed replica's files if it is not cached. Calls for one group must not overlap.
+   * Returns a group's commit point, and reads it from the closed replica's files if it is not
+   * cached. Calls for one group must not overlap.
    */
   CommitPoint load(RaftGroupId group, Path home) throws IOException {
     CommitPoint point = points.get(group);
@@ -62,9 +59,7 @@ final class CommitPoints {
     return point;
   }
 
-  /**
-   * Forgets a group's commit point. Must be called before the group's log is deleted.
-   */
+  /** Forgets a group's commit point. Must be called before the group's log is deleted. */
   void forget(RaftGroupId group) {
     points.remove(group);
   }

@@ -15,7 +15,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
  */
 record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
   /**
-   * Returns the index of a committed entry that the sending leader lacks, or empty if the request reveals no such entry.
+   * Returns the index of a committed entry that the sending leader lacks, or empty if the request
+   * reveals no such entry.
    */
   OptionalLong conflictWith(AppendEntriesRequestProto request) {
     if (request.getLeaderTerm() < replica.getInfo().getCurrentTerm()) {
@@ -34,7 +35,8 @@ record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
   }
 
   /**
-   * Whether the entries from {@code index} on may be truncated, because they only record elections. May block on the disk.
+   * Whether the entries from {@code index} on may be truncated, because they only record elections.
+   * May block on the disk.
    */
   boolean isDispensableFrom(long index) throws IOException {
     RaftLog log = replica.getRaftLog();

@@ -47,9 +47,7 @@ final class ElectionBackoff {
 
   private long currentMs;
 
-  /**
-   * Requires the properties instance that the Ratis server reads, not a copy.
-   */
+  /** Requires the properties instance that the Ratis server reads, not a copy. */
   ElectionBackoff(RaftProperties properties) {
     this.properties = properties;
     this.configuredMs =
@@ -64,7 +62,8 @@ final class ElectionBackoff {
   }
 
   /**
-   * Adjusts the election timeouts. If {@code sleptMs} exceeds {@link GroupMonitor#PERIOD_MS}, the node was paused.
+   * Adjusts the election timeouts. If {@code sleptMs} exceeds {@link GroupMonitor#PERIOD_MS}, the
+   * node was paused.
    */
   void update(List<RaftServer.Division> groups, long sleptMs) {
     List<Long> campaignsMs =

@@ -34,7 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a {@link PeerLogs} for each replica that is in doubt or has had no leader for a while. The peers' reports decide which elections a replica may take part in, and explain why its group is offline. The node sends a {@link CommitNotice} for these replicas, and for those that are not open. A replica that has caught up and has a leader causes no requests. Thread-safe.
+ * Keeps a {@link PeerLogs} for each replica that is in doubt or has had no leader for a while. The
+ * peers' reports decide which elections a replica may take part in, and explain why its group is
+ * offline. The node sends a {@link CommitNotice} for these replicas, and for those that are not
+ * open. A replica that has caught up and has a leader causes no requests. Thread-safe.
  */
 final class ElectionGuard {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionGuard.class);
@@ -50,13 +53,12 @@ final class ElectionGuard {
   private final long startEpochSeconds = Instant.now().getEpochSecond();
   private final ScheduledThreadPoolExecutor thread;
 
-  /**
-   * A time limit that exceeds a normal election, so that a failover causes no extra requests.
-   */
+  /** A time limit that exceeds a normal election, so that a failover causes no extra requests. */
   private final long electionMaxNanos;
 
   /**
-   * How long a replica defers to a peer with a newer log. This is long enough for a healthy peer to time out and win, even after a few split votes.
+   * How long a replica defers to a peer with a newer log. This is long enough for a healthy peer to
+   * time out and win, even after a few split votes.
    */
   private final long deferenceMaxNanos;
 
@@ -98,7 +100,8 @@ final class ElectionGuard {
   }
 
   /**
-   * Implements {@link ReplicaChecks#veto}. The term checks skip pre-votes, because a pre-vote carries the term that precedes the proposed election.
+   * Implements {@link ReplicaChecks#veto}. The term checks skip pre-votes, because a pre-vote
+   * carries the term that precedes the proposed election.
    */
   OptionalLong veto(RaftServer.Division replica, RequestVoteRequestProto request) {
     PeerLogs peerLogs = peerLogs(replica);
@@ -136,7 +139,11 @@ final class ElectionGuard {
   /**
    * Objects to an election whose term may have been used before.
    *
-   * <p>After a rollback of the data, the next term may be one in which an absent voter has committed different entries. When that voter returns, it would consider the two logs equal, or its own log newer. The wall clock is the only counter that survives a rollback, so the term skips ahead to the clock's value. A wrong clock loses only this protection, because Raft may skip any number of terms.
+   * <p>After a rollback of the data, the next term may be one in which an absent voter has
+   * committed different entries. When that voter returns, it would consider the two logs equal, or
+   * its own log newer. The wall clock is the only counter that survives a rollback, so the term
+   * skips ahead to the clock's value. A wrong clock loses only this protection, because Raft may
+   * skip any number of terms.
    */
   private Optional<PeerLogs.Objection> toReusedTerm(
       PeerLogs peerLogs, Set<NodeId> voters, long term) {
@@ -149,7 +156,8 @@ final class ElectionGuard {
   }
 
   /**
-   * Records a peer's commit points. A replica that is not open yet is skipped, and gets them from the next notice.
+   * Records a peer's commit points. A replica that is not open yet is skipped, and gets them from
+   * the next notice.
    */
   void receive(CommitNotice notice) {
     skipped.returned(notice.sender());
@@ -166,7 +174,8 @@ final class ElectionGuard {
   }
 
   /**
-   * Describes, for the node's status, the peer logs that elections have stopped waiting for. Returns an empty string if there are none.
+   * Describes, for the node's status, the peer logs that elections have stopped waiting for.
+   * Returns an empty string if there are none.
    */
   String skippedLogs() {
     return skipped.summary();
@@ -183,7 +192,8 @@ final class ElectionGuard {
   }
 
   /**
-   * Returns why a group is offline, with the remedy. The result is empty if the group is online or has no voter on this node.
+   * Returns why a group is offline, with the remedy. The result is empty if the group is online or
+   * has no voter on this node.
    */
   String obstacle(RaftGroupId group) {
     return obstacles.getOrDefault(group, "");
@@ -219,7 +229,8 @@ final class ElectionGuard {
   }
 
   /**
-   * Returns a replica's standing. It counts only flushed entries, because a replica whose disk hangs cannot be elected on the basis of its unflushed entries.
+   * Returns a replica's standing. It counts only flushed entries, because a replica whose disk
+   * hangs cannot be elected on the basis of its unflushed entries.
    */
   private static Standing standing(RaftServer.Division replica) {
     if (!replica.getInfo().isAlive()) {

@@ -7,11 +7,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Everything that has failed on a node since it started. The status reports all of it, so that the operator can apply all remedies before a single restart. Thread-safe.
+ * Everything that has failed on a node since it started. The status reports all of it, so that the
+ * operator can apply all remedies before a single restart. Thread-safe.
  */
 final class Failures {
   /**
-   * The maximum number of causes in the status, because a node can hold thousands of replicas. The node's log lists every failure.
+   * The maximum number of causes in the status, because a node can hold thousands of replicas. The
+   * node's log lists every failure.
    */
   private static final int CAUSES_SHOWN_MAX = 5;
 

@@ -47,7 +47,8 @@ final class FirstElections {
   }
 
   /**
-   * Whether a group has stopped, or has a leader and has applied an entry. Most of an election's work follows the vote, when the leader opens its streams and commits.
+   * Whether a group has stopped, or has a leader and has applied an entry. Most of an election's
+   * work follows the vote, when the leader opens its streams and commits.
    */
   private static boolean hasSettled(DivisionInfo group) {
     return !group.isAlive() || (group.getLeaderId() != null && group.getLastAppliedIndex() >= 0);

@@ -77,7 +77,8 @@ final class FirstVoters {
   }
 
   /**
-   * Whether the partition is assigned to this node, but neither the catalog nor the local registry records a replica here.
+   * Whether the partition is assigned to this node, but neither the catalog nor the local registry
+   * records a replica here.
    */
   private boolean isAbsent(Topic topic, int partition) {
     Row row = topic.rows().get(partition);

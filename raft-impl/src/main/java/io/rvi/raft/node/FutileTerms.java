@@ -15,14 +15,16 @@ final class FutileTerms {
   static final int FACTOR_MAX = 64;
 
   /**
-   * How long the factor stays raised after a term without a commit. This outlasts the next such term, and the retries of the append that caused them.
+   * How long the factor stays raised after a term without a commit. This outlasts the next such
+   * term, and the retries of the append that caused them.
    */
   static final Duration MEMORY = Duration.ofMinutes(1);
 
   private static final long NONE = -1;
 
   /**
-   * The replica's term at the last call if it was then a leader without a commit in that term, and otherwise {@link #NONE}.
+   * The replica's term at the last call if it was then a leader without a commit in that term, and
+   * otherwise {@link #NONE}.
    */
   private long unprovenTerm = NONE;
 
@@ -37,7 +39,8 @@ final class FutileTerms {
   }
 
   /**
-   * Records the replica's current role and term. Returns the factor for its timeout, which is 1 unless it leads.
+   * Records the replica's current role and term. Returns the factor for its timeout, which is 1
+   * unless it leads.
    */
   int observe(Role role, long term, long nowNanos) {
     if (unprovenTerm != NONE && (role == Role.FOLLOWS || term != unprovenTerm)) {

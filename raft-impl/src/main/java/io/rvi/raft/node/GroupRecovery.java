@@ -21,7 +21,8 @@ final class GroupRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
 
   /**
-   * The minimum free disk space. With less, a failure to open a group does not imply that its files are damaged.
+   * The minimum free disk space. With less, a failure to open a group does not imply that its files
+   * are damaged.
    */
   private static final long FREE_BYTES_MIN = 1 << 20;
 
@@ -63,7 +64,10 @@ final class GroupRecovery {
   }
 
   /**
-   * Deletes the segments that the snapshot replaces, and writes the snapshot's voters to Ratis's configuration file. That file is Ratis's only source for these voters, and Ratis writes it late and without an fsync. Ratis finds all later configurations in the log, but needs the snapshot's voters if it truncates those entries.
+   * Deletes the segments that the snapshot replaces, and writes the snapshot's voters to Ratis's
+   * configuration file. That file is Ratis's only source for these voters, and Ratis writes it late
+   * and without an fsync. Ratis finds all later configurations in the log, but needs the snapshot's
+   * voters if it truncates those entries.
    */
   private static void finishSnapshot(Path home) throws IOException {
     RetainedLog log = RetainedLog.read(home);

@@ -87,14 +87,16 @@ final class LocalReplicas {
   }
 
   /**
-   * Marks all created groups as opening. Must be called before the node answers any request, or the node would report that it holds no records.
+   * Marks all created groups as opening. Must be called before the node answers any request, or the
+   * node would report that it holds no records.
    */
   void markAllOpening() {
     created().forEach(entry -> opening.add(entry.id(spec.cluster())));
   }
 
   /**
-   * Reads all commit points up front, so that the node can report them without waiting for any log to open.
+   * Reads all commit points up front, so that the node can report them without waiting for any log
+   * to open.
    */
   void loadCommitPoints() throws StartException {
     for (GroupEntry entry : created()) {
@@ -423,7 +425,8 @@ final class LocalReplicas {
   }
 
   /**
-   * Marks a group as failed for good: its log or the catalog's log cannot be written, or the group keeps stopping.
+   * Marks a group as failed for good: its log or the catalog's log cannot be written, or the group
+   * keeps stopping.
    */
   void giveUp(RaftGroupId group) {
     givenUp.add(group);

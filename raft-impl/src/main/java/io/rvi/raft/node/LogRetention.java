@@ -21,13 +21,16 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 
 /**
- * Deletes the oldest segments of a node's partitions once they are past retention. Each replica decides for itself, so a leader does not wait for its followers. If no retention limit is set, this class starts no thread.
+ * Deletes the oldest segments of a node's partitions once they are past retention. Each replica
+ * decides for itself, so a leader does not wait for its followers. If no retention limit is set,
+ * this class starts no thread.
  */
 final class LogRetention {
   private static final long PERIOD_MS = 500;
 
   /**
-   * The maximum number of segments to delete per partition and round, so that one long log delays neither the other partitions nor a shutdown.
+   * The maximum number of segments to delete per partition and round, so that one long log delays
+   * neither the other partitions nor a shutdown.
    */
   private static final int SEGMENTS_MAX = 16;
 
@@ -39,9 +42,7 @@ final class LogRetention {
   private final Repairs repairs;
   private final ScheduledThreadPoolExecutor thread;
 
-  /**
-   * The deletions that failed in the last round. Used only on the retention thread.
-   */
+  /** The deletions that failed in the last round. Used only on the retention thread. */
   private Set<String> blocked = Set.of();
 
   /**
@@ -69,7 +70,8 @@ final class LogRetention {
   }
 
   /**
-   * Stops the retention thread without interrupting it, because Ratis closes a replica whose purge is interrupted.
+   * Stops the retention thread without interrupting it, because Ratis closes a replica whose purge
+   * is interrupted.
    */
   void close() {
     thread.shutdown();
@@ -108,7 +110,8 @@ final class LogRetention {
   }
 
   /**
-   * Runs a round of deletions, and repeats it at once while a partition has a backlog, so that deletion keeps up with any append rate.
+   * Runs a round of deletions, and repeats it at once while a partition has a backlog, so that
+   * deletion keeps up with any append rate.
    */
   private void poll() {
     boolean hasBacklog = true;
@@ -129,7 +132,8 @@ final class LogRetention {
   }
 
   /**
-   * Deletes a replica's expired segments. Returns true if it reached the limit of one round, so that more may remain.
+   * Deletes a replica's expired segments. Returns true if it reached the limit of one round, so
+   * that more may remain.
    */
   private boolean tryToPurge(RaftServer.Division replica, Set<String> stillBlocked) {
     RaftGroupId group = replica.getMemberId().getGroupId();

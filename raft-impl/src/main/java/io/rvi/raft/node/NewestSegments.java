@@ -18,8 +18,14 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Records the first index of each group's newest log segment in a small marker file. If that segment is lost, Ratis sees a valid, shorter log, and the replica would vote as if it had never held the lost entries. The marker reveals the loss.
- * <p>The marker is raised at most once a second, so it can lag behind the log. It names only a segment with committed entries. Without fsync, a power loss can destroy even committed entries, and Ratis then deletes the segment. The marker is lowered before that, so that <b>it never names a segment that Ratis has deleted</b>, unless the snapshot replaces that segment.
+ * Records the first index of each group's newest log segment in a small marker file. If that
+ * segment is lost, Ratis sees a valid, shorter log, and the replica would vote as if it had never
+ * held the lost entries. The marker reveals the loss.
+ *
+ * <p>The marker is raised at most once a second, so it can lag behind the log. It names only a
+ * segment with committed entries. Without fsync, a power loss can destroy even committed entries,
+ * and Ratis then deletes the segment. The marker is lowered before that, so that <b>it never names
+ * a segment that Ratis has deleted</b>, unless the snapshot replaces that segment.
  */
 final class NewestSegments {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -87,7 +93,8 @@ final class NewestSegments {
   }
 
   /**
-   * Loads a group's marker, and lowers it if it names an empty newest segment. Must be called before the log is opened, because Ratis deletes such a segment.
+   * Loads a group's marker, and lowers it if it names an empty newest segment. Must be called
+   * before the log is opened, because Ratis deletes such a segment.
    */
   synchronized void beforeOpening(RaftGroupId id, Path home) throws IOException {
     long noted = read(id);
@@ -102,7 +109,8 @@ final class NewestSegments {
   }
 
   /**
-   * Lowers the marker if necessary. Must be called before the entries from {@code index} on are removed. Blocks on the disk only if committed entries are removed.
+   * Lowers the marker if necessary. Must be called before the entries from {@code index} on are
+   * removed. Blocks on the disk only if committed entries are removed.
    */
   void beforeTruncation(RaftGroupId id, Path home, long index) throws IOException {
     if (marked.getOrDefault(id, NONE) >= index) {

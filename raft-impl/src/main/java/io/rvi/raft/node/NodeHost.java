@@ -40,7 +40,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   private final BiConsumer<RaftGroupId, String> abandon;
 
   /**
-   * The node's components that depend on the Ratis server. They are supplied later, because the server itself is built with this host.
+   * The node's components that depend on the Ratis server. They are supplied later, because the
+   * server itself is built with this host.
    */
   record Parts(
       LocalReplicas groups,
@@ -135,7 +136,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Returns the instructions for discarding the conflicting records. They cover all of the node's replicas, because other replicas may be closed before a leader contacts them.
+   * Returns the instructions for discarding the conflicting records. They cover all of the node's
+   * replicas, because other replicas may be closed before a leader contacts them.
    */
   private String giveUpRemedy(RaftServer.Division replica, long conflict) {
     return conflict <= SnapshotStore.of(replica).index()
@@ -150,7 +152,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Whether a request adds records, and so must be refused when the heap is full. Elections and catalog changes continue, because reads depend on them. Uncommitted entries of earlier terms are accepted too, because a new leader serves only after it has committed them.
+   * Whether a request adds records, and so must be refused when the heap is full. Elections and
+   * catalog changes continue, because reads depend on them. Uncommitted entries of earlier terms
+   * are accepted too, because a new leader serves only after it has committed them.
    */
   private static boolean addsRecords(
       RaftServer.Division replica, AppendEntriesRequestProto request) {
@@ -171,7 +175,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Answers {@link Query.Standings} without a replica. The catalog's state machine could answer too, but a full disk closes the catalog along with the other replicas.
+   * Answers {@link Query.Standings} without a replica. The catalog's state machine could answer
+   * too, but a full disk closes the catalog along with the other replicas.
    */
   @Override
   public Optional<ByteString> answer(ByteString query) {
@@ -207,7 +212,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Refuses a transfer if the replica is unreadable or would veto its own election, because a transfer deposes the leader even if the target then does not campaign.
+   * Refuses a transfer if the replica is unreadable or would veto its own election, because a
+   * transfer deposes the leader even if the target then does not campaign.
    */
   @Override
   public boolean mayTakeOver(RaftGroupId group) {
@@ -230,7 +236,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Applies the election guard's veto, and lets an unreadable replica campaign only once its group is offline. It must campaign then, because it may be the only replica with the newest entries.
+   * Applies the election guard's veto, and lets an unreadable replica campaign only once its group
+   * is offline. It must campaign then, because it may be the only replica with the newest entries.
    */
   @Override
   public OptionalLong veto(RaftServer.Division replica, RequestVoteRequestProto request) {

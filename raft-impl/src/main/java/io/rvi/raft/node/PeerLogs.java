@@ -19,12 +19,29 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the other nodes' reports about one group, and decides which candidates the local replica may support. <p>A candidate that lacks an entry which a peer has reported as <b>committed</b> is always refused. Only a later report from that peer lifts the refusal, even if the peer falls silent. A majority of intact replicas always has a member with that entry, so this rule never blocks such a majority. <p>A replica that was opened from disk may be an older copy of itself, which has forgotten entries that it acknowledged and votes that it cast. It is <i>in doubt</i> until it has caught up with a leader. Until then it compares each candidate's log with those of the peers that respond and could lead. A report need not be fresh: the peers already had anything that the replica has forgotten before the replica was opened.
+ * Holds the other nodes' reports about one group, and decides which candidates the local replica
+ * may support.
+ *
+ * <p>A candidate that lacks an entry which a peer has reported as <b>committed</b> is always
+ * refused. Only a later report from that peer lifts the refusal, even if the peer falls silent. A
+ * majority of intact replicas always has a member with that entry, so this rule never blocks such a
+ * majority.
+ *
+ * <p>A replica that was opened from disk may be an older copy of itself, which has forgotten
+ * entries that it acknowledged and votes that it cast. It is <i>in doubt</i> until it has caught up
+ * with a leader. Until then it compares each candidate's log with those of the peers that respond
+ * and could lead. A report need not be fresh: the peers already had anything that the replica has
+ * forgotten before the replica was opened.
  *
  * <ul>
- * <li>A peer whose log is merely <b>newer</b> may hold acknowledged entries, but usually has an uncommitted tail. The replica defers to it for a limited time, in which a healthy peer wins. That time does not run while the peer leads, and restarts whenever entries arrive.
- * <li>A peer whose log is <b>unknown</b> is awaited for a limited time.
- * </ul> <p>All nodes are asked, because an older copy may not know the current voters. Times are monotonic. Thread-safe.
+ *   <li>A peer whose log is merely <b>newer</b> may hold acknowledged entries, but usually has an
+ *       uncommitted tail. The replica defers to it for a limited time, in which a healthy peer
+ *       wins. That time does not run while the peer leads, and restarts whenever entries arrive.
+ *   <li>A peer whose log is <b>unknown</b> is awaited for a limited time.
+ * </ul>
+ *
+ * <p>All nodes are asked, because an older copy may not know the current voters. Times are
+ * monotonic. Thread-safe.
  */
 final class PeerLogs {
   /**
@@ -36,18 +53,18 @@ final class PeerLogs {
   /** How long a peer may take to open its log. Its disk may hang, or it may keep crashing. */
   static final Duration OPENING_MAX = Duration.ofSeconds(30);
 
-  /**
-   * How long a report counts as evidence that its peer is running.
-   */
+  /** How long a report counts as evidence that its peer is running. */
   static final Duration FRESH = Duration.ofMillis(500);
 
   /**
-   * The minimum time before the same arrival restarts the waits again. Otherwise a peer that keeps crashing would extend the waits each time it returns.
+   * The minimum time before the same arrival restarts the waits again. Otherwise a peer that keeps
+   * crashing would extend the waits each time it returns.
    */
   static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
 
   /**
-   * The replica defers to a newer log for at least this many rounds of voting, however long this node pauses.
+   * The replica defers to a newer log for at least this many rounds of voting, however long this
+   * node pauses.
    */
   private static final int DEFERRED_ROUNDS_MIN = 4;
 
@@ -55,7 +72,8 @@ final class PeerLogs {
   private final Map<NodeId, Report> reports = new TreeMap<>();
 
   /**
-   * Each peer's last known commit point. Unlike {@link #reports}, this map and {@link #logEnds} keep their entries when a peer falls silent.
+   * Each peer's last known commit point. Unlike {@link #reports}, this map and {@link #logEnds}
+   * keep their entries when a peer falls silent.
    */
   private final Map<NodeId, TermIndex> committed = new TreeMap<>();
 
@@ -64,16 +82,15 @@ final class PeerLogs {
   /** The end of the local log at the last review. */
   private @Nullable TermIndex ownLast;
 
-  /**
-   * The arrivals of the peers that have not fallen silent since they arrived.
-   */
+  /** The arrivals of the peers that have not fallen silent since they arrived. */
   private final Set<Arrival> present = new HashSet<>();
 
   /** When each arrival last restarted the waits. */
   private final Map<Arrival, Long> renewedNanos = new HashMap<>();
 
   /**
-   * The peers that count as crashed, because a request to them failed after {@link #PATIENCE} had elapsed.
+   * The peers that count as crashed, because a request to them failed after {@link #PATIENCE} had
+   * elapsed.
    */
   private final Set<NodeId> crashed = new HashSet<>();
 
@@ -82,26 +99,24 @@ final class PeerLogs {
 
   private boolean inDoubt;
 
-  /**
-   * When the wait for silent nodes began. It restarts whenever another replica appears.
-   */
+  /** When the wait for silent nodes began. It restarts whenever another replica appears. */
   private long waitingSinceNanos;
 
-  /**
-   * How long this replica has refused candidates only because a peer has a newer log.
-   */
+  /** How long this replica has refused candidates only because a peer has a newer log. */
   private long deferredNanos;
 
   private OptionalLong lastDeferredNanos = OptionalLong.empty();
   private boolean defers = true;
 
   /**
-   * The first report of the newest leader, which this replica must catch up with. Later reports of that leader do not replace it, so that the replica can also catch up under load.
+   * The first report of the newest leader, which this replica must catch up with. Later reports of
+   * that leader do not replace it, so that the replica can also catch up under load.
    */
   private @Nullable Standing goal;
 
   /**
-   * The event that a peer's replica has appeared, either opening or open. Opening and open count separately, because the peer starts its own waits once it is open.
+   * The event that a peer's replica has appeared, either opening or open. Opening and open count
+   * separately, because the peer starts its own waits once it is open.
    */
   private record Arrival(NodeId peer, boolean open) {}
 
@@ -146,15 +161,14 @@ final class PeerLogs {
     }
   }
 
-  /**
-   * Records a peer's commit point: the last entry that it holds and knows to be committed.
-   */
+  /** Records a peer's commit point: the last entry that it holds and knows to be committed. */
   synchronized void committed(NodeId peer, TermIndex entry) {
     committed.put(peer, entry);
   }
 
   /**
-   * Records a peer's vote request. The request serves as the peer's report if this node cannot connect to that peer.
+   * Records a peer's vote request. The request serves as the peer's report if this node cannot
+   * connect to that peer.
    */
   synchronized void campaigned(NodeId peer, TermIndex last, long nowNanos) {
     Report known = reports.get(peer);
@@ -192,7 +206,8 @@ final class PeerLogs {
   }
 
   /**
-   * Restarts the deference and refreshes the reports of peers with newer logs. On a slow link, the replies of such a peer queue behind the entries that it sends.
+   * Restarts the deference and refreshes the reports of peers with newer logs. On a slow link, the
+   * replies of such a peer queue behind the entries that it sends.
    */
   private void entriesArrived(TermIndex last, long nowNanos) {
     restartDeference();
@@ -204,7 +219,8 @@ final class PeerLogs {
   }
 
   /**
-   * Records that a request to a peer has failed. The peer's last report stays valid for {@link #PATIENCE}.
+   * Records that a request to a peer has failed. The peer's last report stays valid for {@link
+   * #PATIENCE}.
    */
   synchronized void unanswered(NodeId peer, long nowNanos) {
     Report last = reports.get(peer);
@@ -274,7 +290,9 @@ final class PeerLogs {
   }
 
   /**
-   * Counts a vote request towards the time limit for deferring to a newer log, provided that there is no other objection to the candidate. Only then has the peer with the newer log had the same chance to win.
+   * Counts a vote request towards the time limit for deferring to a newer log, provided that there
+   * is no other objection to the candidate. Only then has the peer with the newer log had the same
+   * chance to win.
    */
   synchronized void countDeference(
       TermIndex last, Set<NodeId> voters, long limitNanos, long nowNanos) {
@@ -294,23 +312,20 @@ final class PeerLogs {
   }
 
   /**
-   * Whether other peers may still be waiting for a replica that is stuck opening. A peer that started after this replica stops waiting correspondingly later.
+   * Whether other peers may still be waiting for a replica that is stuck opening. A peer that
+   * started after this replica stops waiting correspondingly later.
    */
   private boolean peersMayAwaitAnOpening(long nowNanos) {
     return nowNanos - waitingSinceNanos < OPENING_MAX.toNanos()
         && !having(List.copyOf(peers), Set.of(Role.OPENING)).isEmpty();
   }
 
-  /**
-   * Finds a peer that could lead and whose log is newer than a log that ends at {@code last}.
-   */
+  /** Finds a peer that could lead and whose log is newer than a log that ends at {@code last}. */
   private Optional<NodeId> ahead(TermIndex last, Set<NodeId> voters) {
     return newerThan(last, (peer, standing) -> couldLead(standing, voters.contains(peer)));
   }
 
-  /**
-   * Finds a peer whose commit point is later than {@code last}.
-   */
+  /** Finds a peer whose commit point is later than {@code last}. */
   private Optional<NodeId> witness(TermIndex last) {
     return committed.entrySet().stream()
         .filter(peer -> peer.getValue().compareTo(last) > 0)
@@ -319,7 +334,10 @@ final class PeerLogs {
   }
 
   /**
-   * Finds a peer whose log proves that a sole voter's log, which ends at {@code last}, is an older copy. A second voter may be ahead by entries that the sole voter sent but never flushed. The second voter cannot be ahead by a term, because a leader changes the voters only after a commit in its own term.
+   * Finds a peer whose log proves that a sole voter's log, which ends at {@code last}, is an older
+   * copy. A second voter may be ahead by entries that the sole voter sent but never flushed. The
+   * second voter cannot be ahead by a term, because a leader changes the voters only after a commit
+   * in its own term.
    */
   synchronized Optional<NodeId> supersedingSoleVoter(TermIndex last) {
     return newerThan(
@@ -352,7 +370,8 @@ final class PeerLogs {
   }
 
   /**
-   * Finds a peer that satisfies {@code counts} and whose log is newer than a log that ends at {@code last}.
+   * Finds a peer that satisfies {@code counts} and whose log is newer than a log that ends at
+   * {@code last}.
    */
   private Optional<NodeId> newerThan(TermIndex last, BiPredicate<NodeId, Standing> counts) {
     return reports.entrySet().stream()
@@ -382,7 +401,8 @@ final class PeerLogs {
   }
 
   /**
-   * Whether a new term may repeat one that this replica has forgotten. That is possible while the replica is in doubt, knows no leader, and has not learned where some voter's log ends.
+   * Whether a new term may repeat one that this replica has forgotten. That is possible while the
+   * replica is in doubt, knows no leader, and has not learned where some voter's log ends.
    */
   synchronized boolean mayReuseATerm(Set<NodeId> voters) {
     return inDoubt
@@ -396,7 +416,8 @@ final class PeerLogs {
   }
 
   /**
-   * Explains why the given voters, which include the local replica, have no leader, and gives the remedy.
+   * Explains why the given voters, which include the local replica, have no leader, and gives the
+   * remedy.
    */
   synchronized String explain(TermIndex last, Set<NodeId> voters, long nowNanos) {
     List<NodeId> others = peers.stream().filter(voters::contains).toList();
@@ -437,7 +458,8 @@ final class PeerLogs {
   }
 
   /**
-   * Whether a peer could be elected. Deferring to a replica that cannot be elected would leave the group without a leader.
+   * Whether a peer could be elected. Deferring to a replica that cannot be elected would leave the
+   * group without a leader.
    */
   private static boolean couldLead(Standing standing, boolean isKnownVoter) {
     return switch (standing.role()) {
@@ -448,7 +470,9 @@ final class PeerLogs {
   }
 
   /**
-   * Returns the peers whose logs are unknown and still awaited. The wait for a silent peer ends only after a failed request and not by time alone, because this node may have stalled without asking that peer.
+   * Returns the peers whose logs are unknown and still awaited. The wait for a silent peer ends
+   * only after a failed request and not by time alone, because this node may have stalled without
+   * asking that peer.
    */
   synchronized List<NodeId> awaited(long nowNanos) {
     return peers.stream()

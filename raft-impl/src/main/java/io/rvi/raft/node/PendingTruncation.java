@@ -56,16 +56,15 @@ record PendingTruncation(Path home, long index) {
     }
   }
 
-  /**
-   * Creates the file. Must be called before the truncation changes any segment.
-   */
+  /** Creates the file. Must be called before the truncation changes any segment. */
   void begin() throws IOException {
     Files.write(file(), new byte[0]);
     DurableFiles.force(directory());
   }
 
   /**
-   * Deletes the file. Must be called before the next write to the log, or a restart would truncate the new entries.
+   * Deletes the file. Must be called before the next write to the log, or a restart would truncate
+   * the new entries.
    */
   void end() throws IOException {
     DurableFiles.force(directory());

@@ -61,7 +61,8 @@ final class PreferredLeaderElection {
   }
 
   /**
-   * Transfers this node's leaderships if its heap is full. A follower whose heap is also full is not chosen, because it does not report that it has caught up.
+   * Transfers this node's leaderships if its heap is full. A follower whose heap is also full is
+   * not chosen, because it does not report that it has caught up.
    */
   private void leaveIfFull() {
     if (heap.refusalAsLeader().isEmpty()) {

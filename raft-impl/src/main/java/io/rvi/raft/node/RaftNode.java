@@ -51,7 +51,8 @@ public final class RaftNode implements LogNode {
   private static final int CHANGES_QUEUED_MAX = 65_536;
 
   /**
-   * How long a graceful stop waits for queued log writes. This is shorter than the caller's stop timeout.
+   * How long a graceful stop waits for queued log writes. This is shorter than the caller's stop
+   * timeout.
    */
   private static final Duration WRITE_MAX = Duration.ofSeconds(5);
 

@@ -38,13 +38,12 @@ final class Reconnector {
   private static final long PERIOD_MS = 250;
   private static final int DIAL_MAX_MS = 1_000;
 
-  /**
-   * A leader dials a follower that has been silent for this long.
-   */
+  /** A leader dials a follower that has been silent for this long. */
   private static final long SILENCE_MAX_MS = 1_000;
 
   /**
-   * The number of failed dials after which a peer counts as unreachable. A single failure may be one lost packet.
+   * The number of failed dials after which a peer counts as unreachable. A single failure may be
+   * one lost packet.
    */
   private static final int FAILED_DIALS_MIN = 2;
 
@@ -81,9 +80,7 @@ final class Reconnector {
     threads.shutdownNow(); // A dial ignores the interrupt, and ends by its own timeout.
   }
 
-  /**
-   * Reports that a request to a peer has failed or may never be answered. Does not block.
-   */
+  /** Reports that a request to a peer has failed or may never be answered. Does not block. */
   void suspect(RaftPeerId peer) {
     NodeId node = Names.node(peer);
     Endpoint endpoint = spec.peers().get(node);
@@ -107,7 +104,8 @@ final class Reconnector {
   }
 
   /**
-   * Whether the peer has recently responded as a follower. On a slow link, a dial can time out in the queue although the existing connections work.
+   * Whether the peer has recently responded as a follower. On a slow link, a dial can time out in
+   * the queue although the existing connections work.
    */
   private boolean answers(NodeId peer) {
     try {

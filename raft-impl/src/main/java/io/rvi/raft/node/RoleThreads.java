@@ -21,7 +21,8 @@ final class RoleThreads {
   private static final Logger LOG = LoggerFactory.getLogger(RoleThreads.class);
 
   /**
-   * The time limit of {@link #end}. It is twice as long as a leader that steps down can hold the division's lock.
+   * The time limit of {@link #end}. It is twice as long as a leader that steps down can hold the
+   * division's lock.
    */
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 

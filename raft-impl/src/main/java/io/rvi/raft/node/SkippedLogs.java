@@ -11,7 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the peer logs that a restarted node has stopped waiting for, as warnings and in the node's status. Skipping those logs loses acknowledged records only if this node has lost data, and the node cannot know whether it has. Thread-safe.
+ * Reports the peer logs that a restarted node has stopped waiting for, as warnings and in the
+ * node's status. Skipping those logs loses acknowledged records only if this node has lost data,
+ * and the node cannot know whether it has. Thread-safe.
  */
 final class SkippedLogs {
   private static final Logger LOG = LoggerFactory.getLogger(SkippedLogs.class);
@@ -19,12 +21,14 @@ final class SkippedLogs {
   private final NodeId node;
 
   /**
-   * The messages about skipped logs that were or may have been newer. They are kept until the node stops.
+   * The messages about skipped logs that were or may have been newer. They are kept until the node
+   * stops.
    */
   private final Map<Replica, String> newer = new LinkedHashMap<>();
 
   /**
-   * The messages about peers that did not report their logs. Each is kept until its peer returns, because the peer itself then reports any loss of committed records.
+   * The messages about peers that did not report their logs. Each is kept until its peer returns,
+   * because the peer itself then reports any loss of committed records.
    */
   private final Map<NodeId, String> unknown = new LinkedHashMap<>();
 

@@ -25,7 +25,11 @@ import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Opens, at startup, the replicas that are their group's only voter according to their own files.
- * <p>Such a replica elects itself without a request that {@link ElectionGuard} could veto. If it is an older copy from before a reassignment, it would lead beside the real leader. This class therefore collects the replica's {@link PeerLogs} before opening it, and keeps it closed if another voter has a newer log.
+ *
+ * <p>Such a replica elects itself without a request that {@link ElectionGuard} could veto. If it is
+ * an older copy from before a reassignment, it would lead beside the real leader. This class
+ * therefore collects the replica's {@link PeerLogs} before opening it, and keeps it closed if
+ * another voter has a newer log.
  */
 final class SoleVoters {
   private static final long POLL_INTERVAL_MS = 50;
@@ -36,7 +40,8 @@ final class SoleVoters {
   private final UnreadableLogs unreadable;
 
   /**
-   * The standings of the replicas that are not open yet. This node reports them to its peers, so that two nodes never wait for each other.
+   * The standings of the replicas that are not open yet. This node reports them to its peers, so
+   * that two nodes never wait for each other.
    */
   private final Map<RaftGroupId, Standing> waiting = new ConcurrentHashMap<>();
 
@@ -77,7 +82,9 @@ final class SoleVoters {
   }
 
   /**
-   * Whether the entry plans this node as the group's sole voter, although the group has since run and gained other voters. May wait for the peers' reports. Call only after {@link #openAll}, and from one thread.
+   * Whether the entry plans this node as the group's sole voter, although the group has since run
+   * and gained other voters. May wait for the peers' reports. Call only after {@link #openAll}, and
+   * from one thread.
    *
    * @param row as the catalog's leader has just returned it
    */

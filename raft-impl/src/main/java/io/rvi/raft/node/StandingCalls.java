@@ -21,7 +21,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other nodes about their replicas, and passes the answers to each group's {@link PeerLogs}. Each node gets one request for all groups, and no further request until that one completes. Never waits for a reply.
+ * Asks other nodes about their replicas, and passes the answers to each group's {@link PeerLogs}.
+ * Each node gets one request for all groups, and no further request until that one completes. Never
+ * waits for a reply.
  */
 final class StandingCalls implements AutoCloseable {
   private final NodeSpec spec;
@@ -37,7 +39,8 @@ final class StandingCalls implements AutoCloseable {
   }
 
   /**
-   * Asks the peers for their standings, and sends them this node's commit points. Closes the connections if there is nothing to ask or send.
+   * Asks the peers for their standings, and sends them this node's commit points. Closes the
+   * connections if there is nothing to ask or send.
    */
   synchronized void exchange(
       Set<NodeId> peers,

@@ -62,7 +62,8 @@ final class Successors {
   }
 
   /**
-   * Whether no follower serves as leader yet, but one still may. Each call queries the followers again, except those whose previous query is pending or has failed.
+   * Whether no follower serves as leader yet, but one still may. Each call queries the followers
+   * again, except those whose previous query is pending or has failed.
    */
   boolean isTakeOverPending() {
     boolean pending = false;

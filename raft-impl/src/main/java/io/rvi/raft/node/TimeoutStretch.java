@@ -12,26 +12,24 @@ import java.util.List;
  * with many unfinished elections gives them longer. Pure; not thread-safe.
  */
 final class TimeoutStretch {
-  /**
-   * A node with up to this many replicas always keeps the configured failure detection time.
-   */
+  /** A node with up to this many replicas always keeps the configured failure detection time. */
   static final int REPLICAS_FREE = 24;
 
   private static final double FACTOR_MAX = 8;
 
   /**
-   * The ratio of the election timeout to the last observed pause. Pauses grow with the load, and a follower's timeout must also cover its leader's pauses.
+   * The ratio of the election timeout to the last observed pause. Pauses grow with the load, and a
+   * follower's timeout must also cover its leader's pauses.
    */
   private static final int PAUSES_PER_TIMEOUT = 6;
 
   /**
-   * The number of simultaneous elections that counts as an election storm. Fewer do not overload a node.
+   * The number of simultaneous elections that counts as an election storm. Fewer do not overload a
+   * node.
    */
   private static final int STORM_ELECTIONS = 8;
 
-  /**
-   * The half-life of the factor. It is longer than the time between two garbage collections.
-   */
+  /** The half-life of the factor. It is longer than the time between two garbage collections. */
   private static final Duration HALF_LIFE = Duration.ofSeconds(30);
 
   private final long timeoutMinMs;

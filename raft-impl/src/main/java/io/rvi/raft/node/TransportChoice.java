@@ -11,7 +11,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Decides which transport a node uses, so that an upgrade with unchanged settings does not split a cluster. <p>An explicit setting takes precedence. Otherwise a node that holds groups keeps the transport that its directory records, or gRPC if an earlier release created it. A node without groups is new or was wiped: it follows its running peers, and uses TCP if none answers.
+ * Decides which transport a node uses, so that an upgrade with unchanged settings does not split a
+ * cluster.
+ *
+ * <p>An explicit setting takes precedence. Otherwise a node that holds groups keeps the transport
+ * that its directory records, or gRPC if an earlier release created it. A node without groups is
+ * new or was wiped: it follows its running peers, and uses TCP if none answers.
  */
 final class TransportChoice {
   private TransportChoice() {}

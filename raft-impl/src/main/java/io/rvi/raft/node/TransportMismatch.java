@@ -9,7 +9,8 @@ final class TransportMismatch {
   private static final Logger LOG = LoggerFactory.getLogger(TransportMismatch.class);
 
   /**
-   * How long the status shows a mismatch. The peer dials many times a second, so only one warning is logged in this time.
+   * How long the status shows a mismatch. The peer dials many times a second, so only one warning
+   * is logged in this time.
    */
   private static final Duration SHOWN_FOR = Duration.ofSeconds(30);
 

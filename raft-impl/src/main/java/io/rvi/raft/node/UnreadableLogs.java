@@ -44,12 +44,14 @@ final class UnreadableLogs {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
 
   /**
-   * How long a failed read waits for the leadership transfer. A transfer takes at most two seconds unless the disk hangs.
+   * How long a failed read waits for the leadership transfer. A transfer takes at most two seconds
+   * unless the disk hangs.
    */
   private static final long ANSWER_MAX_S = 3;
 
   /**
-   * The number of consecutive scans that must find the same damage. A scan races with segment rolls and truncations, so a single scan proves nothing.
+   * The number of consecutive scans that must find the same damage. A scan races with segment rolls
+   * and truncations, so a single scan proves nothing.
    */
   private static final int SCANS_FOR_DAMAGE = 2;
 
@@ -76,13 +78,12 @@ final class UnreadableLogs {
     final CompletableFuture<Void> transferTried = new CompletableFuture<>();
 
     /**
-     * The peers' reports. They are requested only once the replica is damaged, to learn whether it can be replaced.
+     * The peers' reports. They are requested only once the replica is damaged, to learn whether it
+     * can be replaced.
      */
     final PeerLogs peerLogs;
 
-    /**
-     * The message for the node's status, or null while there is nothing to show.
-     */
+    /** The message for the node's status, or null while there is nothing to show. */
     volatile @Nullable String detail;
 
     volatile boolean damaged;
@@ -102,7 +103,8 @@ final class UnreadableLogs {
     }
 
     /**
-     * Records a scan's finding and delays the next scan. Returns how many consecutive scans have had this finding.
+     * Records a scan's finding and delays the next scan. Returns how many consecutive scans have
+     * had this finding.
      */
     int countFinding(String finding, Duration pause) {
       sameFindings = finding.equals(lastFinding) ? sameFindings + 1 : 1;
@@ -113,7 +115,8 @@ final class UnreadableLogs {
   }
 
   /**
-   * Creates an instance that is idle until {@link #start}. {@code groups} is the parent of the groups' directories.
+   * Creates an instance that is idle until {@link #start}. {@code groups} is the parent of the
+   * groups' directories.
    */
   UnreadableLogs(NodeSpec spec, Path groups, LocalReplicas localReplicas, HandOver handOver) {
     this.spec = spec;
@@ -145,7 +148,8 @@ final class UnreadableLogs {
   }
 
   /**
-   * Records that a replica that was never opened must not be used. The reason gives the cause and the remedy.
+   * Records that a replica that was never opened must not be used. The reason gives the cause and
+   * the remedy.
    */
   void reject(GroupEntry entry, String reason) {
     Failure failure = new Failure(reason, peers);
@@ -170,7 +174,10 @@ final class UnreadableLogs {
   }
 
   /**
-   * Whether a replica is damaged and can safely be replaced. That requires that another replica leads, that no voter change is pending, and that all other replicas, of which there are at least two, have just reported that they are in sync. Most of a damaged log is still intact, so it is not deleted while fewer copies exist.
+   * Whether a replica is damaged and can safely be replaced. That requires that another replica
+   * leads, that no voter change is pending, and that all other replicas, of which there are at
+   * least two, have just reported that they are in sync. Most of a damaged log is still intact, so
+   * it is not deleted while fewer copies exist.
    */
   boolean isReplaceable(GroupEntry entry, Row row) {
     Failure failure = failures.isEmpty() ? null : failures.get(entry.id(spec.cluster()));
@@ -202,9 +209,7 @@ final class UnreadableLogs {
     failures.remove(entry.id(spec.cluster()));
   }
 
-  /**
-   * Describes each damaged file and its remedy, for the node's status.
-   */
+  /** Describes each damaged file and its remedy, for the node's status. */
   Stream<String> details() {
     return failures.values().stream()
         .map(failure -> failure.detail)
@@ -258,7 +263,8 @@ final class UnreadableLogs {
   }
 
   /**
-   * Scans a replica's files for damage. A read can also fail for a transient reason, which must not cause the replica to be replaced.
+   * Scans a replica's files for damage. A read can also fail for a transient reason, which must not
+   * cause the replica to be replaced.
    */
   private void check(GroupEntry entry, Failure failure) {
     RaftGroupId group = entry.id(spec.cluster());

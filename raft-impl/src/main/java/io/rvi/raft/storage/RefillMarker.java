@@ -16,16 +16,15 @@ public record RefillMarker(Path home) {
     return Files.exists(file());
   }
 
-  /**
-   * Creates the marker. Must be called before the first write to the log.
-   */
+  /** Creates the marker. Must be called before the first write to the log. */
   public void create() throws IOException {
     Files.write(file(), new byte[0]);
     DurableFiles.force(home);
   }
 
   /**
-   * Fsyncs the log, regardless of the flush class, and then deletes the marker. Must be called before the first acknowledgement.
+   * Fsyncs the log, regardless of the flush class, and then deletes the marker. Must be called
+   * before the first acknowledgement.
    */
   public void delete() throws IOException {
     Path current = home.resolve("current");

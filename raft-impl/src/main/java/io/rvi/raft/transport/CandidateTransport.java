@@ -40,9 +40,7 @@ final class CandidateTransport implements InvocationHandler {
             new CandidateTransport(transport, server, checks));
   }
 
-  /**
-   * Returns Ratis's own transport, which Ratis's appenders require.
-   */
+  /** Returns Ratis's own transport, which Ratis's appenders require. */
   static GrpcServicesImpl unwrap(RaftServerRpc rpc) {
     return rpc instanceof GrpcServicesImpl plain
         ? plain

@@ -19,7 +19,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  */
 final class HeartbeatRpc {
   /**
-   * The gRPC service's name. A new format needs a new service name. A peer that lacks the service gets plain heartbeats.
+   * The gRPC service's name. A new format needs a new service name. A peer that lacks the service
+   * gets plain heartbeats.
    */
   static final String SERVICE = "rvi.raft.v1.Heartbeats";
 

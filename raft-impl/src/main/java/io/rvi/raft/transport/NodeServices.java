@@ -16,7 +16,8 @@ public final class NodeServices implements GrpcServices.Customizer {
   }
 
   /**
-   * Equivalent to the other constructor. It ignores {@code terms}, because the transport reads the terms itself.
+   * Equivalent to the other constructor. It ignores {@code terms}, because the transport reads the
+   * terms itself.
    */
   public NodeServices(OpenedGate gate, ToLongFunction<RaftGroupId> terms) {
     this(gate);

@@ -47,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PacedAppender extends GrpcLogAppender {
   /**
-   * The number of groups on a follower that need no extra pause. Each additional group adds 1 ms between polls of a full stream.
+   * The number of groups on a follower that need no extra pause. Each additional group adds 1 ms
+   * between polls of a full stream.
    */
   private static final int POLLING_GROUPS_FREE = 4;
 
@@ -57,7 +58,8 @@ final class PacedAppender extends GrpcLogAppender {
   private static final long IDLE_WAIT_MS = 1_000;
 
   /**
-   * The number of shared heartbeat rounds for which entries may stay unacknowledged. A round lasts half the minimum election timeout.
+   * The number of shared heartbeat rounds for which entries may stay unacknowledged. A round lasts
+   * half the minimum election timeout.
    */
   private static final int STUCK_ROUNDS_MAX = 4;
 
@@ -70,12 +72,14 @@ final class PacedAppender extends GrpcLogAppender {
   private volatile boolean inStep;
 
   /**
-   * Whether Ratis has requested an immediate heartbeat, which a shared heartbeat cannot replace. This mirrors a private flag in Ratis.
+   * Whether Ratis has requested an immediate heartbeat, which a shared heartbeat cannot replace.
+   * This mirrors a private flag in Ratis.
    */
   private volatile boolean triggered;
 
   /**
-   * Whether the follower has reported a log shorter than its match index since its last successful reply.
+   * Whether the follower has reported a log shorter than its match index since its last successful
+   * reply.
    */
   private final AtomicBoolean reportedLess = new AtomicBoolean();
 
@@ -111,7 +115,8 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Returns the unwrapped transport. The superclass's constructor calls this too, so it must not use any field.
+   * Returns the unwrapped transport. The superclass's constructor calls this too, so it must not
+   * use any field.
    */
   @Override
   public GrpcServicesImpl getServerRpc() {
@@ -151,7 +156,8 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Builds the next request. If the entries that the follower needs have been purged, returns a heartbeat if one is due, and otherwise null.
+   * Builds the next request. If the entries that the follower needs have been purged, returns a
+   * heartbeat if one is due, and otherwise null.
    */
   private @Nullable AppendEntriesRequestProto unlessPurged(long callId, boolean heartbeat)
       throws RaftLogIOException {
@@ -173,7 +179,8 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Sends the snapshot if it is due. Ratis calls this before each send. Always returns null, so that Ratis does not send a snapshot itself.
+   * Sends the snapshot if it is due. Ratis calls this before each send. Always returns null, so
+   * that Ratis does not send a snapshot itself.
    */
   @Override
   public @Nullable SnapshotInfo shouldInstallSnapshot() {
@@ -286,7 +293,8 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Wakes the appender only if it may have work. Ratis also calls this after each reply and commit, when there is usually nothing to send.
+   * Wakes the appender only if it may have work. Ratis also calls this after each reply and commit,
+   * when there is usually nothing to send.
    */
   @Override
   public void notifyLogAppender() {
@@ -331,7 +339,8 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Applies Ratis's heartbeat schedule to the configured election timeout. This replica's timeout may have been lengthened, while the follower still uses the configured one.
+   * Applies Ratis's heartbeat schedule to the configured election timeout. This replica's timeout
+   * may have been lengthened, while the follower still uses the configured one.
    */
   private long configuredHeartbeatWaitMs() {
     return Math.max(
@@ -340,7 +349,9 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Returns the pause between polls of a stream that is not ready, which is Ratis's only use of this value. With a pause of 1 ms, the polls of many groups would starve the network thread that they are waiting for. Ratis reads the value when it opens a stream.
+   * Returns the pause between polls of a stream that is not ready, which is Ratis's only use of
+   * this value. With a pause of 1 ms, the polls of many groups would starve the network thread that
+   * they are waiting for. Ratis reads the value when it opens a stream.
    */
   @Override
   protected TimeDuration getWaitTimeMin() {

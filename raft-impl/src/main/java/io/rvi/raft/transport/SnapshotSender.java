@@ -33,9 +33,7 @@ final class SnapshotSender {
   private final SnapshotStore snapshots;
   private final long timeoutMinMs;
 
-  /**
-   * The leader's term. An appender is created within that term, and never sends in a later one.
-   */
+  /** The leader's term. An appender is created within that term, and never sends in a later one. */
   private final long term;
 
   private volatile boolean inFlight;
@@ -87,7 +85,8 @@ final class SnapshotSender {
     }
 
     /**
-     * Advances the follower's next index if it accepted the snapshot. A later term is ignored here, because the reply to the next heartbeat reports it too.
+     * Advances the follower's next index if it accepted the snapshot. A later term is ignored here,
+     * because the reply to the next heartbeat reports it too.
      */
     @Override
     public void onNext(InstallSnapshotReplyProto reply) {

@@ -8,12 +8,12 @@ import org.apache.ratis.thirdparty.com.google.common.util.concurrent.MoreExecuto
 import org.apache.ratis.thirdparty.com.google.common.util.concurrent.ThreadFactoryBuilder;
 
 /**
- * Runs the callbacks of one gRPC call in order: on the network thread if they cannot block, and otherwise on a pool, as gRPC itself would. gRPC submits them one at a time. gRPC delivers the next message only after the previous one has been handled, which bounds the queue.
+ * Runs the callbacks of one gRPC call in order: on the network thread if they cannot block, and
+ * otherwise on a pool, as gRPC itself would. gRPC submits them one at a time. gRPC delivers the
+ * next message only after the previous one has been handled, which bounds the queue.
  */
 final class Callbacks {
-  /**
-   * The pool for callbacks that may block. It has at most one thread per open call.
-   */
+  /** The pool for callbacks that may block. It has at most one thread per open call. */
   private static final Executor POOL =
       Executors.newCachedThreadPool(
           new ThreadFactoryBuilder().setDaemon(true).setNameFormat("raft-grpc-%d").build());
@@ -30,7 +30,8 @@ final class Callbacks {
   }
 
   /**
-   * Runs a non-blocking callback on the calling thread, or queues it if an earlier callback is unfinished.
+   * Runs a non-blocking callback on the calling thread, or queues it if an earlier callback is
+   * unfinished.
    */
   void now(Runnable callback) {
     if (unfinished.get() == 0) {

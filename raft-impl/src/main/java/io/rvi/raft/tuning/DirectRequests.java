@@ -32,7 +32,8 @@ public final class DirectRequests implements ServerInterceptor {
   private final RoutineAppends routine;
 
   /**
-   * Creates the interceptor. {@code isFenced} must tell, without blocking, whether a vote or an append is holding up a replica.
+   * Creates the interceptor. {@code isFenced} must tell, without blocking, whether a vote or an
+   * append is holding up a replica.
    */
   public DirectRequests(RaftServer server, Predicate<RaftServer.Division> isFenced) {
     this.server = server;
@@ -41,7 +42,8 @@ public final class DirectRequests implements ServerInterceptor {
   }
 
   /**
-   * Installs this interceptor. Must be called after all other interceptors are added, so that their listeners run on the same thread.
+   * Installs this interceptor. Must be called after all other interceptors are added, so that their
+   * listeners run on the same thread.
    */
   public NettyServerBuilder install(NettyServerBuilder builder) {
     return builder.directExecutor().intercept(this);

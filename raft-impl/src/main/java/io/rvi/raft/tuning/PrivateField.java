@@ -9,9 +9,7 @@ final class PrivateField<T> {
   private final Field field;
   private final Class<T> type;
 
-  /**
-   * Looks up a field, and throws unless the class declares a field of that name and type.
-   */
+  /** Looks up a field, and throws unless the class declares a field of that name and type. */
   PrivateField(Class<?> owner, String name, Class<T> type) throws NoSuchFieldException {
     this.field = owner.getDeclaredField(name);
     this.type = type;

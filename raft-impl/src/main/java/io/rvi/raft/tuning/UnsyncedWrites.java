@@ -54,7 +54,8 @@ public final class UnsyncedWrites {
   }
 
   /**
-   * Writes the buffered entries and suppresses Ratis's fsync. Must be called from the {@code flush} method of {@code machine}, which must return the result.
+   * Writes the buffered entries and suppresses Ratis's fsync. Must be called from the {@code flush}
+   * method of {@code machine}, which must return the result.
    */
   public CompletableFuture<Void> beforeFlush(
       RaftServer server, RaftGroupId group, StateMachine machine) {
@@ -65,7 +66,8 @@ public final class UnsyncedWrites {
   }
 
   /**
-   * Returns the replica's log writer, or null if the replica is being removed. In that case Ratis syncs the last writes as usual.
+   * Returns the replica's log writer, or null if the replica is being removed. In that case Ratis
+   * syncs the last writes as usual.
    */
   private @Nullable Object findWriter(RaftServer server, RaftGroupId group, StateMachine machine) {
     try {

@@ -24,7 +24,8 @@ public record ReadReply(
     String complaint,
     long startOffset) {
   /**
-   * The marker of version 2. If the start offset is above 0, this marker and the offset are appended to a version 1 reply. Earlier clients ignore both.
+   * The marker of version 2. If the start offset is above 0, this marker and the offset are
+   * appended to a version 1 reply. Earlier clients ignore both.
    */
   private static final byte VERSION_2 = 2;
 

@@ -12,10 +12,13 @@ import java.util.TreeSet;
  * The catalog's record of one partition's replica assignment.
  *
  * @param generation starts at 0, and increases with each reassignment and each lost replica
- * @param replicas the nodes that held the partition at its creation or after its last completed reassignment
- * @param target the nodes that should hold it, with the preferred leader first; a reassignment is in progress while this differs from {@code replicas}
+ * @param replicas the nodes that held the partition at its creation or after its last completed
+ *     reassignment
+ * @param target the nodes that should hold it, with the preferred leader first; a reassignment is
+ *     in progress while this differs from {@code replicas}
  * @param ready the nodes that have reported that they hold a replica
- * @param lost the nodes that have lost their replica; the group must remove them from its voters before they may create a new one
+ * @param lost the nodes that have lost their replica; the group must remove them from its voters
+ *     before they may create a new one
  */
 public record Row(
     long generation,

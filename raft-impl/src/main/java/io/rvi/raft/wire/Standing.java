@@ -43,11 +43,13 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
     OPENING,
     NON_VOTER,
     /**
-     * A voter that is joining a sole voter through a joint configuration. The sole voter may never have flushed that configuration.
+     * A voter that is joining a sole voter through a joint configuration. The sole voter may never
+     * have flushed that configuration.
      */
     SECOND_VOTER,
     /**
-     * A voter in any other joint configuration. The other voters may never have received that configuration.
+     * A voter in any other joint configuration. The other voters may never have received that
+     * configuration.
      */
     JOINT_VOTER,
     VOTER,

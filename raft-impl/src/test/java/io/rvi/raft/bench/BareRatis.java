@@ -33,7 +33,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Runs plain Ratis as its examples do, with Ratis's own client and a state machine that does nothing.
+ * Runs plain Ratis as its examples do, with Ratis's own client and a state machine that does
+ * nothing.
  */
 final class BareRatis {
   private BareRatis() {}
@@ -66,9 +67,7 @@ final class BareRatis {
     return server;
   }
 
-  /**
-   * Adds an empty group on the same peers. Every server must be given the same {@code number}.
-   */
+  /** Adds an empty group on the same peers. Every server must be given the same {@code number}. */
   static void addGroup(RaftServer server, List<Endpoint> nodes, int number) throws IOException {
     RaftGroup group =
         RaftGroup.valueOf(RaftGroupId.valueOf(new UUID(8, number)), group(nodes).getPeers());

@@ -21,9 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Runs nodes in separate processes on free ports. Closing them also deletes their data.
- */
+/** Runs nodes in separate processes on free ports. Closing them also deletes their data. */
 final class BenchNodes implements AutoCloseable {
   private final Variant variant;
   private final List<String> flags;
@@ -45,24 +43,18 @@ final class BenchNodes implements AutoCloseable {
     this.ports = String.join(",", freePorts(nodes));
   }
 
-  /**
-   * Returns the nodes' addresses, formatted as an argument of {@link BenchProcess}.
-   */
+  /** Returns the nodes' addresses, formatted as an argument of {@link BenchProcess}. */
   String ports() {
     return ports;
   }
 
-  /**
-   * Starts a node and waits until it is ready.
-   */
+  /** Starts a node and waits until it is ready. */
   void start(int id) throws IOException {
     spawn(id);
     awaitReady(id);
   }
 
-  /**
-   * Starts all nodes at once and waits until they are ready.
-   */
+  /** Starts all nodes at once and waits until they are ready. */
   void startAll() throws IOException {
     int nodes = ports.split(",", -1).length;
     for (int id = 1; id <= nodes; id++) {
@@ -90,9 +82,7 @@ final class BenchNodes implements AutoCloseable {
     return node;
   }
 
-  /**
-   * Kills a node and waits for its process to exit.
-   */
+  /** Kills a node and waits for its process to exit. */
   void kill(int id) {
     Process node = running.remove(id);
     if (node != null) {
@@ -118,9 +108,7 @@ final class BenchNodes implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the total CPU time of the running nodes.
-   */
+  /** Returns the total CPU time of the running nodes. */
   Duration cpu() {
     return running.values().stream()
         .map(process -> process.info().totalCpuDuration().orElseThrow())
@@ -135,9 +123,7 @@ final class BenchNodes implements AutoCloseable {
                 "bench", "bench", BenchProcess.byId(nodes), BenchProcess.settings(variant)));
   }
 
-  /**
-   * Starts a {@link BenchProcess} in a new JVM.
-   */
+  /** Starts a {@link BenchProcess} in a new JVM. */
   static Process launch(Variant variant, List<String> flags, String role, String... arguments)
       throws IOException {
     List<String> command = new ArrayList<>();
@@ -153,7 +139,8 @@ final class BenchNodes implements AutoCloseable {
   }
 
   /**
-   * Returns the class path for a variant. Ratis uses the first metrics implementation that it finds, so its default implementation comes first for bare variants.
+   * Returns the class path for a variant. Ratis uses the first metrics implementation that it
+   * finds, so its default implementation comes first for bare variants.
    */
   private static String classPath(Variant variant) {
     List<String> entries =
@@ -166,7 +153,8 @@ final class BenchNodes implements AutoCloseable {
   }
 
   /**
-   * Reads a process's output up to the next line that starts with {@code word}, and returns that line.
+   * Reads a process's output up to the next line that starts with {@code word}, and returns that
+   * line.
    */
   static String expect(Process process, String word) throws IOException {
     BufferedReader out = process.inputReader(StandardCharsets.UTF_8);

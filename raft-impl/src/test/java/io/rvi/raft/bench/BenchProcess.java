@@ -26,12 +26,12 @@ import org.apache.ratis.server.RaftServer;
 /**
  * A node or client process of a benchmark.
  *
- * <p>{@code node VARIANT PORTS DIR ID} runs a node until its standard input ends, and prints its {@link Footprint} for each byte of input. {@code client VARIANT PORTS WARMUP_S MEASURE_S} runs a client, which prints {@code p50us p99us perSecond count}.
+ * <p>{@code node VARIANT PORTS DIR ID} runs a node until its standard input ends, and prints its
+ * {@link Footprint} for each byte of input. {@code client VARIANT PORTS WARMUP_S MEASURE_S} runs a
+ * client, which prints {@code p50us p99us perSecond count}.
  */
 final class BenchProcess {
-  /**
-   * The input byte that makes a bare Ratis node add a group instead of printing its footprint.
-   */
+  /** The input byte that makes a bare Ratis node add a group instead of printing its footprint. */
   static final int ADD_GROUP = 'g';
 
   private static final int PAYLOAD_BYTES = 100;

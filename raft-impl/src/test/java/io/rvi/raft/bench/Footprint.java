@@ -17,9 +17,7 @@ import org.apache.ratis.thirdparty.io.netty.util.internal.PlatformDependent;
 record Footprint(long heapBytes, long directBytes, int threads, int mbeans) {
   private static final int MIB = 1 << 20;
 
-  /**
-   * Measures the footprint of this JVM.
-   */
+  /** Measures the footprint of this JVM. */
   static Footprint now() {
     System.gc();
     long pools =
@@ -34,9 +32,7 @@ record Footprint(long heapBytes, long directBytes, int threads, int mbeans) {
         ManagementFactory.getPlatformMBeanServer().getMBeanCount());
   }
 
-  /**
-   * Formats this footprint as one line of a process's output.
-   */
+  /** Formats this footprint as one line of a process's output. */
   String encode() {
     return "footprint " + heapBytes + " " + directBytes + " " + threads + " " + mbeans;
   }

@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Measures the memory use of nodes, and how long they take to restart or catch up. The arguments are {@code partitions COUNT MIB_EACH}, {@code bare-idle GROUPS SECONDS}, {@code reopen TIMES}, {@code restart MIB RECORD_BYTES} or {@code catchup SECONDS KIB_PER_SECOND RECORD_BYTES}.
+ * Measures the memory use of nodes, and how long they take to restart or catch up. The arguments
+ * are {@code partitions COUNT MIB_EACH}, {@code bare-idle GROUPS SECONDS}, {@code reopen TIMES},
+ * {@code restart MIB RECORD_BYTES} or {@code catchup SECONDS KIB_PER_SECOND RECORD_BYTES}.
  */
 final class FootprintBench {
   private static final int NODES = 3;
@@ -28,25 +30,22 @@ final class FootprintBench {
   private static final int LOOK_EVERY_S = 60;
   private static final int GRPC_IDLE_S = 65;
 
-  /**
-   * Long timeouts that avoid unnecessary elections, even on a busy machine.
-   */
+  /** Long timeouts that avoid unnecessary elections, even on a busy machine. */
   private static final Map<String, String> CALM =
       Map.of("failureDetection", "5s", "request.deadline", "300s");
 
   private static final Variant OURS = Variant.ours("rvi", WINDOW, CALM);
 
   /**
-   * Keeps the default failure detection, so that a restart waits for an election as long as it normally would.
+   * Keeps the default failure detection, so that a restart waits for an election as long as it
+   * normally would.
    */
   private static final Variant RESTARTED =
       Variant.ours("rvi", WINDOW, Map.of("request.deadline", "60s"));
 
   private FootprintBench() {}
 
-  /**
-   * Runs the measurement that the first argument names.
-   */
+  /** Runs the measurement that the first argument names. */
   public static void main(String[] arguments) throws Exception {
     int amount = Integer.parseInt(arguments[1]);
     switch (arguments[0]) {
@@ -89,7 +88,8 @@ final class FootprintBench {
   }
 
   /**
-   * Measures what plain Ratis spends on heartbeats and timers, with this backend's default settings.
+   * Measures what plain Ratis spends on heartbeats and timers, with this backend's default
+   * settings.
    */
   private static void bareIdle(int groups, int seconds) throws Exception {
     Variant bare = Variant.bare("bare", 1, Map.of());
@@ -149,7 +149,8 @@ final class FootprintBench {
   }
 
   /**
-   * Measures how a follower catches up after being down. A steady load runs during both the outage and the catch-up.
+   * Measures how a follower catches up after being down. A steady load runs during both the outage
+   * and the catch-up.
    */
   private static void catchUp(int seconds, int kibPerSecond, int recordBytes) throws Exception {
     try (BenchNodes nodes = new BenchNodes(OURS, NODES, "-Xmx512m");
@@ -189,9 +190,7 @@ final class FootprintBench {
     }
   }
 
-  /**
-   * Appends one tick's share of a steady load, and waits for the next tick.
-   */
+  /** Appends one tick's share of a steady load, and waits for the next tick. */
   private static void tick(ReplicatedLog log, long bytes, int recordBytes) throws Exception {
     long next = System.nanoTime() + TimeUnit.SECONDS.toNanos(1) / TICKS_PER_SECOND;
     fill(log, bytes, recordBytes);

@@ -7,7 +7,8 @@ import java.util.Map;
  * One configuration to benchmark.
  *
  * @param name the name shown in the tables
- * @param bare whether to use Ratis's own client and a state machine that does nothing, instead of this backend
+ * @param bare whether to use Ratis's own client and a state machine that does nothing, instead of
+ *     this backend
  * @param upstream whether a bare variant uses Ratis's defaults instead of this backend's settings
  * @param window the number of requests in flight
  * @param settings the settings that override this backend's defaults, by key
@@ -27,9 +28,7 @@ record Variant(
     return new Variant(name, true, true, window, Map.of());
   }
 
-  /**
-   * Encodes this variant as a single command-line argument.
-   */
+  /** Encodes this variant as a single command-line argument. */
   String encode() {
     StringBuilder text =
         new StringBuilder(name).append(';').append(bare).append(';').append(upstream);

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.NodeId;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the explanations in a client's error when a group has no leader.
- */
+/** Tests the explanations in a client's error when a group has no leader. */
 final class ExplanationsTest {
   private final Explanations explanations = new Explanations();
 

@@ -30,7 +30,8 @@ final class RaftParityTest {
   }
 
   /**
-   * The transport must be named before the colon, because citations quote only that part of the description.
+   * The transport must be named before the colon, because citations quote only that part of the
+   * description.
    */
   @ParameterizedTest
   @CsvSource({

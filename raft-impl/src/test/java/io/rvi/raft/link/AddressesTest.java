@@ -21,9 +21,7 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that the gRPC inside Ratis reaches every host that the JDK can resolve.
- */
+/** Tests that the gRPC inside Ratis reaches every host that the JDK can resolve. */
 final class AddressesTest {
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "localhost", "node-1.example.", "[::1]", "[fe80::1%eth0]"})

@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests when callers get their turns.
- */
+/** Tests when callers get their turns. */
 final class TurnsTest {
   private static final Duration SPACING = Duration.ofNanos(10);
 

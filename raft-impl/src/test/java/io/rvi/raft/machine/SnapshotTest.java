@@ -25,7 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that a snapshot is equivalent to the entries that it replaces, and that its format is stable.
+ * Tests that a snapshot is equivalent to the entries that it replaces, and that its format is
+ * stable.
  */
 final class SnapshotTest {
   private static final Snapshot SAMPLE =

@@ -25,16 +25,12 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how a node's monitor handles stalled logs and hung disks.
- */
+/** Tests how a node's monitor handles stalled logs and hung disks. */
 final class GroupMonitorTest {
   private static final NodeId ONE = new NodeId(1);
   private static final long WAIT_MAX_S = 30;
 
-  /**
-   * An upper bound on closing the monitor. It is far below the test's own wait limit.
-   */
+  /** An upper bound on closing the monitor. It is far below the test's own wait limit. */
   private static final Duration END_MAX = Duration.ofSeconds(5);
 
   private final CountDownLatch hanging = new CountDownLatch(1);
@@ -118,9 +114,7 @@ final class GroupMonitorTest {
         spec, () -> List.of(division), handOver, note, group -> true, (open, sleptMs) -> {});
   }
 
-  /**
-   * Creates a group that this node leads, with five entries of which two are written.
-   */
+  /** Creates a group that this node leads, with five entries of which two are written. */
   private static RaftServer.Division division() {
     RaftGroupMemberId member = RaftGroupMemberId.valueOf(Names.peer(ONE), RaftGroupId.randomId());
     DivisionInfo info = answering(DivisionInfo.class, Map.of("isLeader", true));

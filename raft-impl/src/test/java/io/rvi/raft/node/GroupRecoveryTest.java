@@ -11,9 +11,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests which files are made durable before Ratis opens a log.
- */
+/** Tests which files are made durable before Ratis opens a log. */
 final class GroupRecoveryTest {
   @TempDir Path home;
 

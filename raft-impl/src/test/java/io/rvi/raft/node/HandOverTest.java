@@ -39,9 +39,7 @@ final class HandOverTest {
   private static final RaftPeerId THREE = RaftPeerId.valueOf("n3");
   private static final List<RaftPeerId> FOLLOWERS = List.of(TWO, THREE);
 
-  /**
-   * The last index that the leader has committed and applied.
-   */
+  /** The last index that the leader has committed and applied. */
   private static final long COMMITTED = 100;
 
   /** The last entry of the leader's log. */

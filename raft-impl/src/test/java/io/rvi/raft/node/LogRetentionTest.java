@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests which segments retention deletes from a log of four segments, each with 100 bytes and ten entries.
+ * Tests which segments retention deletes from a log of four segments, each with 100 bytes and ten
+ * entries.
  */
 final class LogRetentionTest {
   private static final List<LogRetention.Segment> LOG =

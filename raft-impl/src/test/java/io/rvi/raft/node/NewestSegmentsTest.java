@@ -17,9 +17,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests which missing segments count as damage.
- */
+/** Tests which missing segments count as damage. */
 final class NewestSegmentsTest {
   private static final RaftGroupId GROUP = Names.catalog("c");
 

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests which elections a replica supports while it may be an older copy of itself.
- */
+/** Tests which elections a replica supports while it may be an older copy of itself. */
 final class PeerLogsTest {
   private static final NodeId A = new NodeId(2);
   private static final NodeId B = new NodeId(3);

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 final class ShutdownTest {
   private static final long WAIT_MAX_S = 30;
 
-  /**
-   * A timeout that never expires during a test.
-   */
+  /** A timeout that never expires during a test. */
   private static final Duration FOR_EVER = Duration.ofDays(1);
 
   private final Shutdown shutdown = new Shutdown();

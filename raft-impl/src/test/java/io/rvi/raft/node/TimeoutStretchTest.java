@@ -6,9 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the factor with a minimum election timeout of 300 ms and an update every 100 ms.
- */
+/** Tests the factor with a minimum election timeout of 300 ms and an update every 100 ms. */
 final class TimeoutStretchTest {
   private static final int MANY = TimeoutStretch.REPLICAS_FREE + 1;
 

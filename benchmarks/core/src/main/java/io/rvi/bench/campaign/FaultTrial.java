@@ -125,7 +125,8 @@ public final class FaultTrial {
   }
 
   /**
-   * Injects the faults under load. The load runs for at least its planned length and until the last fault ends, so that no fault hits an idle cluster.
+   * Injects the faults under load. The load runs for at least its planned length and until the last
+   * fault ends, so that no fault hits an idle cluster.
    */
   private FaultOutcome injectFaults(Cluster cluster, FaultRunner runner, CheckedLoad load)
       throws StartException, InterruptedException {

@@ -12,7 +12,8 @@ public final class ConfigException extends RuntimeException {
   /**
    * Creates the exception.
    *
-   * @param message one line that names the key and its origin, and says what is wrong and what is expected
+   * @param message one line that names the key and its origin, and says what is wrong and what is
+   *     expected
    */
   public ConfigException(String message) {
     this(List.of(message));

@@ -9,7 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * The content of a configuration file. It is kept in memory, because a pipe can be read only once and a file may change.
+ * The content of a configuration file. It is kept in memory, because a pipe can be read only once
+ * and a file may change.
  */
 public final class ConfigFile {
   private static final int BYTES_MAX = 1 << 20;
@@ -42,7 +43,8 @@ public final class ConfigFile {
   }
 
   /**
-   * Returns a copy that is safe to share, in which secrets are hidden. A file that cannot hold a secret is copied unchanged. The configuration must be valid.
+   * Returns a copy that is safe to share, in which secrets are hidden. A file that cannot hold a
+   * secret is copied unchanged. The configuration must be valid.
    */
   public ConfigFile withoutSecrets() {
     return new ConfigFile(path, SharedFile.of(this));

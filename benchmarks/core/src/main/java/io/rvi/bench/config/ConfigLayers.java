@@ -49,16 +49,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the configuration sources. For each key, it keeps the value with the highest precedence and the origin of that value.
+ * Merges the configuration sources. For each key, it keeps the value with the highest precedence
+ * and the origin of that value.
  */
 final class ConfigLayers implements HostKeys.Values {
   /**
-   * The settings that a run sets once for all backends. They exclude {@code flush}, which is a dimension of the run's grid.
+   * The settings that a run sets once for all backends. They exclude {@code flush}, which is a
+   * dimension of the run's grid.
    */
   static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
 
   /**
-   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The default run ({@link #FIRST_LOOK_NODES}) adds three of each for fsync.
+   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The
+   * default run ({@link #FIRST_LOOK_NODES}) adds three of each for fsync.
    */
   private static final int BRIEF_NODES = 10;
 
@@ -95,7 +98,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Merges the sources, and also the {@code weakest} inputs, which the caller has read from a file of its own and which every source overrides.
+   * Merges the sources, and also the {@code weakest} inputs, which the caller has read from a file
+   * of its own and which every source overrides.
    */
   ConfigLayers(
       Collection<LogBackend> builtIn,
@@ -152,7 +156,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Replaces each {@linkplain SharedKeys shared key} with the keys of the backends that will run. A backend's own key wins, unless it comes from a source with lower precedence.
+   * Replaces each {@linkplain SharedKeys shared key} with the keys of the backends that will run. A
+   * backend's own key wins, unless it comes from a source with lower precedence.
    */
   void share(Collection<String> selected, Problems problems) {
     for (Setting<?> shared : SharedKeys.of(available)) {
@@ -193,7 +198,9 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Expands {@code ~} in a backend's own paths and in the paths of recorded delays, because the code that reads them does not know the home directory. The run's other paths are expanded where they are used.
+   * Expands {@code ~} in a backend's own paths and in the paths of recorded delays, because the
+   * code that reads them does not know the home directory. The run's other paths are expanded where
+   * they are used.
    */
   private String withHome(String key, String text) {
     if (backends.contains(key.split("\\.", 2)[0]) && text.startsWith("~/")) {
@@ -252,7 +259,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Whether this many nodes of the selected backends can run in this JVM. If one backend prevents that for the others, this is recorded in {@link #lostShortcuts}.
+   * Whether this many nodes of the selected backends can run in this JVM. If one backend prevents
+   * that for the others, this is recorded in {@link #lostShortcuts}.
    */
   private boolean fitsOneJvm(Preset preset, Collection<LogBackend> all, int nodes) {
     if (Runtime.getRuntime().maxMemory() < nodes * MemoryBudget.EMBEDDED_NODE_BYTES
@@ -281,14 +289,17 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns a deviation if one backend cannot run in this JVM, and so forces a latency preview to run all backends as separate processes.
+   * Returns a deviation if one backend cannot run in this JVM, and so forces a latency preview to
+   * run all backends as separate processes.
    */
   List<Deviation> lostShortcuts() {
     return lostShortcuts;
   }
 
   /**
-   * Whether the user set only keys that allow the default run to stay in one JVM. Any other key selects separate processes, even at its default value, so that a series of runs that vary the key is measured in the same way.
+   * Whether the user set only keys that allow the default run to stay in one JVM. Any other key
+   * selects separate processes, even at its default value, so that a series of runs that vary the
+   * key is measured in the same way.
    */
   private boolean isFirstLook() {
     return FIRST_LOOK_KEYS.containsAll(given.keySet());
@@ -306,7 +317,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Restricts a list that the user did not set to the wanted values. If none of its values remains, the first wanted value is used.
+   * Restricts a list that the user did not set to the wanted values. If none of its values remains,
+   * the first wanted value is used.
    */
   <T> void narrow(Setting<List<T>> key, List<T> wanted) {
     if (!isUsers(key) && !wanted.isEmpty() && !wanted.containsAll(value(key))) {
@@ -318,7 +330,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Registers the keys of all backends. A reference backend that is not selected has lower priority, so that it cannot make another backend's key ambiguous.
+   * Registers the keys of all backends. A reference backend that is not selected has lower
+   * priority, so that it cannot make another backend's key ambiguous.
    */
   private void addKeys(Collection<LogBackend> all, List<String> selected) {
     List<LogBackend> yielding = new ArrayList<>();
@@ -334,7 +347,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns the selected backends before the other keys are parsed. Invalid values are ignored here, and reported later together with those of the other keys.
+   * Returns the selected backends before the other keys are parsed. Invalid values are ignored
+   * here, and reported later together with those of the other keys.
    */
   private static List<String> selected(List<Input> inputs) {
     KeyNames only = new KeyNames().add("", List.of(RunKeys.BACKEND, RunKeys.PRESET));
@@ -396,7 +410,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns the inputs of the file, the environment and the command line, from lowest to highest precedence.
+   * Returns the inputs of the file, the environment and the command line, from lowest to highest
+   * precedence.
    */
   private static List<Input> inputs(
       ConfigSources sources, @Nullable ConfigFile file, Problems problems) {
@@ -421,7 +436,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Loads the backends on {@code backendPath}. That key is read first, because its backends add keys.
+   * Loads the backends on {@code backendPath}. That key is read first, because its backends add
+   * keys.
    */
   private void loadBackends(List<Input> inputs, Problems problems) {
     KeyNames only = new KeyNames().add("", List.of(RunKeys.BACKEND_PATH));
@@ -467,9 +483,7 @@ final class ConfigLayers implements HostKeys.Values {
     return given.getOrDefault(key, new Sourced("", DEFAULT)).origin();
   }
 
-  /**
-   * Returns the prefix of an error message, which names the key and the origin of its value.
-   */
+  /** Returns the prefix of an error message, which names the key and the origin of its value. */
   String at(String key) {
     return Problems.at(key, origin(key));
   }
@@ -484,14 +498,16 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns the values that were set for one backend. If several min ISR values are listed, the lowest is used.
+   * Returns the values that were set for one backend. If several min ISR values are listed, the
+   * lowest is used.
    */
   Map<String, String> textsOf(String backend) {
     return sweepOf(backend).get(0);
   }
 
   /**
-   * Returns the values that were set for one backend, as one map for each listed min ISR in ascending order.
+   * Returns the values that were set for one backend, as one map for each listed min ISR in
+   * ascending order.
    */
   List<Map<String, String>> sweepOf(String backend) {
     Map<String, String> texts = givenTo(backend);
@@ -547,7 +563,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Whether a backend's key is displayed. The backend must be selected, and its prefixed copy of a common key is shown only if that copy was set.
+   * Whether a backend's key is displayed. The backend must be selected, and its prefixed copy of a
+   * common key is shown only if that copy was set.
    */
   private boolean isShown(String key, Setting<?> setting, Collection<String> selected) {
     boolean copy = COMMON.stream().anyMatch(common -> common.key().equals(setting.key()));

@@ -134,7 +134,9 @@ public record ParitySheet(List<Row> rows) {
   }
 
   /**
-   * Whether an item differs only because a third-party product or a backend that lacks a feature cannot follow the shared settings. If any backend-specific key contributes to the difference, it is attributed to the user instead.
+   * Whether an item differs only because a third-party product or a backend that lacks a feature
+   * cannot follow the shared settings. If any backend-specific key contributes to the difference,
+   * it is attributed to the user instead.
    */
   private static boolean isProductsLimit(ParityItem item, List<Statement> all) {
     return all.stream().map(one -> one.text(item)).distinct().count() > 1
@@ -210,7 +212,8 @@ public record ParitySheet(List<Row> rows) {
     }
 
     /**
-     * Whether the backend may be unable to match an item. This holds for every item of an external program. For other backends, it holds only for the items that depend on a missing feature.
+     * Whether the backend may be unable to match an item. This holds for every item of an external
+     * program. For other backends, it holds only for the items that depend on a missing feature.
      */
     boolean isLimited(ParityItem item) {
       Set<Feature> explaining =

@@ -28,29 +28,31 @@ public enum Preset {
    */
   PARITY,
   /**
-   * As {@link #PARITY}, but with the defaults of Apache Kafka 3.9.0 in ZooKeeper mode for isr. The backends' settings then differ, so results are marked DEGRADED PAIR.
+   * As {@link #PARITY}, but with the defaults of Apache Kafka 3.9.0 in ZooKeeper mode for isr. The
+   * backends' settings then differ, so results are marked DEGRADED PAIR.
    */
   KAFKA_DEFAULTS,
   /**
-   * As {@link #PARITY}, but with the defaults of Apache Ratis 3.3.0 for raft. The backends' settings then differ, so results are marked DEGRADED PAIR.
+   * As {@link #PARITY}, but with the defaults of Apache Ratis 3.3.0 for raft. The backends'
+   * settings then differ, so results are marked DEGRADED PAIR.
    */
   RATIS_DEFAULTS,
   /**
    * A typical deployment: three zones, twelve partitions, and two copies before an acknowledgement.
    */
   THREE_ZONES,
-  /**
-   * Compares isr and raft with Kafka, etcd, ZooKeeper and MySQL, at three replicas.
-   */
+  /** Compares isr and raft with Kafka, etcd, ZooKeeper and MySQL, at three replicas. */
   REFERENCE,
   /**
-   * Latency of the backends, and of the baselines for both acknowledgement rules, at three round-trip times between nodes.
+   * Latency of the backends, and of the baselines for both acknowledgement rules, at three
+   * round-trip times between nodes.
    */
   DISTANCE,
   /** Crashes tolerated, stalls and median latency at 1, 2, 3 and 5 replicas, in one JVM. */
   BRIEF,
   /**
-   * Compares Raft and ISR at min ISR 2, each with and without fsync, with Kafka. It measures one node's power loss, disk losses, kills, and latency at two rates.
+   * Compares Raft and ISR at min ISR 2, each with and without fsync, with Kafka. It measures one
+   * node's power loss, disk losses, kills, and latency at two rates.
    */
   DESIGNS,
   /**
@@ -58,9 +60,7 @@ public enum Preset {
    */
   DESIGNS_NETWORK;
 
-  /**
-   * The values that this preset sets, as text by key.
-   */
+  /** The values that this preset sets, as text by key. */
   Map<String, String> texts() {
     return switch (this) {
       case KAFKA_DEFAULTS -> with(PARITY.texts(), UpstreamDefaults.KAFKA);

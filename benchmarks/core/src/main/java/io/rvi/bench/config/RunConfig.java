@@ -143,9 +143,7 @@ public record RunConfig(
         : Math.max(nodeHeapBytes, value(RunKeys.NODE_HEAP));
   }
 
-  /**
-   * The factor by which the JIT compilation thresholds of nodes under load are multiplied.
-   */
+  /** The factor by which the JIT compilation thresholds of nodes under load are multiplied. */
   public double thresholdScaling() {
     return value(RunKeys.COMPILE_THRESHOLD_PERCENT) / 100.0;
   }

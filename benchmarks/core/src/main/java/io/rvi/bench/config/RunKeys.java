@@ -24,9 +24,7 @@ import org.apache.zookeeper.common.PathUtils;
 
 /** The configuration keys of a run, apart from those of {@link CommonSettings} and the backends. */
 public final class RunKeys {
-  /**
-   * The value of {@code zookeeper} that makes the run start its own ZooKeeper.
-   */
+  /** The value of {@code zookeeper} that makes the run start its own ZooKeeper. */
   public static final String OWN_ZOOKEEPER = "own";
 
   /** The value of {@code allow} that permits no difference between backends. */

@@ -134,7 +134,8 @@ public record ScenarioFile(
   }
 
   /**
-   * Creates a scenario file whose assumed limits are derived from the text of {@code assumed}, as in earlier releases.
+   * Creates a scenario file whose assumed limits are derived from the text of {@code assumed}, as
+   * in earlier releases.
    *
    * @deprecated use {@link #read(Path)}, which knows the keys themselves
    */
@@ -213,7 +214,8 @@ public record ScenarioFile(
   }
 
   /**
-   * Whether the round trip is too long for failure detection. As in a run, four median round trips must fit into the detection time.
+   * Whether the round trip is too long for failure detection. As in a run, four median round trips
+   * must fit into the detection time.
    */
   private boolean outlastsDetection() {
     Delay trip = scenario.delays().linkRtt();
@@ -243,7 +245,8 @@ public record ScenarioFile(
   }
 
   /**
-   * Normalizes the key of a delay. A delay given as a single value becomes its median, and is therefore constant. The suffixes min and max become p0 and p100.
+   * Normalizes the key of a delay. A delay given as a single value becomes its median, and is
+   * therefore constant. The suffixes min and max become p0 and p100.
    */
   private static Input withDelayKey(Input input) {
     String key =
@@ -320,7 +323,8 @@ public record ScenarioFile(
   }
 
   /**
-   * Whether {@code text} is a quantile key of the same delay as {@code key}, and so replaces that delay's median or spread.
+   * Whether {@code text} is a quantile key of the same delay as {@code key}, and so replaces that
+   * delay's median or spread.
    */
   private static boolean replaces(String text, String key) {
     Matcher quantile = Quantiles.KEY.matcher(text);

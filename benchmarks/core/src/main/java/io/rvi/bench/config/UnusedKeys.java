@@ -69,7 +69,8 @@ final class UnusedKeys {
   }
 
   /**
-   * Reports each shared key that is unused because every selected experiment reads a key of its own instead.
+   * Reports each shared key that is unused because every selected experiment reads a key of its own
+   * instead.
    */
   private void replaced() {
     for (String key : new TreeSet<>(selected.get(0).replacedKeys().keySet())) {

@@ -8,7 +8,9 @@ import java.util.Map;
  */
 final class UpstreamDefaults {
   /**
-   * Apache Kafka 3.9.0 in ZooKeeper mode. No key corresponds to {@code num.replica.fetchers=1}: one Kafka fetch carries all partitions from a broker, whereas ISR fetches each partition separately.
+   * Apache Kafka 3.9.0 in ZooKeeper mode. No key corresponds to {@code num.replica.fetchers=1}: one
+   * Kafka fetch carries all partitions from a broker, whereas ISR fetches each partition
+   * separately.
    */
   static final Map<String, String> KAFKA =
       Map.ofEntries(

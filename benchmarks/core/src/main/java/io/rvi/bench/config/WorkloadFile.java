@@ -26,9 +26,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Translates an OpenMessaging Benchmark workload into run keys, and reports the fields that it cannot translate.
- * <p>{@code partitionsPerTopic}, {@code producersPerTopic} and {@code consumerPerSubscription} set {@code partitions}, {@code producers} and {@code consumers}. {@code messageSize} sets {@code recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is 0 or above 20,000. {@code testDurationMinutes} sets {@code duration}, and {@code warmupDurationMinutes} sets {@code warmup}, which replaces the automatic warm-up.
- * <p>The file's topics are merged into one topic, and its subscriptions into one consumer group. The counts are capped at the limits of their keys, and the times are shortened so that a load has at most 4,000,000 appends.
+ * Translates an OpenMessaging Benchmark workload into run keys, and reports the fields that it
+ * cannot translate.
+ *
+ * <p>{@code partitionsPerTopic}, {@code producersPerTopic} and {@code consumerPerSubscription} set
+ * {@code partitions}, {@code producers} and {@code consumers}. {@code messageSize} sets {@code
+ * recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is 0 or above 20,000.
+ * {@code testDurationMinutes} sets {@code duration}, and {@code warmupDurationMinutes} sets {@code
+ * warmup}, which replaces the automatic warm-up.
+ *
+ * <p>The file's topics are merged into one topic, and its subscriptions into one consumer group.
+ * The counts are capped at the limits of their keys, and the times are shortened so that a load has
+ * at most 4,000,000 appends.
  */
 final class WorkloadFile {
   private static final String TOPICS = "topics";
@@ -52,7 +61,8 @@ final class WorkloadFile {
   private static final String BACKLOG = "consumers read from the start and build no backlog";
 
   /**
-   * A workload field that has no corresponding key. Values that match {@code harmless} are not reported, because they ask for what rvi does anyway.
+   * A workload field that has no corresponding key. Values that match {@code harmless} are not
+   * reported, because they ask for what rvi does anyway.
    */
   private record Unsupported(String field, String harmless, String reason) {}
 
@@ -81,7 +91,8 @@ final class WorkloadFile {
   /**
    * Reads a file and reports its invalid values to {@code problems}.
    *
-   * @param override returns the key or JMH parameter through which the user set a key, if any. That value overrides the file
+   * @param override returns the key or JMH parameter through which the user set a key, if any. That
+   *     value overrides the file
    * @param partitions the partition count to use if the file sets none or its count is overridden
    */
   WorkloadFile(
@@ -122,9 +133,7 @@ final class WorkloadFile {
     return input.origin().kind() == Origin.Kind.FILE && input.key().equals(PARTITIONS);
   }
 
-  /**
-   * The values that the workload file sets, by key.
-   */
+  /** The values that the workload file sets, by key. */
   Map<String, Sourced> values() {
     return values;
   }
@@ -135,7 +144,9 @@ final class WorkloadFile {
   }
 
   /**
-   * Shortens the file's warm-up and duration until a load at this rate fits into the client's memory. The rate is kept, because it determines the latency. The warm-up is shortened first. If the file also sets the duration, the warm-up is not cut below half of the available time.
+   * Shortens the file's warm-up and duration until a load at this rate fits into the client's
+   * memory. The rate is kept, because it determines the latency. The warm-up is shortened first. If
+   * the file also sets the duration, the warm-up is not cut below half of the available time.
    */
   void shorten(int rate, Duration warmUp, Duration measured) {
     Duration room = Duration.ofSeconds(KeyChecks.APPENDS_MAX / rate);
@@ -150,7 +161,8 @@ final class WorkloadFile {
   }
 
   /**
-   * Shortens the warm-up or the duration to {@code max}, and returns the resulting time. A time that the file did not set is left unchanged.
+   * Shortens the warm-up or the duration to {@code max}, and returns the resulting time. A time
+   * that the file did not set is left unchanged.
    */
   private Duration shorten(
       Setting<Duration> key, String field, Duration time, Duration max, int rate) {
@@ -180,7 +192,8 @@ final class WorkloadFile {
   }
 
   /**
-   * Sets the partition, producer and consumer counts. Backends replicate each partition independently, so one topic can replace several.
+   * Sets the partition, producer and consumer counts. Backends replicate each partition
+   * independently, so one topic can replace several.
    */
   private void mapLayout(int otherwise) {
     long topics = number(TOPICS).orElse(1);
@@ -241,7 +254,8 @@ final class WorkloadFile {
   }
 
   /**
-   * Sets the rate. An unsupported rate is noted instead of rejected, because most published workloads have rates meant for several machines and must still be usable.
+   * Sets the rate. An unsupported rate is noted instead of rejected, because most published
+   * workloads have rates meant for several machines and must still be usable.
    */
   private void mapRate(long rate) {
     Setting<Integer> key = RunKeys.RATE_PER_SECOND;

@@ -28,7 +28,8 @@ public record AckAudit(
     List<String> lines,
     @Nullable LastFault lastFault) {
   /**
-   * The time at which a trial's last fault began, on the history's clock, and the number of records acknowledged before it.
+   * The time at which a trial's last fault began, on the history's clock, and the number of records
+   * acknowledged before it.
    */
   public record LastFault(long atNs, long ackedBefore) {}
 
@@ -64,7 +65,9 @@ public record AckAudit(
   }
 
   /**
-   * Returns the N in "0 of N lost": the records acknowledged before the last fault, or all acknowledged records if the time of that fault is unknown. Records acknowledged later can be lost too, so the result is raised to {@link #lost} if necessary.
+   * Returns the N in "0 of N lost": the records acknowledged before the last fault, or all
+   * acknowledged records if the time of that fault is unknown. Records acknowledged later can be
+   * lost too, so the result is raised to {@link #lost} if necessary.
    */
   public long atRisk() {
     return lastFault == null ? acked : Math.max(lastFault.ackedBefore(), lost);

@@ -45,9 +45,7 @@ public record Cell(
 
   /** A backend's protocol, whether its clusters include ZooKeeper, and its other traits. */
   public record Declaration(ReplicationProtocol protocol, boolean zooKeeper, List<Trait> traits) {
-    /**
-     * Copies the list of traits, which is missing in older plans.
-     */
+    /** Copies the list of traits, which is missing in older plans. */
     public Declaration {
       traits = traits == null ? List.of() : List.copyOf(traits);
     }
@@ -60,9 +58,7 @@ public record Cell(
 
   /** A property of a backend that a plan's steps, estimates or report depend on. */
   public enum Trait {
-    /**
-     * The backend runs the servers of a third-party product.
-     */
+    /** The backend runs the servers of a third-party product. */
     EXTERNAL,
     /** Its servers are not JVMs. */
     NATIVE,
@@ -79,17 +75,17 @@ public record Cell(
     /** A stopped node's log cannot be read. */
     NO_OFFLINE_READING,
     /**
-     * The backend's failure detection time cannot be set, so its outages are not comparable with those of other backends.
+     * The backend's failure detection time cannot be set, so its outages are not comparable with
+     * those of other backends.
      */
     FIXED_DETECTION,
     /** Its group expels crashed nodes, which lowers the quorum. */
     NO_FIXED_MEMBERSHIP,
-    /**
-     * The backend's nodes run in JVMs that rvi starts, and each node needs its own JVM.
-     */
+    /** The backend's nodes run in JVMs that rvi starts, and each node needs its own JVM. */
     NEEDS_OWN_JVM,
     /**
-     * After all in-sync replicas have crashed, the backend elects the last leader, even if that replica has lost records.
+     * After all in-sync replicas have crashed, the backend elects the last leader, even if that
+     * replica has lost records.
      */
     ELECTS_LAST_LEADER
   }
@@ -139,7 +135,8 @@ public record Cell(
   }
 
   /**
-   * Returns the settings with {@code failureDetection} replaced by the backend's fixed detection time, if it has one. Trials derive their waits from that setting, so it must be the real time.
+   * Returns the settings with {@code failureDetection} replaced by the backend's fixed detection
+   * time, if it has one. Trials derive their waits from that setting, so it must be the real time.
    */
   private static Map<String, String> inEffect(String name, Map<String, String> given) {
     Map<String, String> settings = new TreeMap<>(given);
@@ -170,7 +167,8 @@ public record Cell(
   }
 
   /**
-   * Whether the backend declares a replication protocol. If it does not, theory does not apply, and the cell has no prediction, baseline or claim.
+   * Whether the backend declares a replication protocol. If it does not, theory does not apply, and
+   * the cell has no prediction, baseline or claim.
    */
   public boolean declaresProtocol() {
     return declaration.protocol() != ReplicationProtocol.UNDECLARED;

@@ -28,9 +28,7 @@ public record Claims(List<Claim> claims) {
     /** The run has no data on it. */
     NOT_RUN;
 
-    /**
-     * The status in words, such as {@code not run}.
-     */
+    /** The status in words, such as {@code not run}. */
     public String words() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
@@ -40,7 +38,8 @@ public record Claims(List<Claim> claims) {
    * One claim.
    *
    * @param id such as C01
-   * @param seen the observation with its numbers; if the claim was not tested, why not or how to test it
+   * @param seen the observation with its numbers; if the claim was not tested, why not or how to
+   *     test it
    * @param trials the number of trials behind the observation
    * @param data the derived files that hold the data
    * @param direction whether a predicted effect exists; null if the claim has no separate size

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of a crash trial, which kills replicas under load, restarts them and reads all records back.
+ * The results of a crash trial, which kills replicas under load, restarts them and reads all
+ * records back.
  *
  * @param kills the kills in order; empty if replicas were killed simultaneously
  * @param audit the checker's verdict on the trial's history
@@ -16,14 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param restartedAfterMs from the first restart to the first append that committed after it
  * @param variant how replicas were killed; null in bundles that predate variants
  * @param seed the seed that chose the victims; null in bundles that predate variants
- * @param crowds the groups that were killed together and then restarted; null in bundles that predate variants
+ * @param crowds the groups that were killed together and then restarted; null in bundles that
+ *     predate variants
  * @param refusal the errors that a client got while writes were stopped; null if not tested
  * @param follower a follower that was killed and restored before the other kills; null if none was
  * @param ratePerSecond the rate of the load; null before rules version 6
  * @param undecided why the trial gives no count; null if it gives one
- * @param earlier the earlier trials that this one repeats because they were undecided or contradicted theory, each on its own cluster; null if there were none
+ * @param earlier the earlier trials that this one repeats because they were undecided or
+ *     contradicted theory, each on its own cluster; null if there were none
  * @param leaders leaders that were killed and restored before the other kills; null if none were
- * @param healthyGapNs the longest gap between acknowledgements before the first kill; null if the trial timed no stall, and before rules version 16
+ * @param healthyGapNs the longest gap between acknowledgements before the first kill; null if the
+ *     trial timed no stall, and before rules version 16
  */
 public record CrashFinding(
     List<Kill> kills,
@@ -47,9 +51,7 @@ public record CrashFinding(
     leaders = leaders == null || leaders.isEmpty() ? null : List.copyOf(leaders);
   }
 
-  /**
-   * Creates a finding without {@code healthyGapNs}.
-   */
+  /** Creates a finding without {@code healthyGapNs}. */
   public CrashFinding(
       List<Kill> kills,
       AckAudit audit,
@@ -81,9 +83,7 @@ public record CrashFinding(
         null);
   }
 
-  /**
-   * Creates a finding of a trial in which no leader was killed and restored.
-   */
+  /** Creates a finding of a trial in which no leader was killed and restored. */
   public CrashFinding(
       List<Kill> kills,
       AckAudit audit,
@@ -113,9 +113,7 @@ public record CrashFinding(
         null);
   }
 
-  /**
-   * Creates a finding of a trial that gave a count and repeats no earlier trial.
-   */
+  /** Creates a finding of a trial that gave a count and repeats no earlier trial. */
   public CrashFinding(
       List<Kill> kills,
       AckAudit audit,
@@ -151,7 +149,8 @@ public record CrashFinding(
   }
 
   /**
-   * Returns the earlier trials in order, followed by this one. A record lost in any of them counts as lost.
+   * Returns the earlier trials in order, followed by this one. A record lost in any of them counts
+   * as lost.
    */
   public List<CrashFinding> allTrials() {
     return Stream.concat(Stream.ofNullable(earlier).flatMap(List::stream), Stream.of(this))

@@ -1,8 +1,6 @@
 package io.rvi.bench.experiment;
 
-/**
- * How replicas are killed in a crash trial; successive repetitions cycle through the variants.
- */
+/** How replicas are killed in a crash trial; successive repetitions cycle through the variants. */
 public enum CrashVariant {
   /** One at a time, starting with the current leader. */
   IN_TURN_LEADER_FIRST,

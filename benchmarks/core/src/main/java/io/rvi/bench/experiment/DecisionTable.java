@@ -15,9 +15,7 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
   /** The stamp of a run with too few repetitions for intervals. */
   public static final String PREVIEW = "PREVIEW";
 
-  /**
-   * The table's stamp, and a row's mark, if the backends were allowed to differ in a setting.
-   */
+  /** The table's stamp, and a row's mark, if the backends were allowed to differ in a setting. */
   public static final String DEGRADED_PAIR = "DEGRADED PAIR";
 
   /** The prefix of the mark for a link delay that the user configured. */
@@ -53,7 +51,8 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
     }
 
     /**
-     * Whether load, crash or disk-loss trials were run or planned. If not, as in a run that measures only outages, the row only names its cell.
+     * Whether load, crash or disk-loss trials were run or planned. If not, as in a run that
+     * measures only outages, the row only names its cell.
      */
     public boolean tried() {
       return !marks.isEmpty()
@@ -88,12 +87,14 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
    * What a cell survived.
    *
    * @param writesResume W: crashes after which writes resume by themselves
-   * @param permanentLoss L: disk losses survived by a record that only the minimum number of replicas acknowledged
+   * @param permanentLoss L: disk losses survived by a record that only the minimum number of
+   *     replicas acknowledged
    * @param lost acked records that could not be read back after all replicas had been restarted
    * @param duplicated records read back more than once
    * @param acked acknowledged records that were checked
    * @param trials crash-and-restart trials
-   * @param lostShareMax95 the upper 95% bound on the share of trials that lose records; null if there were no trials or a record was lost
+   * @param lostShareMax95 the upper 95% bound on the share of trials that lose records; null if
+   *     there were no trials or a record was lost
    * @param outage from the last acknowledgement before the leader was killed to the first after it
    * @param permanentLossFull L_full: L for a record that every replica has; null if not tested
    */
@@ -130,9 +131,7 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
       return new Tolerance(theory, null, 0, remark);
     }
 
-    /**
-     * Whether trials were run but could not determine the number. The remark says why.
-     */
+    /** Whether trials were run but could not determine the number. The remark says why. */
     public boolean undecided() {
       return measured == null && trials > 0;
     }

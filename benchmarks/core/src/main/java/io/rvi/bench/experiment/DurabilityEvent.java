@@ -35,17 +35,11 @@ public enum DurabilityEvent {
 
   /** The guarantee for acknowledged records. */
   public enum Promise {
-    /**
-     * No acknowledged record is lost.
-     */
+    /** No acknowledged record is lost. */
     KEPT,
-    /**
-     * Acknowledged records may be lost, and theory does not say how many.
-     */
+    /** Acknowledged records may be lost, and theory does not say how many. */
     MAY_BE_LOST,
-    /**
-     * The records that the leader alone acknowledged are lost.
-     */
+    /** The records that the leader alone acknowledged are lost. */
     LOST
   }
 
@@ -55,9 +49,7 @@ public enum DurabilityEvent {
     this.replicasMin = replicasMin;
   }
 
-  /**
-   * The event's name, such as {@code ack-set}.
-   */
+  /** The event's name, such as {@code ack-set}. */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -88,7 +80,10 @@ public enum DurabilityEvent {
   }
 
   /**
-   * The guarantee of a cell's protocol and flush class. Without fsync, records survive a power loss only through other replicas' copies, and through ISR's rule that a replica that may have lost data rejoins as a new one. Once the intact replicas have crashed too, that rule does not help a backend with the trait {@link Cell.Trait#ELECTS_LAST_LEADER}.
+   * The guarantee of a cell's protocol and flush class. Without fsync, records survive a power loss
+   * only through other replicas' copies, and through ISR's rule that a replica that may have lost
+   * data rejoins as a new one. Once the intact replicas have crashed too, that rule does not help a
+   * backend with the trait {@link Cell.Trait#ELECTS_LAST_LEADER}.
    */
   public Promise promise(Cell cell) {
     if (this == UNCLEAN_ELECTION) {

@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param cells the cells to test; each skips the events that do not apply to it
  * @param events the events to inject, without duplicates
  * @param trials the number of trials of each event in each cell, 1 or more
- * @param records the number of records written with all replicas up; as many are then written with only the event's acknowledging replicas up
- * @param writeBack the write-back period of the page cache; null if no trial waits for write-back, and in plans older than rules version 5
+ * @param records the number of records written with all replicas up; as many are then written with
+ *     only the event's acknowledging replicas up
+ * @param writeBack the write-back period of the page cache; null if no trial waits for write-back,
+ *     and in plans older than rules version 5
  */
 public record DurabilityPlan(
     List<Cell> cells,

@@ -39,7 +39,10 @@ public record Figure(
     requireFinite(value);
     requireFinite(low);
     requireFinite(high);
-    marks = marks == null ? List.of() : List.copyOf(marks); // Bundle format 1 does not store the kind of interval.
+    marks =
+        marks == null
+            ? List.of()
+            : List.copyOf(marks); // Bundle format 1 does not store the kind of interval.
     intervalKind = Objects.requireNonNullElse(intervalKind, IntervalKind.CONFIDENCE);
   }
 
@@ -78,9 +81,7 @@ public record Figure(
     return new Figure(value, unit, null, null, true, forks, "");
   }
 
-  /**
-   * A figure without a value; the reason becomes its remark.
-   */
+  /** A figure without a value; the reason becomes its remark. */
   public static Figure missing(String unit, String reason) {
     return new Figure(null, unit, null, null, false, 0, reason);
   }
@@ -102,7 +103,8 @@ public record Figure(
   }
 
   /**
-   * Formats the figure with three significant digits, such as {@code 1.23 ms}, {@code >= 10000 ms} or {@code n/a}.
+   * Formats the figure with three significant digits, such as {@code 1.23 ms}, {@code >= 10000 ms}
+   * or {@code n/a}.
    */
   public String text() {
     return valueText() + Mark.suffix(marks);

@@ -21,13 +21,15 @@ public record JvmPauses(String process, long collectorNs, long stoppedNs, long l
   private static final double NS_PER_MS = 1e6;
 
   /**
-   * Matches a log line such as {@code [3.1s][gc] GC(7) Pause Young (Allocation Failure) 136M->1M(494M) 3.214ms}.
+   * Matches a log line such as {@code [3.1s][gc] GC(7) Pause Young (Allocation Failure)
+   * 136M->1M(494M) 3.214ms}.
    */
   private static final Pattern COLLECTION =
       Pattern.compile("\\] GC\\(\\d+\\) Pause .* (\\d+)[.,](\\d{3})ms\\s*$");
 
   /**
-   * Matches a log line such as {@code [3.1s][safepoint] Safepoint "Cleanup", ..., At safepoint: 9 ns, Total: 99 ns}.
+   * Matches a log line such as {@code [3.1s][safepoint] Safepoint "Cleanup", ..., At safepoint: 9
+   * ns, Total: 99 ns}.
    */
   private static final Pattern STOP = Pattern.compile("\\] Safepoint \".*Total: +(\\d+) ns");
 

@@ -18,23 +18,31 @@ import org.jspecify.annotations.Nullable;
  * @param achievedPerSecond the rate of committed operations
  * @param p50 the median response time, over every intended operation
  * @param serviceP50Ns the median time of committed operations, from the actual send
- * @param latenessP99Ns the p99 of the sender's lateness; computed by nearest rank if {@code conditions} is present
+ * @param latenessP99Ns the p99 of the sender's lateness; computed by nearest rank if {@code
+ *     conditions} is present
  * @param counts the open loop's operations by outcome
  * @param saturated whether the rate was missed
  * @param senderLate whether the sender's lateness shows in the response times
- * @param unsteady whether the response time was still falling or rising while it was measured; if the load has slices, this alone causes no mark
+ * @param unsteady whether the response time was still falling or rising while it was measured; if
+ *     the load has slices, this alone causes no mark
  * @param throughputPerSecond commits per second, pipelined at full speed; 0 if not measured
  * @param throughputCounts the throughput load's operations by outcome
  * @param conditions the circumstances of the load; null if not recorded, as in older bundles
  * @param bytes the bytes stored and sent; null if not counted
- * @param ownNs evenly spaced quantiles of the implementation's own latency, measured on the same cluster and at the same rate before its links were delayed; null without a delay
+ * @param ownNs evenly spaced quantiles of the implementation's own latency, measured on the same
+ *     cluster and at the same rate before its links were delayed; null without a delay
  * @param warmUp the warm-up before the open loop; null if not recorded
  * @param throughputWarmUp the warm-up before the throughput load; null if not recorded
- * @param endToEnd the same appends, timed until a consumer received them; null without consumers. In this nested finding, "committed" means received, and the conditions and warm-up are omitted
- * @param slowest the slowest times, for a p99 pooled over repetitions; null if the load has its own p99, or if not recorded
+ * @param endToEnd the same appends, timed until a consumer received them; null without consumers.
+ *     In this nested finding, "committed" means received, and the conditions and warm-up are
+ *     omitted
+ * @param slowest the slowest times, for a p99 pooled over repetitions; null if the load has its own
+ *     p99, or if not recorded
  * @param audit the audit of the open loop; null if it was not checked
- * @param throughputAudit the audit of the throughput load, based on a sample of its records; null if it was not checked
- * @param slices the slices in which the load was interleaved with others; null if the load ran alone, or before rules version 7
+ * @param throughputAudit the audit of the throughput load, based on a sample of its records; null
+ *     if it was not checked
+ * @param slices the slices in which the load was interleaved with others; null if the load ran
+ *     alone, or before rules version 7
  */
 public record LoadFinding(
     double targetPerSecond,

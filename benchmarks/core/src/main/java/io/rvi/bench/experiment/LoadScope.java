@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cells get a load test, and how often, if that differs from the rest of the plan. A percentile's interval needs more fresh clusters than a count of crashes survived.
+ * Which cells get a load test, and how often, if that differs from the rest of the plan. A
+ * percentile's interval needs more fresh clusters than a count of crashes survived.
  *
  * @param cells the names of the cells that get a load test
  * @param repetitions the number of fresh clusters per cell, 1 or more
@@ -33,9 +34,7 @@ public record LoadScope(
     this(cells, repetitions, oneJvm, null);
   }
 
-  /**
-   * A scope in which each cell runs in its own topology.
-   */
+  /** A scope in which each cell runs in its own topology. */
   public LoadScope(List<String> cells, int repetitions) {
     this(cells, repetitions, null);
   }

@@ -5,7 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one disk-loss trial. It writes one topic while all replicas are in sync, and another while only the fewest replicas that may acknowledge are up. It then stops all replicas, wipes their directories one at a time, and reads what is left after each loss.
+ * The results of one disk-loss trial. It writes one topic while all replicas are in sync, and
+ * another while only the fewest replicas that may acknowledge are up. It then stops all replicas,
+ * wipes their directories one at a time, and reads what is left after each loss.
  *
  * @param ackSet the replicas that acknowledged the second topic, leader first
  * @param cutOff the replicas that were down at that time
@@ -14,9 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param ackedLeast records that the smallest set acknowledged
  * @param stages what was left after each number of losses, starting with zero
  * @param proofs the evidence that each fault took effect
- * @param leftBehind the result of restarting only the replicas in {@code cutOff}; null if not tested
- * @param revived the result of restarting the survivors after as many losses as theory allows; null if not tested
- * @param replaced what a second, healthy cluster did after all its replicas but one had lost their disks and restarted empty; null when that was not tried
+ * @param leftBehind the result of restarting only the replicas in {@code cutOff}; null if not
+ *     tested
+ * @param revived the result of restarting the survivors after as many losses as theory allows; null
+ *     if not tested
+ * @param replaced what a second, healthy cluster did after all its replicas but one had lost their
+ *     disks and restarted empty; null when that was not tried
  */
 public record LossFinding(
     long seed,

@@ -1,21 +1,22 @@
 package io.rvi.bench.experiment;
 
-/**
- * How replicas are lost in a trial; successive repetitions cycle through the variants.
- */
+/** How replicas are lost in a trial; successive repetitions cycle through the variants. */
 public enum LossVariant {
   /** The acknowledging set dies at once; the leader's disk is lost first. */
   AT_ONCE_LEADER_FIRST,
   /**
-   * Replicas die one at a time, the leader last. The replicas that were cut off are first tested alone.
+   * Replicas die one at a time, the leader last. The replicas that were cut off are first tested
+   * alone.
    */
   IN_TURN_LEADER_LAST,
   /**
-   * Replicas die one at a time, the leader first. The survivors restart after as many losses as theory allows.
+   * Replicas die one at a time, the leader first. The survivors restart after as many losses as
+   * theory allows.
    */
   IN_TURN_LEADER_FIRST,
   /**
-   * Replicas die at once, and the leader's disk is lost last. The survivors restart after as many losses as theory allows.
+   * Replicas die at once, and the leader's disk is lost last. The survivors restart after as many
+   * losses as theory allows.
    */
   AT_ONCE_LEADER_LAST
 }

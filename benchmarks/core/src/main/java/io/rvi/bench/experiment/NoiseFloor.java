@@ -16,7 +16,8 @@ public final class NoiseFloor {
   private NoiseFloor() {}
 
   /**
-   * Measures the harness's own latency, which takes about a second. Returns empty if the load failed.
+   * Measures the harness's own latency, which takes about a second. Returns empty if the load
+   * failed.
    */
   public static Optional<Noise> measure(Lab lab, Path scratch, int recordBytes)
       throws InterruptedException {

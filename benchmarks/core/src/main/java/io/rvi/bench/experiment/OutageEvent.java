@@ -29,9 +29,7 @@ public enum OutageEvent {
   /** Each node in turn shuts down gracefully, restarts and catches up. */
   ROLLING_RESTART;
 
-  /**
-   * The event's name, such as {@code leader-kill}.
-   */
+  /** The event's name, such as {@code leader-kill}. */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

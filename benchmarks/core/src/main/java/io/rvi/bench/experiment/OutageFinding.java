@@ -77,8 +77,10 @@ public record OutageFinding(
    * @param healedNs when healing began, which ends the observation
    * @param levelNs when all replicas were in sync again
    * @param epochSeenNs when a replica first reported a later epoch; null if not watched or not seen
-   * @param leaderSeenNs when a leader of a later epoch was first seen; null if not watched or not seen
-   * @param lookEveryMaxNs the longest polling interval until then, which is the precision of {@code epochSeenNs} and {@code leaderSeenNs}
+   * @param leaderSeenNs when a leader of a later epoch was first seen; null if not watched or not
+   *     seen
+   * @param lookEveryMaxNs the longest polling interval until then, which is the precision of {@code
+   *     epochSeenNs} and {@code leaderSeenNs}
    */
   public record Times(
       long injectedNs,
@@ -93,10 +95,13 @@ public record OutageFinding(
    * The longest gap between acknowledgements after an event.
    *
    * @param fromNs the last acknowledgement before the gap
-   * @param toNs the first acknowledgement after the gap, or the end of the observation if {@code ended} is false
+   * @param toNs the first acknowledgement after the gap, or the end of the observation if {@code
+   *     ended} is false
    * @param ended whether writes resumed before the fault was healed
-   * @param bandNs the highest response time that counts as recovered: twice the maximum of the half second before the event
-   * @param backNs from the event until all appends were within {@code bandNs} again; null if that was not observed
+   * @param bandNs the highest response time that counts as recovered: twice the maximum of the half
+   *     second before the event
+   * @param backNs from the event until all appends were within {@code bandNs} again; null if that
+   *     was not observed
    * @param healGapNs the longest gap between healing and all replicas being in sync
    */
   public record Gap(

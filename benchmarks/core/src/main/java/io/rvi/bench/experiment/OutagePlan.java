@@ -22,10 +22,14 @@ public record OutagePlan(
   }
 
   /**
-   * The trials of a cell. A second scope of the same cell adds other events on further clusters, each with the full number of trials.
+   * The trials of a cell. A second scope of the same cell adds other events on further clusters,
+   * each with the full number of trials.
    *
    * @param clusters fresh clusters, 1 or more; trials are spread over them
-   * @param trials the number of trials per applicable kind of event, over all clusters, 1 or more. In a cell's first scope, the control, {@code LEADER_CUT_OFF}, {@code ZOOKEEPER_SERVER_LOST} and {@code ROLLING_RESTART} get a third as many, and {@code QUORUM_AND_FOLLOWER_LOST} at most three per cluster
+   * @param trials the number of trials per applicable kind of event, over all clusters, 1 or more.
+   *     In a cell's first scope, the control, {@code LEADER_CUT_OFF}, {@code ZOOKEEPER_SERVER_LOST}
+   *     and {@code ROLLING_RESTART} get a third as many, and {@code QUORUM_AND_FOLLOWER_LOST} at
+   *     most three per cluster
    * @param events a subset of the plan's events; null for all of them
    */
   public record Scope(Cell cell, int clusters, int trials, @Nullable List<OutageEvent> events) {

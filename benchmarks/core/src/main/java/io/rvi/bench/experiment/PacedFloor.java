@@ -39,7 +39,8 @@ public record PacedFloor(LoadResult before, LoadResult after) {
   }
 
   /**
-   * The response time at a quantile between 0 and 1, averaged over both runs. It is measured from each operation's intended start.
+   * The response time at a quantile between 0 and 1, averaged over both runs. It is measured from
+   * each operation's intended start.
    */
   public double ns(double quantile) {
     Percentile first = before.percentile(quantile);

@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A sweep of rising rates on each cluster, which measures latency by offered rate and the highest sustained rate.
+ * A sweep of rising rates on each cluster, which measures latency by offered rate and the highest
+ * sustained rate.
  *
  * @param ladder appends per second, ascending; the sweep ends at the first rate that is missed
  * @param length the length of the load at each rate; its first third does not count

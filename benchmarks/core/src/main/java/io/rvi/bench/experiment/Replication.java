@@ -3,20 +3,18 @@ package io.rvi.bench.experiment;
 import io.rvi.spi.ReplicationProtocol;
 
 /**
- * The replicas that a leader waits for before it acknowledges, which determines what theory predicts.
+ * The replicas that a leader waits for before it acknowledges, which determines what theory
+ * predicts.
  */
 public enum Replication {
-  /**
-   * The leader waits for every member of the in-sync set.
-   */
+  /** The leader waits for every member of the in-sync set. */
   IN_SYNC_SET,
-  /**
-   * The leader waits for a majority of the replicas.
-   */
+  /** The leader waits for a majority of the replicas. */
   MAJORITY;
 
   /**
-   * Returns the rule that the cell's backend declares, or {@link #MAJORITY} if it declares none. Check {@link Cell#declaresProtocol} first.
+   * Returns the rule that the cell's backend declares, or {@link #MAJORITY} if it declares none.
+   * Check {@link Cell#declaresProtocol} first.
    */
   public static Replication of(Cell cell) {
     return cell.declaration().protocol() == ReplicationProtocol.IN_SYNC_SET

@@ -20,7 +20,8 @@ public final class Runner {
   private final Progress progress;
 
   /**
-   * Creates a runner. {@code baselineDirectory} must be an existing directory on the lab's file system.
+   * Creates a runner. {@code baselineDirectory} must be an existing directory on the lab's file
+   * system.
    */
   public Runner(
       Lab lab,

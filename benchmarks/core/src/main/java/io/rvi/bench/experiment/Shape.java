@@ -33,9 +33,7 @@ public record Shape(
     @Nullable Workload workload,
     @Nullable Integer rounds) {
 
-  /**
-   * A shape in which each cell has its own cluster.
-   */
+  /** A shape in which each cell has its own cluster. */
   public Shape(
       double ratePerSecond,
       Duration warmUp,

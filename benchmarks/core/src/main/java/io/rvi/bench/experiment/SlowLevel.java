@@ -32,7 +32,8 @@ public record SlowLevel(Kind kind, long millis, int followers) {
   }
 
   /**
-   * The slowdown's name, such as {@code delay-5ms}, {@code delay-5ms-x2} for two followers, or {@code link-cut}.
+   * The slowdown's name, such as {@code delay-5ms}, {@code delay-5ms-x2} for two followers, or
+   * {@code link-cut}.
    */
   public String label() {
     String name =

@@ -28,7 +28,8 @@ public sealed interface Step {
   }
 
   /**
-   * Measures the latency and throughput of several cells. From rules version 7, these are all cells of a repetition, on clusters that run together. Before that, they shared one cluster.
+   * Measures the latency and throughput of several cells. From rules version 7, these are all cells
+   * of a repetition, on clusters that run together. Before that, they shared one cluster.
    *
    * @param cell the cell with the most replicas
    * @param cells all cells of the step, starting with {@code cell}

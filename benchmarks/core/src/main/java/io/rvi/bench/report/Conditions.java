@@ -72,7 +72,9 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     }
 
     /**
-     * Summarizes the validity and its reasons. A reason that several cells share appears once. A mark on a cell under load limits only the times measured under that load, so its explanation appears with the cell.
+     * Summarizes the validity and its reasons. A reason that several cells share appears once. A
+     * mark on a cell under load limits only the times measured under that load, so its explanation
+     * appears with the cell.
      */
     public String summary() {
       return LegacyProblems.summary(validity, reasons);

@@ -77,9 +77,7 @@ public record SideTable(
     return new Table.Row("", cells);
   }
 
-  /**
-   * Returns the tables that these sections contain.
-   */
+  /** Returns the tables that these sections contain. */
   static List<SideTable> of(List<Section> sections) {
     return sections.stream()
         .flatMap(section -> blocks(section, Table.class).map(table -> of(section, table)))

@@ -117,7 +117,8 @@ public final class Bundle {
   }
 
   /**
-   * Returns a sentence that says why the bundle is incomplete, or an empty string if it is complete.
+   * Returns a sentence that says why the bundle is incomplete, or an empty string if it is
+   * complete.
    */
   public String incompleteness() throws BundleException {
     if (isComplete()) {
@@ -159,7 +160,9 @@ public final class Bundle {
   }
 
   /**
-   * Whether the run's JVMs were cold: either the nodes ran without the C2 compiler, which no warm-up can compensate for, or JMH warmed them too briefly. Reports use the same rule. Returns false if the settings are missing or damaged, which {@link #verify} reports.
+   * Whether the run's JVMs were cold: either the nodes ran without the C2 compiler, which no
+   * warm-up can compensate for, or JMH warmed them too briefly. Reports use the same rule. Returns
+   * false if the settings are missing or damaged, which {@link #verify} reports.
    */
   public boolean hasColdJvms() throws BundleException {
     try {
@@ -211,7 +214,8 @@ public final class Bundle {
   }
 
   /**
-   * Reads a JSON file as an immutable value. The file is checked as by {@link #read(String)} and converted only once for each type.
+   * Reads a JSON file as an immutable value. The file is checked as by {@link #read(String)} and
+   * converted only once for each type.
    *
    * @throws BundleException also when the converter throws an {@link IllegalArgumentException}
    */

@@ -16,9 +16,7 @@ import java.util.stream.Stream;
  * @param path relative to the bundle, with slashes on every system
  */
 record BundleFile(String path, long bytes, String sha256) {
-  /**
-   * Whether the bundle digest covers this file.
-   */
+  /** Whether the bundle digest covers this file. */
   boolean isInput() {
     return path.equals(BundleLayout.PLAN) || Section.of(path).map(Section::isInput).orElse(false);
   }
@@ -36,15 +34,15 @@ record BundleFile(String path, long bytes, String sha256) {
   }
 
   /**
-   * Hashes every file that belongs in the manifest. Desktop files such as {@code .DS_Store} are included only if they are already {@code listed}, because release 0.1.0 listed any that appeared during a run.
+   * Hashes every file that belongs in the manifest. Desktop files such as {@code .DS_Store} are
+   * included only if they are already {@code listed}, because release 0.1.0 listed any that
+   * appeared during a run.
    */
   static List<BundleFile> scan(Path directory, Collection<String> listed) throws IOException {
     return scan(directory, listed, path -> true);
   }
 
-  /**
-   * Hashes only those files that belong in the manifest and match {@code wanted}.
-   */
+  /** Hashes only those files that belong in the manifest and match {@code wanted}. */
   static List<BundleFile> scan(Path directory, Collection<String> listed, Predicate<String> wanted)
       throws IOException {
     List<BundleFile> files = new ArrayList<>();

@@ -118,7 +118,8 @@ public final class BundleIndex {
   /**
    * Marks bundles as superseded, replacing any earlier marker, and writes both lists.
    *
-   * @throws IllegalArgumentException when a bundle is not in this index, the successor is INVALID, or a bundle would supersede itself; nothing is written then
+   * @throws IllegalArgumentException when a bundle is not in this index, the successor is INVALID,
+   *     or a bundle would supersede itself; nothing is written then
    */
   public void supersede(List<Bundle> older, Bundle successor) throws BundleException {
     String successorKey = key(successor);
@@ -237,7 +238,8 @@ public final class BundleIndex {
   }
 
   /**
-   * Whether the index is exactly as release 0.1.0 would write it, without notes and with the wording "1 reasons". Such an index must still pass verification.
+   * Whether the index is exactly as release 0.1.0 would write it, without notes and with the
+   * wording "1 reasons". Such an index must still pass verification.
    */
   private static boolean isAsReleased(List<Entry> entries, String stored, String readme) {
     List<Entry> plain =

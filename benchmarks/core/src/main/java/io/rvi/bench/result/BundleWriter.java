@@ -41,9 +41,7 @@ public final class BundleWriter {
   private final Path directory;
   private final Instant started;
 
-  /**
-   * The bundle digest. It is null until the bundle is sealed, and never changes afterwards.
-   */
+  /** The bundle digest. It is null until the bundle is sealed, and never changes afterwards. */
   private @Nullable String digest;
 
   private List<String> conditions = List.of();
@@ -53,9 +51,7 @@ public final class BundleWriter {
 
   private boolean closed;
 
-  /**
-   * Whether the bundle was abandoned, in which case it keeps its marker file. Never reset.
-   */
+  /** Whether the bundle was abandoned, in which case it keeps its marker file. Never reset. */
   private boolean abandoned;
 
   private BundleWriter(Path directory, Instant started) {
@@ -189,7 +185,8 @@ public final class BundleWriter {
   }
 
   /**
-   * Creates the directory. Returns false if another run of the same plan took the name in the same second.
+   * Creates the directory. Returns false if another run of the same plan took the name in the same
+   * second.
    */
   private static boolean isClaimed(Path directory) throws IOException {
     try {

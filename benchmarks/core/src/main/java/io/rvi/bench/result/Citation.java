@@ -12,7 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record Citation(Bundle bundle) {
   /**
-   * The title and author in a citation. A measurement of existing clusters is credited to the user and not to the project.
+   * The title and author in a citation. A measurement of existing clusters is credited to the user
+   * and not to the project.
    */
   private record Credit(String title, String author) {
     static Credit of(boolean isAttached) {

@@ -17,7 +17,8 @@ final class CitationText {
   private CitationText() {}
 
   /**
-   * Returns the text for a whole bundle: its validity, each distinct kind of reason, and its conditions.
+   * Returns the text for a whole bundle: its validity, each distinct kind of reason, and its
+   * conditions.
    */
   static String of(Bundle bundle, int lengthMax) throws BundleException {
     List<String> caveats =
@@ -94,7 +95,8 @@ final class CitationText {
   }
 
   /**
-   * Formats the caveats that follow the validity. A preview's reason starts with the word PREVIEW, which is removed because it would repeat the validity.
+   * Formats the caveats that follow the validity. A preview's reason starts with the word PREVIEW,
+   * which is removed because it would repeat the validity.
    */
   private static String reasons(String validity, String separator, List<String> caveats) {
     return list(": ", separator, caveats).replace(" " + validity + ", ", " ");
@@ -105,7 +107,8 @@ final class CitationText {
   }
 
   /**
-   * Removes phrases from the end of the first list, then from the end of the next, until the text fits.
+   * Removes phrases from the end of the first list, then from the end of the next, until the text
+   * fits.
    */
   private static String fit(Supplier<String> text, List<List<String>> optional, int lengthMax) {
     String suffix = "";

@@ -14,7 +14,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One number of a run, with the id by which it is cited. A number that could not be measured is null and has a reason; it is never a zero, a NaN or a missing row.
+ * One number of a run, with the id by which it is cited. A number that could not be measured is
+ * null and has a reason; it is never a zero, a NaN or a missing row.
  *
  * @param value the value, or null if there is none
  * @param low the lower end of its interval, or null if the run does not support an interval
@@ -25,7 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param note the reason if there is no value, otherwise a caveat or an empty string
  * @param marks warnings that are printed with the value
  * @param intervalKind what the interval's ends mean
- * @param likeControl whether the figure is a stall that is indistinguishable from the gap between writes without a fault
+ * @param likeControl whether the figure is a stall that is indistinguishable from the gap between
+ *     writes without a fault
  */
 public record CitedFigure(
     FigureId id,
@@ -111,7 +113,9 @@ public record CitedFigure(
   }
 
   /**
-   * The value with three significant digits, such as {@code >= 10000 ms} or {@code 1.23 ms}. A stall that is indistinguishable from the gap without a fault is shown as {@code none (16.9 ms)}.
+   * The value with three significant digits, such as {@code >= 10000 ms} or {@code 1.23 ms}. A
+   * stall that is indistinguishable from the gap without a fault is shown as {@code none (16.9
+   * ms)}.
    */
   public String shortText() {
     return shortText(unit);
@@ -156,7 +160,8 @@ public record CitedFigure(
   }
 
   /**
-   * The figure's interval with three significant digits, such as {@code range 1 to 2}, or {@code none}.
+   * The figure's interval with three significant digits, such as {@code range 1 to 2}, or {@code
+   * none}.
    */
   public String shortInterval() {
     return ends(CitedFigure::threeDigits).map(intervalKind::brief).orElse("none");
@@ -199,9 +204,7 @@ public record CitedFigure(
     return BigDecimal.valueOf(number).round(new MathContext(3, mode)).doubleValue();
   }
 
-  /**
-   * Whether the figure is a count, as opposed to a time, a rate or a ratio.
-   */
+  /** Whether the figure is a count, as opposed to a time, a rate or a ratio. */
   boolean isCount() {
     return !unit.matches("[num]?s|x|.+/.+");
   }
@@ -218,9 +221,7 @@ public record CitedFigure(
     return decimal.round(new MathContext(3, RoundingMode.HALF_UP)).toPlainString();
   }
 
-  /**
-   * The figure's interval at full precision, such as {@code 1.2 to 1.4}, or {@code none}.
-   */
+  /** The figure's interval at full precision, such as {@code 1.2 to 1.4}, or {@code none}. */
   public String intervalText() {
     return ends(CitedFigure::plain).map(intervalKind::brief).orElse("none");
   }
@@ -230,9 +231,7 @@ public record CitedFigure(
     return new BigDecimal(Double.toString(value)).stripTrailingZeros().toPlainString();
   }
 
-  /**
-   * Returns the figure as a JSON object.
-   */
+  /** Returns the figure as a JSON object. */
   public ObjectNode json() {
     ObjectNode node = Json.object();
     node.put("id", id.toString());

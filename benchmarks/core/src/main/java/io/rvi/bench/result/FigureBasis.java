@@ -45,7 +45,8 @@ public final class FigureBasis {
   }
 
   /**
-   * Returns a figure's citation as text. Unlike {@link Citation}, this method does not read the bases from the bundle again.
+   * Returns a figure's citation as text. Unlike {@link Citation}, this method does not read the
+   * bases from the bundle again.
    */
   public String citation(CitedFigure figure) throws BundleException {
     return new Citation(bundle).of(Citation.Style.TEXT, figure, this);
@@ -65,7 +66,8 @@ public final class FigureBasis {
   }
 
   /**
-   * Returns the unit for display. Counts of disk losses are stored with the unit {@code crashes}, but are shown as disk losses.
+   * Returns the unit for display. Counts of disk losses are stored with the unit {@code crashes},
+   * but are shown as disk losses.
    */
   public String unit(CitedFigure figure) {
     return Objects.requireNonNullElseGet(
@@ -73,7 +75,8 @@ public final class FigureBasis {
   }
 
   /**
-   * Describes the figure's sample, for example {@code 30 trials on 5 clusters}. The clusters are stated because trials on one cluster are not independent.
+   * Describes the figure's sample, for example {@code 30 trials on 5 clusters}. The clusters are
+   * stated because trials on one cluster are not independent.
    */
   public String sample(CitedFigure figure) {
     Sample sample = meanings.basis(figure).sample();
@@ -115,7 +118,8 @@ public final class FigureBasis {
   }
 
   /**
-   * Returns the figure's limitations other than its own marks, such as the reasons why the bundle is not VALID.
+   * Returns the figure's limitations other than its own marks, such as the reasons why the bundle
+   * is not VALID.
    */
   public List<String> caveats(CitedFigure figure) throws BundleException {
     List<String> caveats = new ArrayList<>();

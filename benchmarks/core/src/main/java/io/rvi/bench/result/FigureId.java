@@ -43,9 +43,7 @@ public record FigureId(String experiment, String cell, String metric) {
     return new FigureId(matcher.group(1), matcher.group(2), matcher.group(3));
   }
 
-  /**
-   * Whether this id names one observation of one trial, such as {@code leader-kill.f00.t03}.
-   */
+  /** Whether this id names one observation of one trial, such as {@code leader-kill.f00.t03}. */
   public boolean isSingleTrial() {
     return metric.matches("(.*\\.)?f\\d+\\..*");
   }

@@ -41,9 +41,7 @@ record Manifest(
     return Json.bytes(unsealed);
   }
 
-  /**
-   * Computes the seal, which is the digest of the manifest without its seal field.
-   */
+  /** Computes the seal, which is the digest of the manifest without its seal field. */
   String seal() {
     return Sha256.of(Json.bytes(unsealed()));
   }

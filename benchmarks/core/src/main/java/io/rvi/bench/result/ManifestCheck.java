@@ -22,7 +22,8 @@ final class ManifestCheck {
   private ManifestCheck() {}
 
   /**
-   * Returns the problems in the manifest and in the files that match {@code wanted}. A conversion of line endings affects most text files, so it is reported as a single finding.
+   * Returns the problems in the manifest and in the files that match {@code wanted}. A conversion
+   * of line endings affects most text files, so it is reported as a single finding.
    */
   static List<String> findings(Path directory, Manifest sealed, Predicate<String> wanted)
       throws IOException {
@@ -69,7 +70,8 @@ final class ManifestCheck {
   }
 
   /**
-   * Whether a file differs only in its line endings. Both conversions are tried, because CSV files are written with CRLF and the others with LF.
+   * Whether a file differs only in its line endings. Both conversions are tried, because CSV files
+   * are written with CRLF and the others with LF.
    */
   private static boolean isConverted(Path directory, BundleFile expected) throws IOException {
     Path file = directory.resolve(expected.path());

@@ -23,9 +23,7 @@ public enum Section {
     this.input = input;
   }
 
-  /**
-   * Whether the bundle digest covers this section.
-   */
+  /** Whether the bundle digest covers this section. */
   boolean isInput() {
     return input;
   }

@@ -58,7 +58,8 @@ final class Successors {
   }
 
   /**
-   * Finds a bundle's successor. It searches the index next to the bundle and then, if the bundle's directory is a link, the index next to the link's target.
+   * Finds a bundle's successor. It searches the index next to the bundle and then, if the bundle's
+   * directory is a link, the index next to the link's target.
    */
   static Optional<String> find(Path directory, String key) throws BundleException {
     Path target;
@@ -101,7 +102,8 @@ final class Successors {
   }
 
   /**
-   * Returns the problems with the superseded markers of the bundles that are present, each with its remedy.
+   * Returns the problems with the superseded markers of the bundles that are present, each with its
+   * remedy.
    */
   List<String> problems(List<String> present) {
     List<String> problems = new ArrayList<>();

@@ -185,7 +185,8 @@ public final class FlawedBackends {
   }
 
   /**
-   * Declares the in-sync-set protocol. If it is configured to use majorities, it tolerates fewer crashes than it declares.
+   * Declares the in-sync-set protocol. If it is configured to use majorities, it tolerates fewer
+   * crashes than it declares.
    */
   public static final class ClaimsInSync extends Flawed {
     public static final String NAME = "claims-in-sync";

@@ -20,9 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Compares the pooled p99 with the result of sorting all operations.
- */
+/** Compares the pooled p99 with the result of sorting all operations. */
 final class PooledPercentileTest {
   private static final long SEED = 7;
   private static final LoadFigures RULES = new LoadFigures(SEED, true, 6);
@@ -126,7 +124,8 @@ final class PooledPercentileTest {
   }
 
   /**
-   * Returns sorted times of 1 to 2 ms for each fork. The first fork's times are multiplied by {@code factor}.
+   * Returns sorted times of 1 to 2 ms for each fork. The first fork's times are multiplied by
+   * {@code factor}.
    */
   private static List<long[]> forks(int count, int operations, int factor) {
     Random random = new Random(SEED);

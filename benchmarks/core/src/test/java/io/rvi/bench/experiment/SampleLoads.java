@@ -23,7 +23,8 @@ public final class SampleLoads {
   }
 
   /**
-   * A load without sender lateness. The arguments say whether its latency and throughput warm-ups became steady.
+   * A load without sender lateness. The arguments say whether its latency and throughput warm-ups
+   * became steady.
    */
   public static LoadFinding warmed(boolean latency, boolean throughput) {
     return with(

@@ -28,7 +28,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates a run's rate, durations and repetitions into JMH options. If a benchmark's iterations are whole trials, the durations become parameters. If JMH times the benchmark, they become iteration lengths. The command line overrides the configuration.
+ * Translates a run's rate, durations and repetitions into JMH options. If a benchmark's iterations
+ * are whole trials, the durations become parameters. If JMH times the benchmark, they become
+ * iteration lengths. The command line overrides the configuration.
  */
 final class JmhLoad {
   private static final String SECONDS = "seconds";
@@ -44,7 +46,8 @@ final class JmhLoad {
   private final JmhIterations iterations;
 
   /**
-   * Translates the configuration. {@code explicit} returns the values that the command line gives for a parameter.
+   * Translates the configuration. {@code explicit} returns the values that the command line gives
+   * for a parameter.
    */
   JmhLoad(ConfigLayers layers, JmhRequest request, Function<String, Collection<String>> explicit) {
     this.layers = layers;
@@ -59,9 +62,7 @@ final class JmhLoad {
     iterations = new JmhIterations(forks(), warmUp(), measurement());
   }
 
-  /**
-   * Returns the configured values of each JMH parameter.
-   */
+  /** Returns the configured values of each JMH parameter. */
   Map<String, List<String>> values() {
     return values;
   }
@@ -71,7 +72,8 @@ final class JmhLoad {
   }
 
   /**
-   * Returns the keys that this class handles. Each one either takes effect or is reported in {@link #deviations}.
+   * Returns the keys that this class handles. Each one either takes effect or is reported in {@link
+   * #deviations}.
    */
   Set<String> keys() {
     return keys;
@@ -82,7 +84,8 @@ final class JmhLoad {
   }
 
   /**
-   * Whether all selected benchmarks belong to one experiment. Only then can that experiment's own key apply, because JMH passes the same value to every benchmark.
+   * Whether all selected benchmarks belong to one experiment. Only then can that experiment's own
+   * key apply, because JMH passes the same value to every benchmark.
    */
   private boolean selectsOnly(Experiment experiment) {
     return !request.benchmarks().isEmpty()
@@ -121,7 +124,8 @@ final class JmhLoad {
   }
 
   /**
-   * Translates the warm-up settings. As in {@code rvi run}, the warm-up has a fixed length unless the user sets a limit above zero.
+   * Translates the warm-up settings. As in {@code rvi run}, the warm-up has a fixed length unless
+   * the user sets a limit above zero.
    */
   private @Nullable Phase warmUp() {
     boolean hasLength = takes(RunKeys.WARMUP);
@@ -145,9 +149,7 @@ final class JmhLoad {
         : null;
   }
 
-  /**
-   * Configures a warm-up of fixed length. {@code key} is the setting that requested it.
-   */
+  /** Configures a warm-up of fixed length. {@code key} is the setting that requested it. */
   private @Nullable Phase fixedWarmUp(Setting<Duration> key) {
     Duration length = layers.value(RunKeys.WARMUP);
     noteUnused(key, one -> one.isTimed() || one.parameters().contains(WARM_UP));
@@ -204,7 +206,8 @@ final class JmhLoad {
   }
 
   /**
-   * Sets a parameter, unless no benchmark declares it or the command line already determines its value. Returns whether it was set.
+   * Sets a parameter, unless no benchmark declares it or the command line already determines its
+   * value. Returns whether it was set.
    */
   private boolean set(String parameter, Setting<?> key, Object value) {
     List<String> texts = List.of(value.toString());
@@ -221,7 +224,8 @@ final class JmhLoad {
   }
 
   /**
-   * Marks a key as handled, and returns whether the user set it. If so, this class must apply the key or report a deviation.
+   * Marks a key as handled, and returns whether the user set it. If so, this class must apply the
+   * key or report a deviation.
    */
   private boolean takes(Setting<?> key) {
     keys.add(key.key());

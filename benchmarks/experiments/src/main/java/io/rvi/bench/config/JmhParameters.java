@@ -46,9 +46,7 @@ public final class JmhParameters {
           "seconds", RunKeys.DURATION,
           "warmUpSeconds", RunKeys.WARMUP);
 
-  /**
-   * For each key that JMH does not read, a hint on what to use instead or when the key applies.
-   */
+  /** For each key that JMH does not read, a hint on what to use instead or when the key applies. */
   private static final Map<String, String> EQUIVALENTS =
       Map.of(
           OutageExperiment.EVENTS.key(), "Failover takes its events from -p event",
@@ -79,7 +77,8 @@ public final class JmhParameters {
   }
 
   /**
-   * Reads and checks a configuration for a known set of benchmarks, and also computes their {@link #iterations}.
+   * Reads and checks a configuration for a known set of benchmarks, and also computes their {@link
+   * #iterations}.
    */
   public JmhParameters(
       Collection<LogBackend> backends,
@@ -144,22 +143,19 @@ public final class JmhParameters {
   }
 
   /**
-   * Returns the configured values of each JMH parameter. Settings given on the command line go after the configured settings.
+   * Returns the configured values of each JMH parameter. Settings given on the command line go
+   * after the configured settings.
    */
   public Map<String, List<String>> values() {
     return Map.copyOf(values);
   }
 
-  /**
-   * The forks and iterations that the configuration asks for and the command line does not set.
-   */
+  /** The forks and iterations that the configuration asks for and the command line does not set. */
   public JmhIterations iterations() {
     return iterations;
   }
 
-  /**
-   * Returns the requested settings that do not take effect as written.
-   */
+  /** Returns the requested settings that do not take effect as written. */
   public List<Deviation> deviations() {
     return Stream.of(layers.deviations(), unhonoured, unused()).flatMap(List::stream).toList();
   }
@@ -179,7 +175,8 @@ public final class JmhParameters {
   }
 
   /**
-   * Returns the directory for result bundles. Calling this method marks the key as used, so that it causes no warning.
+   * Returns the directory for result bundles. Calling this method marks the key as used, so that it
+   * causes no warning.
    */
   public Path output() {
     used.add(RunKeys.OUTPUT.key());
@@ -187,7 +184,8 @@ public final class JmhParameters {
   }
 
   /**
-   * Returns the value of {@code fsyncDelay}. Calling this method marks the key as used, so that it causes no warning.
+   * Returns the value of {@code fsyncDelay}. Calling this method marks the key as used, so that it
+   * causes no warning.
    */
   public String fsyncDelay() {
     used.add(FsyncDelay.KEY.key());
@@ -248,7 +246,9 @@ public final class JmhParameters {
   }
 
   /**
-   * Builds the values of the {@code settings} parameter. JMH runs every combination of parameters, so each value carries the settings of all backends. A sweep of min ISR gives one value per step, and a backend with fewer steps repeats its last step.
+   * Builds the values of the {@code settings} parameter. JMH runs every combination of parameters,
+   * so each value carries the settings of all backends. A sweep of min ISR gives one value per
+   * step, and a backend with fewer steps repeats its last step.
    */
   private void mapSettings() {
     ConfigLayers.COMMON.forEach(setting -> used.add(setting.key()));

@@ -50,7 +50,8 @@ final class ReleasedFields {
   }
 
   /**
-   * Narrows a preset's slow-follower, rate and durability experiments to the replica counts and flush classes that the user chose. These experiments need at least three replicas.
+   * Narrows a preset's slow-follower, rate and durability experiments to the replica counts and
+   * flush classes that the user chose. These experiments need at least three replicas.
    */
   static void followGrid(ConfigLayers layers, List<Integer> replicas) {
     List<Integer> counts = replicas.stream().filter(count -> count >= 3).toList();
@@ -101,7 +102,8 @@ final class ReleasedFields {
   }
 
   /**
-   * Returns the latency experiment's choice, keeping only the replica counts that are among {@code replicas}. An empty list of counts means every count.
+   * Returns the latency experiment's choice, keeping only the replica counts that are among {@code
+   * replicas}. An empty list of counts means every count.
    */
   private static ExperimentChoice.Latency latency(ConfigLayers layers, List<Integer> replicas) {
     List<String> counts = layers.value(LatencyExperiment.REPLICAS);

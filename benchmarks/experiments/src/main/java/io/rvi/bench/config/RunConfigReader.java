@@ -50,7 +50,8 @@ public final class RunConfigReader {
   }
 
   /**
-   * Reads and checks a configuration. Its {@code backendPath} applies to this process until the next configuration is read.
+   * Reads and checks a configuration. Its {@code backendPath} applies to this process until the
+   * next configuration is read.
    *
    * @throws ConfigException naming the key, its origin and the remedy
    */
@@ -113,7 +114,8 @@ public final class RunConfigReader {
   }
 
   /**
-   * Returns the keys that the user set, for a command that starts no cluster. Each value is valid by itself, but their combinations are not checked.
+   * Returns the keys that the user set, for a command that starts no cluster. Each value is valid
+   * by itself, but their combinations are not checked.
    *
    * @param weakest keys that all the sources override
    */
@@ -132,7 +134,8 @@ public final class RunConfigReader {
   }
 
   /**
-   * Returns the largest replica count that the configured hosts allow, which is unlimited for a local topology.
+   * Returns the largest replica count that the configured hosts allow, which is unlimited for a
+   * local topology.
    */
   private static int hosts(ConfigLayers layers, List<Deviation> deviations) {
     Topology topology = layers.value(RunKeys.TOPOLOGY);
@@ -170,7 +173,9 @@ public final class RunConfigReader {
   }
 
   /**
-   * Builds the grid of cells. If the user sets {@code flush} but not {@code flushReplicas}, every flush class runs at every replica count. A preset's {@code flushReplicas} apply only if they are among {@code replicas}.
+   * Builds the grid of cells. If the user sets {@code flush} but not {@code flushReplicas}, every
+   * flush class runs at every replica count. A preset's {@code flushReplicas} apply only if they
+   * are among {@code replicas}.
    */
   private Grid grid(ConfigLayers layers, int hosts, List<Deviation> deviations) {
     List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();
@@ -286,7 +291,9 @@ public final class RunConfigReader {
   }
 
   /**
-   * Returns the start of the error message for a refused default value. A default has no source line, so the message points to the user's key that conflicts with it: the key whose removal makes the default acceptable.
+   * Returns the start of the error message for a refused default value. A default has no source
+   * line, so the message points to the user's key that conflicts with it: the key whose removal
+   * makes the default acceptable.
    */
   private static String cause(
       ConfigLayers layers, RunConfig config, LogBackend backend, String refused) {

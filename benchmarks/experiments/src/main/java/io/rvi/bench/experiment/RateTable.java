@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Latency by offered rate, and the highest sustained rate, over all clusters of a cell. It is derived only from the plan and the findings.
+ * Latency by offered rate, and the highest sustained rate, over all clusters of a cell. It is
+ * derived only from the plan and the findings.
  *
  * @param latencyMaxMs the highest p99 at which a rate counts as sustained
- * @param rows by cell, in the plan's order, then by rate; the rows include every planned rate, even if it was not offered, and every intermediate rate that was offered
+ * @param rows by cell, in the plan's order, then by rate; the rows include every planned rate, even
+ *     if it was not offered, and every intermediate rate that was offered
  * @param sustained one for each cell, in the plan's order
  */
 public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sustained) {
@@ -53,9 +55,7 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
       Map<Outcome, Long> outcomes,
       List<String> marks,
       String remark) {
-    /**
-     * Copies the collections, and sorts the map by outcome.
-     */
+    /** Copies the collections, and sorts the map by outcome. */
     public Row {
       outcomes = Collections.unmodifiableMap(new TreeMap<>(outcomes));
       marks = List.copyOf(marks);

@@ -27,11 +27,15 @@ public record ToleranceTable(List<Row> rows) {
    * @param crashTrials crash-and-restart trials, which must not lose records
    * @param lost acked records lost in crash-and-restart trials
    * @param brokenTrials trials of either kind that violated a guarantee
-   * @param brokenShareMax95 the upper 95% bound on the share of violating trials, if none was observed; otherwise null
-   * @param servedAtLimit trials in which the survivors of the predicted L losses served the whole log
-   * @param revivedAtLimit trials that tested whether those survivors serve; the other trials only checked the disks
+   * @param brokenShareMax95 the upper 95% bound on the share of violating trials, if none was
+   *     observed; otherwise null
+   * @param servedAtLimit trials in which the survivors of the predicted L losses served the whole
+   *     log
+   * @param revivedAtLimit trials that tested whether those survivors serve; the other trials only
+   *     checked the disks
    * @param lostAtLimit records missing from the log that those survivors served
-   * @param servedLeftBehind trials in which the replicas that had been cut off served without the acknowledging set, which they must not
+   * @param servedLeftBehind trials in which the replicas that had been cut off served without the
+   *     acknowledging set, which they must not
    * @param triedLeftBehind trials that tested whether the cut-off replicas serve
    */
   public record Row(

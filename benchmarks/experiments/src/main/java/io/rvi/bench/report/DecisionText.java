@@ -9,15 +9,11 @@ import io.rvi.bench.internal.documents.report.Summary;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Formats the decision table for a terminal.
- */
+/** Formats the decision table for a terminal. */
 public final class DecisionText {
   private final DecisionTable table;
 
-  /**
-   * Creates a formatter for a table.
-   */
+  /** Creates a formatter for a table. */
   public DecisionText(DecisionTable table) {
     this.table = table;
   }

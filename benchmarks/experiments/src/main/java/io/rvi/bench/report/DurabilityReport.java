@@ -15,9 +15,7 @@ import java.util.List;
 public final class DurabilityReport {
   private DurabilityReport() {}
 
-  /**
-   * Returns the table, or an empty list if the run had no durability trials.
-   */
+  /** Returns the table, or an empty list if the run had no durability trials. */
   public static List<SideTable> of(Plan plan, Findings findings) {
     return SideTable.of(new DurabilityReporter().tables(new RunData(plan, findings, null)));
   }

@@ -13,9 +13,7 @@ import java.util.List;
 public final class FaultTable {
   private FaultTable() {}
 
-  /**
-   * Returns the table, or an empty list if there are no trials.
-   */
+  /** Returns the table, or an empty list if there are no trials. */
   public static List<SideTable> of(List<FaultFinding> findings) {
     return SideTable.of(FaultsReporter.sections(findings));
   }

@@ -15,9 +15,7 @@ import java.util.List;
 public final class RateReport {
   private RateReport() {}
 
-  /**
-   * Returns the table, or an empty list if the run had no rate sweeps.
-   */
+  /** Returns the table, or an empty list if the run had no rate sweeps. */
   public static List<SideTable> of(Plan plan, Findings findings) {
     return SideTable.of(new RateReporter().tables(new RunData(plan, findings, null)));
   }

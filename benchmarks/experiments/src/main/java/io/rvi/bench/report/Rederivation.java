@@ -134,7 +134,8 @@ public final class Rederivation {
   }
 
   /**
-   * The parts of a basis that are compared. Its wording is excluded, because a later version may improve it.
+   * The parts of a basis that are compared. Its wording is excluded, because a later version may
+   * improve it.
    */
   private record Facts(Optional<Sample> sample, Basis.Subject subject) {
     static Facts of(Basis basis) {
@@ -148,7 +149,8 @@ public final class Rederivation {
   }
 
   /**
-   * Whether the stored units match the derived ones, which matters because citations print the stored unit. Version 1 of the file stores no units.
+   * Whether the stored units match the derived ones, which matters because citations print the
+   * stored unit. Version 1 of the file stores no units.
    */
   private static boolean haveSameUnits(Map<FigureId, Basis> held, Map<FigureId, Basis> derived) {
     return derived.entrySet().stream()
@@ -168,7 +170,9 @@ public final class Rederivation {
   }
 
   /**
-   * Whether recomputing the claims reproduces every stored verdict. Claims that the bundle did not judge are skipped: the version that wrote it may have known fewer experiments, or worded the reason differently.
+   * Whether recomputing the claims reproduces every stored verdict. Claims that the bundle did not
+   * judge are skipped: the version that wrote it may have known fewer experiments, or worded the
+   * reason differently.
    *
    * @param held the bundle's claims, as JSON
    * @param derived the recomputed claims, as JSON

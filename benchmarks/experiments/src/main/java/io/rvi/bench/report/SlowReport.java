@@ -15,9 +15,7 @@ import java.util.List;
 public final class SlowReport {
   private SlowReport() {}
 
-  /**
-   * Returns the table, or an empty list if the run had no slow-follower trials.
-   */
+  /** Returns the table, or an empty list if the run had no slow-follower trials. */
   public static List<SideTable> of(Plan plan, Findings findings) {
     return SideTable.of(new SlowReporter().tables(new RunData(plan, findings, null)));
   }

@@ -53,7 +53,8 @@ final class MissingFeatureParityTest {
   }
 
   /**
-   * A backend that behaves like {@code base}, except that it lacks one feature and has a fixed value for one parity item.
+   * A backend that behaves like {@code base}, except that it lacks one feature and has a fixed
+   * value for one parity item.
    */
   private record Outside(LogBackend base, Feature missing, ParityItem fixed) implements LogBackend {
     @Override

@@ -63,9 +63,7 @@ final class BaselineTableTest {
     assertThat(load.floorRatio().value()).isNull();
   }
 
-  /**
-   * Only one of three repetitions stalls, so the median of their p99s would miss the stall.
-   */
+  /** Only one of three repetitions stalls, so the median of their p99s would miss the stall. */
   @ParameterizedTest
   @CsvSource({"1000, true, 30", "3000, false, 2", "1000, false,", "900, true,"})
   void shouldPoolTheP99OfShortBaselines(

@@ -48,15 +48,14 @@ class ClaimsTest {
   }
 
   /**
-   * Returns a disk-loss trial of three replicas. Each argument is the number of lost disks at which records start to go missing.
+   * Returns a disk-loss trial of three replicas. Each argument is the number of lost disks at which
+   * records start to go missing.
    */
   private static LossFinding losses(int lostLeastFrom, int lostFullFrom) {
     return losses(lostLeastFrom, lostFullFrom, 2);
   }
 
-  /**
-   * Returns a disk-loss trial of three replicas that ends after {@code last} losses.
-   */
+  /** Returns a disk-loss trial of three replicas that ends after {@code last} losses. */
   private static LossFinding losses(int lostLeastFrom, int lostFullFrom, int last) {
     List<LossFinding.Stage> stages = new ArrayList<>();
     for (int losses = 0; losses <= last; losses++) {

@@ -33,7 +33,8 @@ public final class SlowFindings {
   }
 
   /**
-   * Returns a plan with both backends at three and five replicas. Each cell has three clusters, which run all levels.
+   * Returns a plan with both backends at three and five replicas. Each cell has three clusters,
+   * which run all levels.
    */
   public static Plan plan(List<SlowLevel> levels) {
     Duration second = Duration.ofSeconds(1);

@@ -80,7 +80,8 @@ public final class SlowedClusters {
    */
   record Result(Map<Verdict, Integer> equal, Map<Verdict, Integer> slowed) {
     /**
-     * Whether at most one in 20 equal pairs is judged different, and at least nine in ten slowed pairs are judged slower.
+     * Whether at most one in 20 equal pairs is judged different, and at least nine in ten slowed
+     * pairs are judged slower.
      */
     boolean holds() {
       int different = equal.getOrDefault(Verdict.FASTER, 0) + equal.getOrDefault(Verdict.SLOWER, 0);

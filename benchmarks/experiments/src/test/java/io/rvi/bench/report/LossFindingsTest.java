@@ -16,7 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the report's statements about power losses and disk losses are derived only from the trials.
+ * Checks that the report's statements about power losses and disk losses are derived only from the
+ * trials.
  */
 final class LossFindingsTest {
 

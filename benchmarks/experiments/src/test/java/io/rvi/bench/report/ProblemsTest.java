@@ -30,14 +30,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that warnings are derived from a bundle's stored problem records, regardless of their wording.
+ * Checks that warnings are derived from a bundle's stored problem records, regardless of their
+ * wording.
  */
 final class ProblemsTest {
   private static final Path STORED = Checkout.RESULTS.resolve("20261226T031446Z-fec6476f");
 
-  /**
-   * The caveat that is always present, because the stored run has too few repetitions.
-   */
+  /** The caveat that is always present, because the stored run has too few repetitions. */
   private static final String PREVIEW = "preview (do not cite)";
 
   private static final String WARNING = "A backend violated a safety guarantee";
@@ -137,9 +136,7 @@ final class ProblemsTest {
         .orElseThrow();
   }
 
-  /**
-   * Returns a new bundle that has the stored bundle's figures and only the given problem.
-   */
+  /** Returns a new bundle that has the stored bundle's figures and only the given problem. */
   private Bundle with(Problem problem) throws IOException {
     BundleWriter writer =
         BundleWriter.create(

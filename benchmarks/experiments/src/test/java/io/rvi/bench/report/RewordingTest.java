@@ -36,9 +36,7 @@ final class RewordingTest {
   private static final Set<String> SENTENCES =
       Set.of("note", "notes", "remark", "expected", "claim", "meaning");
 
-  /**
-   * Fields whose text affects no decision, but whose contents verification checks.
-   */
+  /** Fields whose text affects no decision, but whose contents verification checks. */
   private static final Set<String> EVIDENCE = Set.of("stamp", "marks", "seen");
 
   /**
@@ -98,9 +96,7 @@ final class RewordingTest {
         .isFalse();
   }
 
-  /**
-   * Returns the report up to its reference section, which quotes the stored sentences.
-   */
+  /** Returns the report up to its reference section, which quotes the stored sentences. */
   private static String firstScreen(Bundle bundle) throws IOException {
     String report = Objects.requireNonNull(ReportFiles.of(bundle).get(ReportFiles.MARKDOWN));
     assertThat(report).contains("## Reference");

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Checks that a published bundle's figures state the limits of their samples, although the bundle does not store those limits.
+ * Checks that a published bundle's figures state the limits of their samples, although the bundle
+ * does not store those limits.
  */
 final class SampleLimitsTest {
 

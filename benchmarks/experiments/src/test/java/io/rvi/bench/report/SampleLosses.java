@@ -53,7 +53,8 @@ final class SampleLosses {
   }
 
   /**
-   * Adds a trial in which one node loses power. Writes resume 2 s after the restart that they depend on.
+   * Adds a trial in which one node loses power. Writes resume 2 s after the restart that they
+   * depend on.
    */
   SampleLosses onePowerLoss(Cell cell, long erased, long lost, boolean waits) {
     return powerLoss(cell, DurabilityEvent.ACKER_WITH_LAGGARDS, erased, lost, waits);
@@ -86,7 +87,8 @@ final class SampleLosses {
   }
 
   /**
-   * Adds a repetition whose loss counts match theory, with the given outcome when only one disk is left.
+   * Adds a repetition whose loss counts match theory, with the given outcome when only one disk is
+   * left.
    */
   SampleLosses diskLosses(Cell cell, boolean served, long lost) {
     LossFinding loss =

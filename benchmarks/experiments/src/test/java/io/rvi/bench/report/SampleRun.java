@@ -102,15 +102,14 @@ public final class SampleRun {
   }
 
   /**
-   * Writes a bundle in which each text that comes from the configuration starts with {@code prefix}.
+   * Writes a bundle in which each text that comes from the configuration starts with {@code
+   * prefix}.
    */
   static Bundle write(Path parent, int repetitions, String prefix) throws IOException {
     return new SampleRun(parent, repetitions, prefix, 1).write();
   }
 
-  /**
-   * Writes a bundle in which each response time is multiplied by {@code slowdown}.
-   */
+  /** Writes a bundle in which each response time is multiplied by {@code slowdown}. */
   static Bundle write(Path parent, int repetitions, double slowdown) throws IOException {
     return new SampleRun(parent, repetitions, "", slowdown).write();
   }
@@ -275,7 +274,8 @@ public final class SampleRun {
   }
 
   /**
-   * An open-loop load that follows {@link #WARM_UP_S} seconds of warm-up. Its files are named after it.
+   * An open-loop load that follows {@link #WARM_UP_S} seconds of warm-up. Its files are named after
+   * it.
    */
   private record Load(String name, int rate, int measuredS, double medianMs) {
     boolean isOfCell() {
@@ -283,7 +283,8 @@ public final class SampleRun {
     }
 
     /**
-     * Whether there are enough samples for a quantile. A cell's load is treated as having more samples than it does, so that the report has tail percentiles to show.
+     * Whether there are enough samples for a quantile. A cell's load is treated as having more
+     * samples than it does, so that the report has tail percentiles to show.
      */
     boolean carries(double quantile, long samples) {
       return isOfCell() ? quantile < 0.999 : SampleSize.carries(quantile, samples);

@@ -53,7 +53,8 @@ final class SampleTrials {
   }
 
   /**
-   * Returns ten leader kills and ten follower kills per backend, spread over two clusters. For isr, the outage after the last follower kill does not end.
+   * Returns ten leader kills and ten follower kills per backend, spread over two clusters. For isr,
+   * the outage after the last follower kill does not end.
    */
   ArrayNode outages() {
     ArrayNode outages = Json.object().putArray("outages");
@@ -96,9 +97,7 @@ final class SampleTrials {
     return node.putArray("trials");
   }
 
-  /**
-   * Returns one trial of each durability event, none of which loses a record.
-   */
+  /** Returns one trial of each durability event, none of which loses a record. */
   ArrayNode durability(BundleWriter writer) throws IOException {
     ArrayNode findings = Json.object().putArray("durability");
     for (String backend : BACKENDS) {
@@ -132,7 +131,8 @@ final class SampleTrials {
   }
 
   /**
-   * Returns slow-follower findings in which an in-sync set waits for its slowest follower and a majority does not.
+   * Returns slow-follower findings in which an in-sync set waits for its slowest follower and a
+   * majority does not.
    */
   ArrayNode slow() {
     ArrayNode findings = Json.object().putArray("slow");

@@ -24,7 +24,8 @@ final class SharedRuns {
   static final String HEADLINE = "20261229T021101Z-02299a9a";
 
   /**
-   * The ids of three released bundles: the preset {@code standard} on warm JVMs, a run in three zones, and a run with five backends.
+   * The ids of three released bundles: the preset {@code standard} on warm JVMs, a run in three
+   * zones, and a run with five backends.
    */
   static final String WARM = "20261226T083233Z-a03e4f2d";
 

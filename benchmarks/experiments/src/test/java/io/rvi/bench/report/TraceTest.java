@@ -18,7 +18,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that every number in the report can be traced to a derived value, and from there to files that exist.
+ * Checks that every number in the report can be traced to a derived value, and from there to files
+ * that exist.
  */
 final class TraceTest {
   private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
@@ -108,7 +109,8 @@ final class TraceTest {
   }
 
   /**
-   * Asserts that each number in the text is the rounded value of the figure whose id has the same position. A figure without a value must be shown as a dash or "n/a".
+   * Asserts that each number in the text is the rounded value of the figure whose id has the same
+   * position. A figure without a value must be shown as a dash or "n/a".
    */
   private static void assertShows(String text, String... ids) {
     Matcher numbers = NUMBER.matcher(text);

@@ -4,15 +4,15 @@ import io.rvi.bench.check.HistoryEvent.Deleted;
 import java.util.List;
 
 /**
- * Decides how much of a log's deleted prefix the retention policy can account for. Doubts are resolved in the backend's favour, so a deletion that is rejected here certainly violated the policy.
+ * Decides how much of a log's deleted prefix the retention policy can account for. Doubts are
+ * resolved in the backend's favour, so a deletion that is rejected here certainly violated the
+ * policy.
  */
 final class DeletionRules {
   /** An upper bound on the headers that a backend stores with a record in a batch of its own. */
   private static final int FRAMING_BYTES = 256;
 
-  /**
-   * The copies of a batch that may be sent without a pause: the original and one resend.
-   */
+  /** The copies of a batch that may be sent without a pause: the original and one resend. */
   private static final int PROMPT_COPIES = 2;
 
   /** The shortest pause of the Raft client between repeated resends. */
@@ -27,7 +27,8 @@ final class DeletionRules {
   }
 
   /**
-   * Returns the end offset of the longest deleted prefix that the policy allows. Call this only after all events have been collected.
+   * Returns the end offset of the longest deleted prefix that the policy allows. Call this only
+   * after all events have been collected.
    */
   long allowedStart(Deleted deleted) {
     int low = 0;
@@ -80,7 +81,8 @@ final class DeletionRules {
   }
 
   /**
-   * Returns an upper bound on the bytes that an append takes on disk. Raft logs every resend and discards the duplicate only when applying it, so a slow append can take more space.
+   * Returns an upper bound on the bytes that an append takes on disk. Raft logs every resend and
+   * discards the duplicate only when applying it, so a slow append can take more space.
    */
   private double storedBytes(Deleted deleted, long id) {
     List<Integer> sizes = deleted.recordBytes();

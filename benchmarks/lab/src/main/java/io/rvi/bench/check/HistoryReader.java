@@ -62,7 +62,8 @@ public final class HistoryReader implements AutoCloseable {
       complete = ended;
       return next;
     } catch (EOFException e) {
-      ended = true; // The file is truncated, for example by a harness crash. complete() reports that.
+      ended =
+          true; // The file is truncated, for example by a harness crash. complete() reports that.
       return Optional.empty();
     } catch (IOException | IllegalArgumentException e) {
       throw new IOException("the history " + file + " is damaged: " + e.getMessage(), e);

@@ -47,7 +47,8 @@ public final class LogScan {
   }
 
   /**
-   * Creates a scanner that skips deleted records, and lets the checker decide whether their deletion was allowed.
+   * Creates a scanner that skips deleted records, and lets the checker decide whether their
+   * deletion was allowed.
    *
    * @param retention empty if it is unknown; a scan that meets deleted records is then incomplete
    * @param recordBytes see {@link Deleted#recordBytes}
@@ -117,7 +118,8 @@ public final class LogScan {
       if (retention.get().keepsAll() || untilNs - System.nanoTime() < 0) {
         throw e;
       }
-      TimeUnit.MILLISECONDS.sleep(BETWEEN_LOOKS_MS); // Retry, because a new leader may have kept more records.
+      TimeUnit.MILLISECONDS.sleep(
+          BETWEEN_LOOKS_MS); // Retry, because a new leader may have kept more records.
       return next;
     }
     record(scan, RecordedReader.observe(batch.records()));

@@ -66,7 +66,8 @@ public final class RecordedProducer implements AutoCloseable {
   }
 
   private void ended(Sent sent, @Nullable Appended appended, @Nullable Throwable failure) {
-    if (pending.remove(sent.sequence()) != null) { // If the append is no longer pending, close() has already recorded it.
+    if (pending.remove(sent.sequence())
+        != null) { // If the append is no longer pending, close() has already recorded it.
       long offset = appended == null ? -1 : appended.offset();
       record(sent, clockNs.getAsLong(), AppendOutcome.of(failure), offset);
     }

@@ -18,8 +18,13 @@ import java.util.Set;
 
 /**
  * Checks scans of the whole log, and uses them to decide which acknowledged records are lost.
- * <p>A record above a stopped replica's stored high watermark proves nothing about what was committed, because a deposed leader keeps uncommitted records until it hears from the new leader. Such a record only shows that a copy exists on some disk.
- * <p>A missing record is not lost if it lies in a prefix that the retention policy allowed to be deleted, unless another record is known to have taken its offset.
+ *
+ * <p>A record above a stopped replica's stored high watermark proves nothing about what was
+ * committed, because a deposed leader keeps uncommitted records until it hears from the new leader.
+ * Such a record only shows that a copy exists on some disk.
+ *
+ * <p>A missing record is not lost if it lies in a prefix that the retention policy allowed to be
+ * deleted, unless another record is known to have taken its offset.
  */
 final class ScanRules {
   private final Begun about;
@@ -37,13 +42,12 @@ final class ScanRules {
   private String liveSource = "";
   private long unavailable;
 
-  /**
-   * The offset below which the retention policy accounts for records that a live scan lacks.
-   */
+  /** The offset below which the retention policy accounts for records that a live scan lacks. */
   private long liveStart;
 
   /**
-   * The offset below which the retention policy accounts for records that at least one scan, live or offline, lacks.
+   * The offset below which the retention policy accounts for records that at least one scan, live
+   * or offline, lacks.
    */
   private long anyStart;
 

@@ -7,9 +7,13 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Accounts for deleted offsets at which no record was ever observed. Each such offset must have held a different append that has an unknown outcome and was not observed elsewhere. Otherwise the log stored a retry twice, or stored a record that it had refused.
+ * Accounts for deleted offsets at which no record was ever observed. Each such offset must have
+ * held a different append that has an unknown outcome and was not observed elsewhere. Otherwise the
+ * log stored a retry twice, or stored a record that it had refused.
  *
- * <p>A history with many faults has many such appends that were never stored, so merely counting them could hide any duplicate. An append therefore accounts only for an offset at which {@link OrderRules} would have accepted it.
+ * <p>A history with many faults has many such appends that were never stored, so merely counting
+ * them could hide any duplicate. An append therefore accounts only for an offset at which {@link
+ * OrderRules} would have accepted it.
  */
 final class UnseenOffsets {
   private final Appends appends;
@@ -17,7 +21,8 @@ final class UnseenOffsets {
   private final List<Range> candidates = new ArrayList<>();
 
   /**
-   * The append id at which the last search stopped. The search looks for the producer's next append with a known offset.
+   * The append id at which the last search stopped. The search looks for the producer's next append
+   * with a known offset.
    */
   private long successor = -1;
 
@@ -58,7 +63,8 @@ final class UnseenOffsets {
   }
 
   /**
-   * Assigns each offset the candidate whose range ends first. This greedy choice accounts for as many offsets as possible.
+   * Assigns each offset the candidate whose range ends first. This greedy choice accounts for as
+   * many offsets as possible.
    */
   private void match(long start, Violations found) {
     candidates.sort(Comparator.comparingLong(Range::from));

@@ -125,7 +125,8 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Returns where this lab's servers run. {@link Testbed} is internal and may change in any release.
+   * Returns where this lab's servers run. {@link Testbed} is internal and may change in any
+   * release.
    */
   public Testbed testbed() {
     return testbed;
@@ -243,7 +244,8 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Closes all clusters. A concurrent caller waits, so that the JVM cannot exit in the middle of the cleanup.
+   * Closes all clusters. A concurrent caller waits, so that the JVM cannot exit in the middle of
+   * the cleanup.
    */
   private void closeClusters() {
     synchronized (closing) {

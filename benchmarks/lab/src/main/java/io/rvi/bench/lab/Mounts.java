@@ -55,7 +55,9 @@ final class Mounts {
     try {
       return directory.toRealPath();
     } catch (IOException e) {
-      return directory.toAbsolutePath().normalize(); // The directory is missing, or is on a failed disk.
+      return directory
+          .toAbsolutePath()
+          .normalize(); // The directory is missing, or is on a failed disk.
     }
   }
 
@@ -82,7 +84,8 @@ final class Mounts {
   }
 
   /**
-   * Unmounts a file system, with retries, because any process on the host can keep it busy for a moment.
+   * Unmounts a file system, with retries, because any process on the host can keep it busy for a
+   * moment.
    */
   static void unmount(Path point) {
     long deadlineNs = System.nanoTime() + Timeouts.UNMOUNT_WAIT.toNanos();

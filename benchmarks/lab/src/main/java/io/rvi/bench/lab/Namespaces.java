@@ -51,9 +51,7 @@ public final class Namespaces implements Connections, AutoCloseable {
 
   private static final int PROBE_WAIT_MS = 200;
 
-  /**
-   * The priority of the rule for local delivery. Rules with a lower number apply before it.
-   */
+  /** The priority of the rule for local delivery. Rules with a lower number apply before it. */
   private static final String LOCAL_PRIORITY = "100";
 
   private static final String CUT_PRIORITY = "10";
@@ -171,7 +169,8 @@ public final class Namespaces implements Connections, AutoCloseable {
   }
 
   /**
-   * Creates the probe socket inside a namespace. A socket stays in the namespace of the thread that created it.
+   * Creates the probe socket inside a namespace. A socket stays in the namespace of the thread that
+   * created it.
    */
   private static DatagramSocket probe(String namespace, String address) {
     return Posix.inNetwork(

@@ -90,7 +90,8 @@ final class NodeDirectories implements AutoCloseable {
   }
 
   /**
-   * Adds the node's boot token file to its settings, if the backend supports one. The lab decides when a node loses power, so no node should depend on the host's boot id.
+   * Adds the node's boot token file to its settings, if the backend supports one. The lab decides
+   * when a node loses power, so no node should depend on the host's boot id.
    */
   Settings withBootToken(NodeId node, LogBackend backend, Settings settings) {
     if (backend.settings().stream().noneMatch(known -> known.key().equals(BOOT_TOKEN))) {
@@ -102,7 +103,8 @@ final class NodeDirectories implements AutoCloseable {
   }
 
   /**
-   * Returns the file whose content changes when the node's volume loses power. If the node has no volume, the file never changes.
+   * Returns the file whose content changes when the node's volume loses power. If the node has no
+   * volume, the file never changes.
    */
   Path bootToken(NodeId node) {
     return volume(node)

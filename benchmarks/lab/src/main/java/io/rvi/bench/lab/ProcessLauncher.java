@@ -49,7 +49,8 @@ final class ProcessLauncher implements Launcher, HostLauncher {
       new JvmSpec(96, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
 
   /**
-   * Coordinators take no part in an append, so their JIT compilers should not compete with the nodes for CPU time.
+   * Coordinators take no part in an append, so their JIT compilers should not compete with the
+   * nodes for CPU time.
    */
   private static final JvmSpec COORDINATOR_JVM = new JvmSpec(256, ZOOKEEPER_JVM.flags());
 

@@ -184,7 +184,8 @@ public final class ServerProcess {
   }
 
   /**
-   * Starts a node from the spec that follows the request name in the line, and prints the response. Returns empty if the start fails.
+   * Starts a node from the spec that follows the request name in the line, and prints the response.
+   * Returns empty if the start fails.
    */
   private Optional<Running> start(String request, String line) {
     try {

@@ -61,7 +61,8 @@ public final class ThreadTimes {
   }
 
   /**
-   * Whether a thread is a JIT compiler. The kernel keeps only the first 15 characters of a name such as {@code C2 CompilerThread0}.
+   * Whether a thread is a JIT compiler. The kernel keeps only the first 15 characters of a name
+   * such as {@code C2 CompilerThread0}.
    */
   private static boolean isCompiler(Path thread) {
     try {

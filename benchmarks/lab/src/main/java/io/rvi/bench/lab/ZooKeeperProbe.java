@@ -26,7 +26,8 @@ import org.apache.zookeeper.data.Stat;
 /** A short-lived client for inspecting a ZooKeeper ensemble. */
 final class ZooKeeperProbe implements AutoCloseable {
   /**
-   * An ACL that allows everything. It avoids {@code List.of}, which throws when ZooKeeper asks whether the list contains null.
+   * An ACL that allows everything. It avoids {@code List.of}, which throws when ZooKeeper asks
+   * whether the list contains null.
    */
   private static final List<ACL> OPEN =
       Collections.singletonList(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));

@@ -152,7 +152,8 @@ public final class IntervalLog {
   }
 
   /**
-   * Returns the length of the interval that starts at the given time. A normal interval ends early if the short intervals around an event begin within it.
+   * Returns the length of the interval that starts at the given time. A normal interval ends early
+   * if the short intervals around an event begin within it.
    */
   private long lengthNs(long fromNs) {
     long lengthNs = INTERVAL_NS;

@@ -18,17 +18,20 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   public static final double LATE_ABOVE = 0.10;
 
   /**
-   * If the medians of a load's thirds form a trend, the load is steady only if the first and last differ by at most this factor.
+   * If the medians of a load's thirds form a trend, the load is steady only if the first and last
+   * differ by at most this factor.
    */
   public static final double STEADY_WITHIN = 1.25;
 
   /**
-   * Even without a trend, a load is not steady if the medians of its thirds differ by more than this factor. On a shared machine, medians vary even after the warm-up.
+   * Even without a trend, a load is not steady if the medians of its thirds differ by more than
+   * this factor. On a shared machine, medians vary even after the warm-up.
    */
   private static final double SCATTER_WITHIN = 2;
 
   /**
-   * The median of the middle third may lie outside the range of the other two by this factor and still form a trend. A drop to a plateau therefore counts as a trend too.
+   * The median of the middle third may lie outside the range of the other two by this factor and
+   * still form a trend. A drop to a plateau therefore counts as a trend too.
    */
   private static final double TREND_SLACK = 1.1;
 

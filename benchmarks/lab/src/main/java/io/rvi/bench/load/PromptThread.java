@@ -19,17 +19,13 @@ final class PromptThread implements LoadClock.Promptness {
   private static final int PR_SET_TIMERSLACK = 29;
   private static final long LEAST_SLACK = 1;
 
-  /**
-   * The value that restores the thread's initial timer slack.
-   */
+  /** The value that restores the thread's initial timer slack. */
   private static final long DEFAULT_SLACK = 0;
 
   private static final int CALLING_THREAD = 0;
   private static final int SCHED_OTHER = 0;
 
-  /**
-   * Keeps threads that a client starts during an append from inheriting the real-time priority.
-   */
+  /** Keeps threads that a client starts during an append from inheriting the real-time priority. */
   private static final int SCHED_RESET_ON_FORK = 0x40000000;
 
   private static final int SCHED_FIFO = 1;

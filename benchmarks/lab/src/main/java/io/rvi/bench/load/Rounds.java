@@ -12,13 +12,12 @@ import java.util.stream.IntStream;
  */
 public record Rounds(List<LoadResult> results) {
   /**
-   * The maximum length of a short round, which is also the most time that the saturation check may ignore. The value is 5% of 12 s, because a 12 s load may miss its rate by 5%.
+   * The maximum length of a short round, which is also the most time that the saturation check may
+   * ignore. The value is 5% of 12 s, because a 12 s load may miss its rate by 5%.
    */
   private static final Duration SHORT_ROUND = Duration.ofMillis(600);
 
-  /**
-   * If there are many short rounds, the saturation check ignores at most one in this many.
-   */
+  /** If there are many short rounds, the saturation check ignores at most one in this many. */
   private static final int IGNORED_PART = 5;
 
   public Rounds {
@@ -115,7 +114,8 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Whether no queue built up. With a growing queue, every round would have higher response times at its end than at its start.
+   * Whether no queue built up. With a growing queue, every round would have higher response times
+   * at its end than at its start.
    */
   private boolean keptUp() {
     return results.size() > 1

@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
 public record SlowestTimes(
     long operations, long failed, List<Long> responseNs, List<Long> serviceNs) {
   /**
-   * One in this many operations is stored. The slowest eighth of each load is enough to find the slowest 1% of up to twelve equally long loads.
+   * One in this many operations is stored. The slowest eighth of each load is enough to find the
+   * slowest 1% of up to twelve equally long loads.
    */
   private static final int KEPT_PART = 8;
 

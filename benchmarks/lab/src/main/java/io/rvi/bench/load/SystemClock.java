@@ -11,7 +11,9 @@ final class SystemClock implements LoadClock {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   /**
-   * The clock's resolution. The last two digits of a nanosecond time are noise, far below the duration of any wake-up or socket call. Dropping them lets files with millions of times compress better.
+   * The clock's resolution. The last two digits of a nanosecond time are noise, far below the
+   * duration of any wake-up or socket call. Dropping them lets files with millions of times
+   * compress better.
    */
   private static final long GRAIN_NS = 100;
 

@@ -20,9 +20,7 @@ import org.jspecify.annotations.Nullable;
  * after an empty one.
  */
 public final class Tail implements AutoCloseable {
-  /**
-   * The pause after an empty read. Without it, the consumer alone would keep a core busy.
-   */
+  /** The pause after an empty read. Without it, the consumer alone would keep a core busy. */
   static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final int BYTES_MAX = 1 << 20;

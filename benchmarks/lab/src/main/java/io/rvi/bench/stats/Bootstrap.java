@@ -161,7 +161,8 @@ public final class Bootstrap {
   }
 
   /**
-   * Returns the mean of one resample. It uses compensated summation, and any other method would change the intervals in stored results.
+   * Returns the mean of one resample. It uses compensated summation, and any other method would
+   * change the intervals in stored results.
    */
   private static double resampledMean(double[] values, SplittableRandom random) {
     requireForks(values);
@@ -203,7 +204,8 @@ public final class Bootstrap {
     }
 
     /**
-     * Draws one resample and returns its median. Stored intervals depend on the exact sequence of calls to {@code random}.
+     * Draws one resample and returns its median. Stored intervals depend on the exact sequence of
+     * calls to {@code random}.
      */
     double draw(SplittableRandom random, boolean drawsClusters) {
       Arrays.fill(counts, 0);

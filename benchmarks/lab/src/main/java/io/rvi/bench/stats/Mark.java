@@ -46,11 +46,13 @@ public enum Mark {
   /** Acknowledged records could not be read back in time, so a loss cannot be ruled out. */
   NOT_READ_BACK('v'),
   /**
-   * A tail percentile is determined by only one or two time slices of the load, so it describes an isolated incident.
+   * A tail percentile is determined by only one or two time slices of the load, so it describes an
+   * isolated incident.
    */
   FEW_SLICES('w'),
   /**
-   * Each rate of a sweep was offered so briefly that a single pause can decide whether the rate was sustained.
+   * Each rate of a sweep was offered so briefly that a single pause can decide whether the rate was
+   * sustained.
    */
   SHORT_STEPS('t'),
   /** An existing cluster throttled the client, so the figure describes its quota. */
@@ -74,14 +76,18 @@ public enum Mark {
   }
 
   /**
-   * Returns the marks of a figure that is computed from two other figures, without duplicates and in display order.
+   * Returns the marks of a figure that is computed from two other figures, without duplicates and
+   * in display order.
    */
   public static List<Mark> union(Collection<Mark> first, Collection<Mark> second) {
     return Stream.concat(first.stream(), second.stream()).distinct().sorted().toList();
   }
 
   /**
-   * Returns the marks of a median over repetitions, which are the marks that at least half of the repetitions have. A minority cannot move the median outside the range of the unmarked repetitions. {@link #REPLICA_DROPPED} and {@link #NOT_READ_BACK} cast doubt on the measurement itself, so they apply if any repetition has them.
+   * Returns the marks of a median over repetitions, which are the marks that at least half of the
+   * repetitions have. A minority cannot move the median outside the range of the unmarked
+   * repetitions. {@link #REPLICA_DROPPED} and {@link #NOT_READ_BACK} cast doubt on the measurement
+   * itself, so they apply if any repetition has them.
    */
   public static List<Mark> ofMedian(List<List<Mark>> repetitions) {
     return repetitions.stream()

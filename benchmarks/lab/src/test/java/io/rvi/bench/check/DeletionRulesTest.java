@@ -21,7 +21,8 @@ final class DeletionRulesTest {
   private static final long END_NS = 4 * MINUTE_NS;
 
   /**
-   * A size limit of two records. The checker counts the newest deleted record towards the limit too, so it accepts a log that keeps only one.
+   * A size limit of two records. The checker counts the newest deleted record towards the limit
+   * too, so it accepts a log that keeps only one.
    */
   private static final RetentionPolicy SMALL = new RetentionPolicy(4_000, 0, 0);
 
@@ -91,7 +92,8 @@ final class DeletionRulesTest {
   }
 
   /**
-   * Returns a history in which the deleted offsets 1 and 2 were never observed. Two refused appends raise the number of appends, so that the offsets are not rejected as too high.
+   * Returns a history in which the deleted offsets 1 and 2 were never observed. Two refused appends
+   * raise the number of appends, so that the offsets are not rejected as too high.
    */
   private static Story withUnseenOffsets() {
     return new Story()

@@ -107,9 +107,7 @@ final class KnownResponseTest {
     assertThat(closed.getMaxValue() / 1e6).isCloseTo(1_001, ONE_PERCENT);
   }
 
-  /**
-   * Reproduces HdrHistogram's example: 100 s of 1 ms responses, then 100 s without a response.
-   */
+  /** Reproduces HdrHistogram's example: 100 s of 1 ms responses, then 100 s without a response. */
   @Test
   void shouldHaveHalfOfTheOperationsWaitForHalfOfTheTime() throws Exception {
     LoadResult open = open(100, 200, stalling(200 * ONE_S_NS, 100 * ONE_S_NS));

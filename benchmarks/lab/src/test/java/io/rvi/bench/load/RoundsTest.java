@@ -9,9 +9,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests rounds of 100 lead-in and 100 measured operations, on a virtual clock.
- */
+/** Tests rounds of 100 lead-in and 100 measured operations, on a virtual clock. */
 final class RoundsTest {
   private static final long MS = 1_000_000;
 

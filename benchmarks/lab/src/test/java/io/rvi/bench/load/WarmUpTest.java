@@ -24,7 +24,8 @@ final class WarmUpTest {
   private long operationsPerWindow = 30_000;
 
   /**
-   * The curves are closed-loop medians of real clusters in ms, one per 10 s. The last value repeats indefinitely.
+   * The curves are closed-loop medians of real clusters in ms, one per 10 s. The last value repeats
+   * indefinitely.
    */
   @ParameterizedTest
   @CsvSource({
@@ -191,7 +192,8 @@ final class WarmUpTest {
   }
 
   /**
-   * Returns a load with scripted medians. A median of 0 stands for a window in which no operation succeeded.
+   * Returns a load with scripted medians. A median of 0 stands for a window in which no operation
+   * succeeded.
    */
   private WarmUpLoad load(int windowSeconds, IntToDoubleFunction medianMs) {
     return new WarmUpLoad(

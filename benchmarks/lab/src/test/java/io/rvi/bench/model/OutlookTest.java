@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Checks complete predictions against the test vectors of the individual formulas, and against each other.
+ * Checks complete predictions against the test vectors of the individual formulas, and against each
+ * other.
  */
 final class OutlookTest {
   private static final double HOUR = 3_600;

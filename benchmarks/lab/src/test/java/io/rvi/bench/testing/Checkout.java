@@ -8,7 +8,8 @@ public final class Checkout {
   public static final Path ROOT = findRoot();
 
   /**
-   * The directory of the published bundles. A user's own runs are stored there too, so tests must open a bundle by its id.
+   * The directory of the published bundles. A user's own runs are stored there too, so tests must
+   * open a bundle by its id.
    */
   public static final Path RESULTS = ROOT.resolve("results");
 

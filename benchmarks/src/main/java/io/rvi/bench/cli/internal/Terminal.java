@@ -56,7 +56,8 @@ public record Terminal(
   }
 
   /**
-   * Whether standard output is a pipe. A reader such as {@code head} closes its pipe once it has read enough, which is not an error.
+   * Whether standard output is a pipe. A reader such as {@code head} closes its pipe once it has
+   * read enough, which is not an error.
    */
   private boolean isPipe() {
     try {

@@ -27,9 +27,7 @@ public abstract class ShortNamedProfiler implements InternalProfiler, ExternalPr
   /** The longest name of a directory on Linux and macOS. */
   private static final int NAME_BYTES_MAX = 255;
 
-  /**
-   * The parameters that a shortened name keeps. All other parameters are replaced by a digest.
-   */
+  /** The parameters that a shortened name keeps. All other parameters are replaced by a digest. */
   private static final List<String> KEPT = List.of("backend", "replicas", "flush", "recordBytes");
 
   private static final int DIGEST_LENGTH = 8;
@@ -42,27 +40,21 @@ public abstract class ShortNamedProfiler implements InternalProfiler, ExternalPr
     external = profiler;
   }
 
-  /**
-   * Replaces {@code -prof jfr}. JMH creates it reflectively.
-   */
+  /** Replaces {@code -prof jfr}. JMH creates it reflectively. */
   public static final class Jfr extends ShortNamedProfiler {
     public Jfr(String options) throws ProfilerException {
       super(new JavaFlightRecorderProfiler(options));
     }
   }
 
-  /**
-   * Replaces {@code -prof async}. JMH creates it reflectively.
-   */
+  /** Replaces {@code -prof async}. JMH creates it reflectively. */
   public static final class Async extends ShortNamedProfiler {
     public Async(String options) throws ProfilerException {
       super(new AsyncProfiler(options));
     }
   }
 
-  /**
-   * Returns the profiler to run in place of the one that the user named.
-   */
+  /** Returns the profiler to run in place of the one that the user named. */
   public static ProfilerConfig inPlaceOf(ProfilerConfig given) {
     return switch (given.getKlass()) {
       case "jfr" -> new ProfilerConfig(Jfr.class.getName(), given.getOpts());

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests which exit code takes precedence when several apply.
- */
+/** Tests which exit code takes precedence when several apply. */
 final class ExitCodeTest {
   @Test
   void shouldNotHideABrokenPromiseBehindARunThatFailed() {

@@ -11,9 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Adapts a lab cluster whose nodes are processes to the interface of the contract tests.
- */
+/** Adapts a lab cluster whose nodes are processes to the interface of the contract tests. */
 final class PausableLabCluster implements PausableCluster {
   private final LabCluster nodes;
   private final Cluster cluster;

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every fault against backend raft. */
 final class RaftFaultsTest extends BackendFaults {
-  /**
-   * How long a node receives nothing. This is many times a follower's election timeout.
-   */
+  /** How long a node receives nothing. This is many times a follower's election timeout. */
   private static final Duration DEAF_FOR = Duration.ofSeconds(10);
 
   RaftFaultsTest() {

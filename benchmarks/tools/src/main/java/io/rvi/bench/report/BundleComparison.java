@@ -30,7 +30,8 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
    *
    * @param a the figure in the first bundle, or null if that bundle has no figure with this id
    * @param b the figure in the second bundle, or null if that bundle has no figure with this id
-   * @param comparison the second figure compared with the first, over their repetitions; null if the figure is not a latency or either bundle has too few usable repetitions
+   * @param comparison the second figure compared with the first, over their repetitions; null if
+   *     the figure is not a latency or either bundle has too few usable repetitions
    */
   public record Row(
       FigureId id,

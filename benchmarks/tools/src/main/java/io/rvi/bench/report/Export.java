@@ -44,9 +44,7 @@ public final class Export {
 
   private static final String OPERATIONS = ".csv.gz";
 
-  /**
-   * The histogram holds nanoseconds, but tools that read the distribution expect milliseconds.
-   */
+  /** The histogram holds nanoseconds, but tools that read the distribution expect milliseconds. */
   private static final double NS_PER_MS = 1e6;
 
   private static final int TICKS_PER_HALF = 5;
@@ -73,7 +71,9 @@ public final class Export {
   }
 
   /**
-   * Returns the name by which exported files refer to their bundle. This is {@code rvi-} plus the digits that result ids begin with, or the bundle's id if it has no digest. The name has no colon, because OMB's chart script uses it in file names.
+   * Returns the name by which exported files refer to their bundle. This is {@code rvi-} plus the
+   * digits that result ids begin with, or the bundle's id if it has no digest. The name has no
+   * colon, because OMB's chart script uses it in file names.
    */
   public static String source(Bundle bundle) {
     return bundle
@@ -83,7 +83,8 @@ public final class Export {
   }
 
   /**
-   * Returns the source name, with a suffix if the bundle is invalid or incomplete. A file outlives the warning on the terminal, and the source name is the only text that all formats have.
+   * Returns the source name, with a suffix if the bundle is invalid or incomplete. A file outlives
+   * the warning on the terminal, and the source name is the only text that all formats have.
    */
   private static String label(Bundle bundle) {
     if (bundle.validity() != Validity.INVALID) {
@@ -143,7 +144,8 @@ public final class Export {
   }
 
   /**
-   * Returns the cell of a step's directory. The directory is named after the cell, optionally preceded by the experiment's name.
+   * Returns the cell of a step's directory. The directory is named after the cell, optionally
+   * preceded by the experiment's name.
    */
   private static Cell cell(Plan plan, String directory) throws IOException {
     return CellFilter.cells(plan)
@@ -168,7 +170,8 @@ public final class Export {
   }
 
   /**
-   * Returns the length of the measured phase: from the end of the warm-up until the last operation was due, plus one mean gap between operations.
+   * Returns the length of the measured phase: from the end of the warm-up until the last operation
+   * was due, plus one mean gap between operations.
    */
   private static long lengthNs(Path operations, long warmUpNs) throws IOException {
     LongSummaryStatistics due = new LongSummaryStatistics();

@@ -35,32 +35,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Dialer {
   /**
-   * How long to wait for a node to reveal its transport. A node that accepts a connection answers at once, unless it is paused or starved of CPU.
+   * How long to wait for a node to reveal its transport. A node that accepts a connection answers
+   * at once, unless it is paused or starved of CPU.
    */
   private static final Duration DETECTION_MAX = Duration.ofSeconds(3);
 
   private final RaftProperties properties;
   private final Supplier<NetworkThread> network;
 
-  /**
-   * The nodes that have answered in gRPC. A node is removed when a connection to it breaks.
-   */
+  /** The nodes that have answered in gRPC. A node is removed when a connection to it breaks. */
   private final Set<Endpoint> grpcNodes = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates a dialer without opening any connection.
    *
    * @param properties the Ratis configuration of a client
-   * @param network supplies a reference to the network thread for each connection, which releases that reference when it closes
+   * @param network supplies a reference to the network thread for each connection, which releases
+   *     that reference when it closes
    */
   public Dialer(RaftProperties properties, Supplier<NetworkThread> network) {
     this.properties = properties;
     this.network = network;
   }
 
-  /**
-   * Returns a transport to a node, which connects when its first request is sent.
-   */
+  /** Returns a transport to a node, which connects when its first request is sent. */
   public ClientRpc open(RaftPeer node, Endpoint endpoint, ClientId client) {
     Transport required = Transport.requiredBy(properties).orElse(null);
     if (required == Transport.GRPC || grpcNodes.contains(endpoint)) {
@@ -81,7 +79,8 @@ public final class Dialer {
   }
 
   /**
-   * Forgets a node's transport if the connection to it has failed, because the node may restart with the other transport.
+   * Forgets a node's transport if the connection to it has failed, because the node may restart
+   * with the other transport.
    */
   public void failed(Endpoint endpoint, Throwable failure) {
     Throwable cause = JavaUtils.unwrapCompletionException(failure);
@@ -91,7 +90,9 @@ public final class Dialer {
   }
 
   /**
-   * Returns the transport that the given nodes use, or empty if none of them answers. This method blocks. If the answers differ, gRPC wins, because a TCP answer may come from another wiped node of the same cluster.
+   * Returns the transport that the given nodes use, or empty if none of them answers. This method
+   * blocks. If the answers differ, gRPC wins, because a TCP answer may come from another wiped node
+   * of the same cluster.
    */
   public static Optional<Transport> detect(Collection<Endpoint> nodes) {
     NetworkThread network = NetworkThread.shared();

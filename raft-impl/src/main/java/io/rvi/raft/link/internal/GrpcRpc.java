@@ -63,7 +63,9 @@ final class GrpcRpc implements ClientRpc {
   }
 
   /**
-   * Closes the channel without waiting for the node. Ratis waits up to 3 s for a graceful shutdown and 2 s more for a forced one, so a paused node would block the caller. This method interrupts its own thread to skip those waits.
+   * Closes the channel without waiting for the node. Ratis waits up to 3 s for a graceful shutdown
+   * and 2 s more for a forced one, so a paused node would block the caller. This method interrupts
+   * its own thread to skip those waits.
    */
   @Override
   public void close() {

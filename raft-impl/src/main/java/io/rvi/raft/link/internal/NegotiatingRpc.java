@@ -8,7 +8,8 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 
 /**
- * Uses TCP until the node turns out to speak gRPC. Such a node has not understood any of the TCP requests, so they are all sent again over gRPC. Thread-safe.
+ * Uses TCP until the node turns out to speak gRPC. Such a node has not understood any of the TCP
+ * requests, so they are all sent again over gRPC. Thread-safe.
  */
 final class NegotiatingRpc implements ClientRpc {
   private final Supplier<ClientRpc> grpc;
@@ -46,7 +47,8 @@ final class NegotiatingRpc implements ClientRpc {
   }
 
   /**
-   * Switches to gRPC and returns the current transport. After a close, the returned transport is closed and fails every request.
+   * Switches to gRPC and returns the current transport. After a close, the returned transport is
+   * closed and fails every request.
    */
   private synchronized ClientRpc fallBack() {
     if (current.equals(tcp) && !closed) {

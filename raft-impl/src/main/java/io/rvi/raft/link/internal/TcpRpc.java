@@ -30,13 +30,12 @@ final class TcpRpc implements ClientRpc {
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /**
-   * Completes the requests in order. By default it runs on a thread pool, because the callers' callbacks may block.
+   * Completes the requests in order. By default it runs on a thread pool, because the callers'
+   * callbacks may block.
    */
   private volatile Executor completions;
 
-  /**
-   * Creates the transport, which takes ownership of one reference to {@code network}.
-   */
+  /** Creates the transport, which takes ownership of one reference to {@code network}. */
   TcpRpc(NetworkThread network, Endpoint endpoint, Duration timeout, int frameBytesMax) {
     this.network = network;
     this.connection =

@@ -6,7 +6,8 @@ import java.util.Optional;
 import org.apache.ratis.conf.RaftProperties;
 
 /**
- * How nodes and clients exchange Ratis's messages. All nodes of a cluster must use the same transport.
+ * How nodes and clients exchange Ratis's messages. All nodes of a cluster must use the same
+ * transport.
  */
 public enum Transport {
   TCP,
@@ -20,9 +21,7 @@ public enum Transport {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * Returns the transport that the properties require, or empty if they allow either.
-   */
+  /** Returns the transport that the properties require, or empty if they allow either. */
   public static Optional<Transport> requiredBy(RaftProperties properties) {
     return Arrays.stream(values()).filter(one -> one.text().equals(properties.get(KEY))).findAny();
   }

@@ -17,25 +17,23 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogHeap {
   /**
-   * The heap per log entry: the highest measured size of Ratis's index plus the state machine's index.
+   * The heap per log entry: the highest measured size of Ratis's index plus the state machine's
+   * index.
    */
   public static final int BYTES_PER_ENTRY = 440;
 
   private static final Logger LOG = LoggerFactory.getLogger(LogHeap.class);
 
-  /**
-   * The heap that a node with empty logs needs.
-   */
+  /** The heap that a node with empty logs needs. */
   private static final long RESERVED_BYTES = 16 << 20;
 
   /**
-   * The ratio of a follower's limit to a leader's limit. A follower must accept every entry that a leader with the same heap has logged, or reads would stop.
+   * The ratio of a follower's limit to a leader's limit. A follower must accept every entry that a
+   * leader with the same heap has logged, or reads would stop.
    */
   private static final double FOLLOWER_MARGIN = 1.1;
 
-  /**
-   * The entries of all nodes in this JVM, because embedded nodes share one heap.
-   */
+  /** The entries of all nodes in this JVM, because embedded nodes share one heap. */
   private static final AtomicLong ENTRIES_IN_JVM = new AtomicLong();
 
   private final long entriesMax;
@@ -44,7 +42,8 @@ public final class LogHeap {
   private boolean wasFull;
 
   /**
-   * Derives the entry limit from the heap size. The logs may use two thirds of the heap, which is the old generation's usual share.
+   * Derives the entry limit from the heap size. The logs may use two thirds of the heap, which is
+   * the old generation's usual share.
    */
   public LogHeap(NodeId node, long heapBytes) {
     this.entriesMax =
@@ -78,14 +77,16 @@ public final class LogHeap {
   }
 
   /**
-   * Returns why the node refuses records from clients, with the remedy, or empty if it accepts them.
+   * Returns why the node refuses records from clients, with the remedy, or empty if it accepts
+   * them.
    */
   public Optional<String> refusalAsLeader() {
     return ENTRIES_IN_JVM.get() >= entriesMax ? Optional.of(reason) : Optional.empty();
   }
 
   /**
-   * Returns why the node refuses records from a leader, or empty if it accepts them. The leader may have a larger heap or fewer replicas than this node.
+   * Returns why the node refuses records from a leader, or empty if it accepts them. The leader may
+   * have a larger heap or fewer replicas than this node.
    */
   public Optional<String> refusalAsFollower() {
     return ENTRIES_IN_JVM.get() >= entriesMax * FOLLOWER_MARGIN

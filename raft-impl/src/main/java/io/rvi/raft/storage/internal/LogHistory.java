@@ -5,13 +5,15 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the terms of an open replica's entries, including deleted ones. Never blocks on the disk.
+ * Looks up the terms of an open replica's entries, including deleted ones. Never blocks on the
+ * disk.
  */
 public final class LogHistory {
   private LogHistory() {}
 
   /**
-   * Returns the term and index of an entry, or null if the replica has no such entry or has forgotten its term.
+   * Returns the term and index of an entry, or null if the replica has no such entry or has
+   * forgotten its term.
    */
   public static @Nullable TermIndex entryAt(RaftServer.Division replica, long index) {
     if (index < 0) {
@@ -24,7 +26,8 @@ public final class LogHistory {
   }
 
   /**
-   * Returns the term and index of the last entry, or null if the replica has neither an entry nor a snapshot.
+   * Returns the term and index of the last entry, or null if the replica has neither an entry nor a
+   * snapshot.
    */
   public static @Nullable TermIndex last(RaftServer.Division replica) {
     TermIndex retained = replica.getRaftLog().getLastEntryTermIndex();

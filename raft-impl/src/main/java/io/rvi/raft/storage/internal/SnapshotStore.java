@@ -27,7 +27,8 @@ public final class SnapshotStore implements StateMachineStorage {
   private volatile @Nullable Snapshot latest;
 
   /**
-   * The snapshot's file, or null unless the replica is open. This field and {@link #received} are guarded by this.
+   * The snapshot's file, or null unless the replica is open. This field and {@link #received} are
+   * guarded by this.
    */
   private @Nullable Path file;
 
@@ -43,7 +44,8 @@ public final class SnapshotStore implements StateMachineStorage {
   }
 
   /**
-   * Returns a replica's snapshot store. The catalog keeps its whole log, so its store is always empty.
+   * Returns a replica's snapshot store. The catalog keeps its whole log, so its store is always
+   * empty.
    */
   public static SnapshotStore of(RaftServer.Division replica) {
     return replica.getStateMachine().getStateMachineStorage() instanceof SnapshotStore store
@@ -51,9 +53,7 @@ public final class SnapshotStore implements StateMachineStorage {
         : new SnapshotStore();
   }
 
-  /**
-   * Returns the path of the snapshot's file. Its name includes the format version.
-   */
+  /** Returns the path of the snapshot's file. Its name includes the format version. */
   public static Path fileIn(Path home) {
     return home.resolve("current").resolve("snapshot-1");
   }
@@ -79,15 +79,14 @@ public final class SnapshotStore implements StateMachineStorage {
     file = fileIn(home);
   }
 
-  /**
-   * Returns the current snapshot, if there is one. Never blocks.
-   */
+  /** Returns the current snapshot, if there is one. Never blocks. */
   public Optional<Snapshot> latest() {
     return Optional.ofNullable(latest);
   }
 
   /**
-   * Returns the index of the last entry that the snapshot replaces, or -1 if there is no snapshot. The index advances before Ratis purges that entry.
+   * Returns the index of the last entry that the snapshot replaces, or -1 if there is no snapshot.
+   * The index advances before Ratis purges that entry.
    */
   public long index() {
     Snapshot snapshot = latest;
@@ -117,14 +116,16 @@ public final class SnapshotStore implements StateMachineStorage {
   }
 
   /**
-   * Waits for a write in progress and refuses later writes, which could otherwise end up in a new replica's directory.
+   * Waits for a write in progress and refuses later writes, which could otherwise end up in a new
+   * replica's directory.
    */
   public synchronized void close() {
     file = null;
   }
 
   /**
-   * Describes the snapshot to Ratis. The result lists no files, because the appenders send the snapshot from memory.
+   * Describes the snapshot to Ratis. The result lists no files, because the appenders send the
+   * snapshot from memory.
    */
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {

@@ -75,7 +75,8 @@ final class AppendFence {
   }
 
   /**
-   * Runs a call while no vote can begin. Returns null at once if a vote or an append holds the fence's lock.
+   * Runs a call while no vote can begin. Returns null at once if a vote or an append holds the
+   * fence's lock.
    */
   <T> @Nullable T ifFree(Supplier<@Nullable T> call) {
     if (!delivery.tryLock()) {
@@ -111,7 +112,8 @@ final class AppendFence {
   }
 
   /**
-   * Whether a batch overlaps the replica's log. The configuration's index counts too, because Ratis can apply a voter change while its entry is still queued and not yet in the log.
+   * Whether a batch overlaps the replica's log. The configuration's index counts too, because Ratis
+   * can apply a voter change while its entry is still queued and not yet in the log.
    */
   private static boolean overlaps(RaftServer.Division replica, AppendEntriesRequestProto request) {
     long first = request.getEntries(0).getIndex();
@@ -120,7 +122,8 @@ final class AppendFence {
   }
 
   /**
-   * Whether a request can raise the replica's term, either directly or by starting a joining replica's election timer. That timer does not wait for earlier appends.
+   * Whether a request can raise the replica's term, either directly or by starting a joining
+   * replica's election timer. That timer does not wait for earlier appends.
    */
   private static boolean canAdvanceTerm(
       RaftServer.Division replica, AppendEntriesRequestProto request) {
@@ -130,7 +133,9 @@ final class AppendFence {
   }
 
   /**
-   * Limits the request's commit index to the entries that the request verifies. If a request has no previous entry, Ratis commits one entry more than that. If the extra entry came from a deposed leader, the replica could never replace it.
+   * Limits the request's commit index to the entries that the request verifies. If a request has no
+   * previous entry, Ratis commits one entry more than that. If the extra entry came from a deposed
+   * leader, the replica could never replace it.
    */
   private static AppendEntriesRequestProto withVerifiedCommit(
       RaftLog log, AppendEntriesRequestProto request) {
@@ -162,9 +167,7 @@ final class AppendFence {
     return result;
   }
 
-  /**
-   * Polls the flush index, because Ratis has no notification for a completed flush.
-   */
+  /** Polls the flush index, because Ratis has no notification for a completed flush. */
   private static void poll(
       RaftLog log,
       AppendEntriesReplyProto reply,

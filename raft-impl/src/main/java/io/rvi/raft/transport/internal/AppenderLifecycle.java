@@ -25,9 +25,7 @@ public final class AppenderLifecycle {
   private final ReplicaChecks replicas;
   private final AtomicBoolean reportedSnapshot = new AtomicBoolean();
 
-  /**
-   * Creates the lifecycle without calling the appender, which may still be under construction.
-   */
+  /** Creates the lifecycle without calling the appender, which may still be under construction. */
   public AppenderLifecycle(LogAppender appender, LeadershipChecks checks, ReplicaChecks replicas) {
     this.appender = appender;
     this.checks = checks;
@@ -52,7 +50,11 @@ public final class AppenderLifecycle {
 
   /**
    * Stops the appender through {@code end}.
-   * <p>When Ratis gives up on a new voter, it also drops every appender that it has restarted, and those voters receive nothing until the next election. Restarting the appender again does not help, because Ratis would then add no voter while this follower is down. The leader therefore steps down.
+   *
+   * <p>When Ratis gives up on a new voter, it also drops every appender that it has restarted, and
+   * those voters receive nothing until the next election. Restarting the appender again does not
+   * help, because Ratis would then add no voter while this follower is down. The leader therefore
+   * steps down.
    */
   public <T> T stop(Supplier<T> end) {
     boolean stillNeeded = appender.isRunning() && followerIsVoter();
@@ -95,7 +97,9 @@ public final class AppenderLifecycle {
   }
 
   /**
-   * Schedules a check of a new voter's progress. Ratis times out a new voter only while the group is idle, so under load an unresponsive new voter blocks every later voter change. The check runs on a timer, because sending to that voter can block the appender.
+   * Schedules a check of a new voter's progress. Ratis times out a new voter only while the group
+   * is idle, so under load an unresponsive new voter blocks every later voter change. The check
+   * runs on a timer, because sending to that voter can block the appender.
    */
   private void scheduleStagingCheck() {
     if (isStaging()) {

@@ -44,7 +44,8 @@ final class DivergedTail {
   }
 
   /**
-   * The current search. It is null in steady state, so that replies take no lock. Written under the lock.
+   * The current search. It is null in steady state, so that replies take no lock. Written under the
+   * lock.
    */
   private volatile @Nullable Search search;
 

@@ -51,14 +51,16 @@ public final class FencedServer {
   private final boolean isEager;
 
   /**
-   * Keyed by replica instance and not by group id, because the appends of a closed replica may never complete.
+   * Keyed by replica instance and not by group id, because the appends of a closed replica may
+   * never complete.
    */
   private final Map<RaftServer.Division, Guards> guards = new WeakHashMap<>();
 
   private record Guards(AppendFence fence, Refill refill, DivergedTail tail) {}
 
   /**
-   * Creates the wrapper. If {@code isEager} is set, a client's request stays on the thread that submits it.
+   * Creates the wrapper. If {@code isEager} is set, a client's request stays on the thread that
+   * submits it.
    */
   public FencedServer(RaftServer server, ReplicaChecks checks, boolean isEager) {
     this.server = server;
@@ -70,7 +72,8 @@ public final class FencedServer {
   }
 
   /**
-   * Submits a client's request. In eager mode it goes directly to the replica, because Ratis's server would pass it to a pool and block this thread until the pool has taken it.
+   * Submits a client's request. In eager mode it goes directly to the replica, because Ratis's
+   * server would pass it to a pool and block this thread until the pool has taken it.
    */
   public CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {
     try {
@@ -134,7 +137,9 @@ public final class FencedServer {
   }
 
   /**
-   * Returns the reply, or throws if the replica could not store its term. Such a replica would restart in its earlier term, where a deposed leader could overwrite the entries that it had acknowledged.
+   * Returns the reply, or throws if the replica could not store its term. Such a replica would
+   * restart in its earlier term, where a deposed leader could overwrite the entries that it had
+   * acknowledged.
    */
   private static AppendEntriesReplyProto ifTermIsStored(
       RaftServer.Division replica, AppendEntriesReplyProto reply) {
@@ -146,7 +151,8 @@ public final class FencedServer {
   }
 
   /**
-   * Returns the running followers that have received a request. Does not wait for a replica that is opening.
+   * Returns the running followers that have received a request. Does not wait for a replica that is
+   * opening.
    */
   public synchronized Map<RaftGroupId, RaftServer.Division> following() {
     Map<RaftGroupId, RaftServer.Division> following = new HashMap<>();
@@ -231,7 +237,8 @@ public final class FencedServer {
   }
 
   /**
-   * Runs a call while no vote can begin on the replica, so that no vote can make the call wait for the disk. Returns null at once if a vote or an append is being delivered.
+   * Runs a call while no vote can begin on the replica, so that no vote can make the call wait for
+   * the disk. Returns null at once if a vote or an append is being delivered.
    */
   public <T> @Nullable T ifUnfenced(RaftServer.Division replica, Supplier<@Nullable T> call) {
     return guards(replica).fence().ifFree(call);

@@ -14,7 +14,11 @@ import org.apache.ratis.util.LifeCycle;
 
 /**
  * Keeps a joining replica out of all quorums until it has the entries committed before it joined.
- * <p>If the replica's node was a voter before, a prefix of the log can end in a configuration that still lists it as a voter. Under that configuration the replica could elect a stale leader, or itself. So during the refill it acknowledges nothing, does not vote and runs no election timer. It has then promised nothing, and a restart can safely discard the prefix. Thread-safe.
+ *
+ * <p>If the replica's node was a voter before, a prefix of the log can end in a configuration that
+ * still lists it as a voter. Under that configuration the replica could elect a stale leader, or
+ * itself. So during the refill it acknowledges nothing, does not vote and runs no election timer.
+ * It has then promised nothing, and a restart can safely discard the prefix. Thread-safe.
  */
 final class Refill {
   private volatile boolean active;
@@ -39,7 +43,8 @@ final class Refill {
   }
 
   /**
-   * Starts the refill if the replica is joining with an empty log. Must be called before any entry or snapshot is delivered.
+   * Starts the refill if the replica is joining with an empty log. Must be called before any entry
+   * or snapshot is delivered.
    */
   void beginIfJoining(RaftServer.Division replica) throws IOException {
     if (replica.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
@@ -57,7 +62,8 @@ final class Refill {
   }
 
   /**
-   * Returns the index that the replica must reach to end the refill. It is set once per leader, so that the refill also ends under load.
+   * Returns the index that the replica must reach to end the refill. It is set once per leader, so
+   * that the refill also ends under load.
    */
   private synchronized long requiredIndex(AppendEntriesRequestProto request) {
     if (request.getLeaderTerm() > leaderTerm) {

@@ -134,7 +134,8 @@ final class SnapshotInstall {
   }
 
   /**
-   * Builds a heartbeat that makes Ratis check and store the leader's term. It commits nothing and does not start the election timer.
+   * Builds a heartbeat that makes Ratis check and store the leader's term. It commits nothing and
+   * does not start the election timer.
    */
   private AppendEntriesRequestProto heartbeatAfter(TermIndex previous) {
     return AppendEntriesRequestProto.newBuilder()

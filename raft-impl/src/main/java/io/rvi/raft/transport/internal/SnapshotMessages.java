@@ -24,9 +24,7 @@ public final class SnapshotMessages {
 
   private SnapshotMessages() {}
 
-  /**
-   * Builds the request with which the leader of {@code term} sends a snapshot to a follower.
-   */
+  /** Builds the request with which the leader of {@code term} sends a snapshot to a follower. */
   public static InstallSnapshotRequestProto request(
       RaftServer.Division leader, long term, RaftPeerId follower, Snapshot snapshot) {
     return InstallSnapshotRequestProto.newBuilder()
@@ -47,7 +45,9 @@ public final class SnapshotMessages {
   }
 
   /**
-   * Whether the follower's log now continues after the snapshot. The leader must not treat this as an acknowledgement, or a joining replica would count as caught up before it has a single record.
+   * Whether the follower's log now continues after the snapshot. The leader must not treat this as
+   * an acknowledgement, or a joining replica would count as caught up before it has a single
+   * record.
    */
   public static boolean isAccepted(InstallSnapshotReplyProto reply) {
     return reply.getResult() == InstallSnapshotResult.SUCCESS

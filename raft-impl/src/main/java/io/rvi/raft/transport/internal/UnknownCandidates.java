@@ -39,7 +39,8 @@ final class UnknownCandidates {
   }
 
   /**
-   * Whether the candidate is outside the replica's configuration and has a newer log. A removed node is outside the configuration too, but its log is not newer, so it cannot raise the term.
+   * Whether the candidate is outside the replica's configuration and has a newer log. A removed
+   * node is outside the configuration too, but its log is not newer, so it cannot raise the term.
    */
   private static boolean isUnknownAndAhead(
       RaftServer.Division replica, RequestVoteRequestProto request) {

@@ -31,9 +31,7 @@ public final class DiscardedEntries {
     }
   }
 
-  /**
-   * Makes Ratis forget the entries up to the last index of an installed snapshot.
-   */
+  /** Makes Ratis forget the entries up to the last index of an installed snapshot. */
   public static void coveredBySnapshot(RaftServer.Division replica, long index) {
     contexts(replica).keySet().removeIf(entry -> ((TermIndex) entry).getIndex() <= index);
   }

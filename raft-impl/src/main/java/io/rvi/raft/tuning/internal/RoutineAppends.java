@@ -19,19 +19,16 @@ import org.apache.ratis.util.LifeCycle;
 public final class RoutineAppends {
   private static final int BACKLOG_MAX = 16;
 
-  /**
-   * The number of tasks that a segment roll adds to the log writer's queue.
-   */
+  /** The number of tasks that a segment roll adds to the log writer's queue. */
   private static final int ROLL_TASKS = 2;
 
   /**
-   * The number of unwritten entries that is sure to fit in the queue, including the entries of the new message.
+   * The number of unwritten entries that is sure to fit in the queue, including the entries of the
+   * new message.
    */
   private final long backlogMax;
 
-  /**
-   * Creates the check for the replicas of a server with these properties.
-   */
+  /** Creates the check for the replicas of a server with these properties. */
   public RoutineAppends(RaftProperties properties) {
     long largestEntries =
         RaftServerConfigKeys.Log.queueByteLimit(properties).getSize()
@@ -41,7 +38,8 @@ public final class RoutineAppends {
   }
 
   /**
-   * Whether an append is routine. The append is either a leader's request or a client's write. Takes no lock.
+   * Whether an append is routine. The append is either a leader's request or a client's write.
+   * Takes no lock.
    */
   public boolean test(RaftServer.Division replica, Object append) {
     DivisionInfo info = replica.getInfo();
@@ -71,7 +69,9 @@ public final class RoutineAppends {
   }
 
   /**
-   * Whether the request's previous entry conflicts with the log. Such a request is not routine, because the node may have to read the log to decide whether the conflicting entries may be truncated.
+   * Whether the request's previous entry conflicts with the log. Such a request is not routine,
+   * because the node may have to read the log to decide whether the conflicting entries may be
+   * truncated.
    */
   private static boolean conflicts(RaftLog log, AppendEntriesRequestProto request) {
     TermIndex own =

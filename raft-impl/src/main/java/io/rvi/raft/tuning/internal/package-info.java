@@ -1,5 +1,6 @@
 /**
- * Decides which appends a network thread may handle itself, on either transport, and makes Ratis forget entries that will never be applied.
+ * Decides which appends a network thread may handle itself, on either transport, and makes Ratis
+ * forget entries that will never be applied.
  */
 @NullMarked
 package io.rvi.raft.tuning.internal;

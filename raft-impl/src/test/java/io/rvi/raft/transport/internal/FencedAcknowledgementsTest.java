@@ -14,9 +14,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests a follower's reply to entries that it accepted in a term that may have ended.
- */
+/** Tests a follower's reply to entries that it accepted in a term that may have ended. */
 final class FencedAcknowledgementsTest {
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(1, 2));
   private static final long CALL = 7;

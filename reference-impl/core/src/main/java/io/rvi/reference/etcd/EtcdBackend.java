@@ -64,9 +64,7 @@ public final class EtcdBackend extends KvBackend {
 
   private static final long IDLE_BYTES = 100L << 20;
 
-  /**
-   * Called by {@link java.util.ServiceLoader}.
-   */
+  /** Called by {@link java.util.ServiceLoader}. */
   public EtcdBackend() {}
 
   @Override
@@ -132,7 +130,10 @@ public final class EtcdBackend extends KvBackend {
   }
 
   /**
-   * The heartbeat interval that gives the configured mean failure detection time. A follower's timer ticks independently of the last message, so it campaigns after 9 to 19 silent intervals, uniformly distributed. The first of n - 1 followers campaigns after a mean of 9 + 10 / n intervals.
+   * The heartbeat interval that gives the configured mean failure detection time. A follower's
+   * timer ticks independently of the last message, so it campaigns after 9 to 19 silent intervals,
+   * uniformly distributed. The first of n - 1 followers campaigns after a mean of 9 + 10 / n
+   * intervals.
    */
   static long heartbeatMs(Settings settings, int nodes) {
     double intervals = HEARTBEATS_PER_ELECTION - 1 + (double) HEARTBEATS_PER_ELECTION / nodes;

@@ -21,7 +21,8 @@ final class EtcdExecutable {
       Pattern.compile("etcd Version: ((\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})\\S*)");
 
   /**
-   * The oldest supported version. Older versions lack unsafe-no-fsync, or do not write their log at all when it is set.
+   * The oldest supported version. Older versions lack unsafe-no-fsync, or do not write their log at
+   * all when it is set.
    */
   private static final int[] OLDEST = {3, 4, 16};
 

@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
 /** The topics of a cluster in which one consensus group holds every partition on every node. */
 public record OneGroup(List<NodeId> nodes) {
   /**
-   * The maximum partitions per topic. It is limited because describing a topic reads the end offsets of all partitions in one request.
+   * The maximum partitions per topic. It is limited because describing a topic reads the end
+   * offsets of all partitions in one request.
    */
   public static final int PARTITIONS_MAX = 1000;
 
@@ -62,7 +63,8 @@ public record OneGroup(List<NodeId> nodes) {
   }
 
   /**
-   * Describes one partition. A node reports only what it has applied, so its log end equals its high watermark.
+   * Describes one partition. A node reports only what it has applied, so its log end equals its
+   * high watermark.
    */
   private TopicDescription.Partition partition(int partition, List<View> views) {
     Optional<View> leader =

@@ -34,15 +34,14 @@ import java.util.function.Function;
 /** Backend {@code kafka}: Apache Kafka in KRaft mode, with dedicated controllers. */
 public final class KafkaBackend implements ServerBackend, Attachable {
   /**
-   * The product and its version. The version must match the one in the module reference-kafka, where a test compares the two.
+   * The product and its version. The version must match the one in the module reference-kafka,
+   * where a test compares the two.
    */
   public static final String PRODUCT = "Apache Kafka 4.4.0";
 
   private static final String NAME = "kafka";
 
-  /**
-   * Called by {@link ServiceLoader}.
-   */
+  /** Called by {@link ServiceLoader}. */
   public KafkaBackend() {}
 
   @Override
@@ -104,7 +103,8 @@ public final class KafkaBackend implements ServerBackend, Attachable {
   }
 
   /**
-   * Validates the settings and returns the derived timers. Kafka's jars are needed only if there are native keys to check.
+   * Validates the settings and returns the derived timers. Kafka's jars are needed only if there
+   * are native keys to check.
    */
   @Override
   public Map<String, String> derivedSettings(Settings settings, int nodes) {
@@ -197,7 +197,8 @@ public final class KafkaBackend implements ServerBackend, Attachable {
   }
 
   /**
-   * Runs an action with Kafka's loader as the context class loader, through which Kafka and its logger find classes and resources.
+   * Runs an action with Kafka's loader as the context class loader, through which Kafka and its
+   * logger find classes and resources.
    */
   private static <T> T withAdapter(Function<KafkaAdapter, T> action) throws StartException {
     ClassLoader loader = BackendJars.of(NAME).loader();

@@ -90,7 +90,8 @@ final class KafkaParity {
   }
 
   /**
-   * Describes the compression in effect. The topics that rvi creates have no settings of their own, so they use the brokers' codec.
+   * Describes the compression in effect. The topics that rvi creates have no settings of their own,
+   * so they use the brokers' codec.
    */
   private static String compression(Settings settings) {
     Map<String, String> given = KafkaSettings.nativeKeys(settings);

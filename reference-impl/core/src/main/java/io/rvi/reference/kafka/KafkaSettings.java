@@ -66,7 +66,9 @@ public final class KafkaSettings {
   private static final int IDEMPOTENT_IN_FLIGHT_MAX = 5;
 
   /**
-   * The producer's buffer.memory. Kafka treats it as a limit and does not allocate it, and pendingBytes is always reached first. Every open or in-flight batch takes a whole buffer, so the worst case is 6 buffers of 16 MiB for each of 10,000 partitions.
+   * The producer's buffer.memory. Kafka treats it as a limit and does not allocate it, and
+   * pendingBytes is always reached first. Every open or in-flight batch takes a whole buffer, so
+   * the worst case is 6 buffers of 16 MiB for each of 10,000 partitions.
    */
   private static final long BUFFER_MEMORY = 1L << 40;
 
@@ -92,7 +94,8 @@ public final class KafkaSettings {
   }
 
   /**
-   * Whether a native key belongs to the producer. Some server keys, such as producer.id.*, have the same prefix.
+   * Whether a native key belongs to the producer. Some server keys, such as producer.id.*, have the
+   * same prefix.
    */
   public static boolean isProducerKey(String key) {
     return key.startsWith(PRODUCER) && !key.matches("producer\\.(id|purgatory)\\..*");

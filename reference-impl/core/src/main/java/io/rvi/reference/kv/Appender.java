@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One client's appends to one partition, one batch at a time. Used only on the client's thread.
- * <p>Every attempt to write a batch expects the same version of the head, so at most one attempt takes effect. If the version has changed, the batch stored at that index shows which producer changed it. The records are sent again in a new batch only if the stored batch is a different one. A late, abandoned attempt either precedes the next batch or fails, so the order of records is preserved too.
+ *
+ * <p>Every attempt to write a batch expects the same version of the head, so at most one attempt
+ * takes effect. If the version has changed, the batch stored at that index shows which producer
+ * changed it. The records are sent again in a new batch only if the stored batch is a different
+ * one. A late, abandoned attempt either precedes the next batch or fails, so the order of records
+ * is preserved too.
  */
 final class Appender {
   private static final int DELETES_MAX = 256;

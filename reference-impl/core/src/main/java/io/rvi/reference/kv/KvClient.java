@@ -28,7 +28,8 @@ import java.util.function.Supplier;
 /** The log API on a {@link Store}. */
 public final class KvClient implements LogClient {
   /**
-   * The maximum partitions per topic. It is limited because describing a topic reads the heads of all partitions in one request.
+   * The maximum partitions per topic. It is limited because describing a topic reads the heads of
+   * all partitions in one request.
    */
   public static final int PARTITIONS_MAX = OneGroup.PARTITIONS_MAX;
 

@@ -8,9 +8,7 @@ import io.rvi.api.NotCommittedException;
 import io.rvi.api.ReplicatedLog;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The log of one partition. It checks arguments and hands the work to the client's thread.
- */
+/** The log of one partition. It checks arguments and hands the work to the client's thread. */
 final class KvLog implements ReplicatedLog {
   private final KvClient client;
   private final PartitionKeys keys;
@@ -99,9 +97,7 @@ final class KvLog implements ReplicatedLog {
                 .thenApply(head -> reader.highWatermark()));
   }
 
-  /**
-   * Fails the pending appends. Must be called on the client's thread.
-   */
+  /** Fails the pending appends. Must be called on the client's thread. */
   void close() {
     appender.failAll(ErrorCode.CLOSED, KvClient.CLOSED);
   }

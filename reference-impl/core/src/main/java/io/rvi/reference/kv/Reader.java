@@ -14,7 +14,8 @@ import java.util.stream.LongStream;
 /** Reads one partition from a given node. Thread-safe. */
 final class Reader {
   /**
-   * The maximum batches per response. Batch sizes are unknown in advance, so the response's size is limited by this count.
+   * The maximum batches per response. Batch sizes are unknown in advance, so the response's size is
+   * limited by this count.
    */
   private static final int BATCHES_MAX = 32;
 

@@ -78,7 +78,8 @@ final class Router {
   }
 
   /**
-   * Forgets the leader when a newer epoch appears. A deposed leader would forward writes, which costs an extra hop.
+   * Forgets the leader when a newer epoch appears. A deposed leader would forward writes, which
+   * costs an extra hop.
    */
   void sawEpoch(long seen) {
     if (seen > epoch) {

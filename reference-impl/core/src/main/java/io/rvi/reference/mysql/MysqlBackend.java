@@ -49,7 +49,8 @@ public final class MysqlBackend extends KvBackend {
               + " and set mysql.executable to DIR/bin/mysqld");
 
   /**
-   * Matches MySQL's version but not MariaDB's. MariaDB has no Group Replication, and appends its name to the version.
+   * Matches MySQL's version but not MariaDB's. MariaDB has no Group Replication, and appends its
+   * name to the version.
    */
   private static final Pattern VERSION =
       Pattern.compile("Ver ((\\d{1,4})\\.\\d+\\.\\d+)(?!\\S*MariaDB)");
@@ -59,16 +60,15 @@ public final class MysqlBackend extends KvBackend {
   private static final int MEMBERS_MAX = 9;
 
   /**
-   * The mean failure detection time. XCom checks once a second for a member that has been silent for DETECTOR_LIVE_TIMEOUT, 5 s.
+   * The mean failure detection time. XCom checks once a second for a member that has been silent
+   * for DETECTOR_LIVE_TIMEOUT, 5 s.
    */
   private static final Duration DETECTION = Duration.ofMillis(5_500);
 
   /** The memory of an idle server, plus InnoDB's buffer pool and XCom's message cache. */
   private static final long MEMORY_BYTES = 900L << 20;
 
-  /**
-   * Called by {@link java.util.ServiceLoader}.
-   */
+  /** Called by {@link java.util.ServiceLoader}. */
   public MysqlBackend() {}
 
   @Override

@@ -47,7 +47,8 @@ public final class RatisBackend implements ServerBackend {
   private static final int DEFAULT_WINDOW = 8;
 
   /**
-   * The estimated heap per log entry. It is twice what {@code raft} needs, because of Ratis's metadata entries, plus the offset index.
+   * The estimated heap per log entry. It is twice what {@code raft} needs, because of Ratis's
+   * metadata entries, plus the offset index.
    */
   private static final int HEAP_BYTES_PER_ENTRY = 1000;
 
@@ -55,9 +56,7 @@ public final class RatisBackend implements ServerBackend {
   private static final List<String> PARTS =
       List.of("server.impl.RaftServerProxy", "client.RaftClient", "grpc.GrpcFactory");
 
-  /**
-   * Called by {@link java.util.ServiceLoader}.
-   */
+  /** Called by {@link java.util.ServiceLoader}. */
   public RatisBackend() {}
 
   @Override

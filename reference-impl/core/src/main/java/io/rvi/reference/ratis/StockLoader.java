@@ -39,7 +39,8 @@ public final class StockLoader extends ClassLoader {
   }
 
   /**
-   * Instantiates a class with this loader as the context class loader, because Ratis finds its own classes through the context class loader of its first caller.
+   * Instantiates a class with this loader as the context class loader, because Ratis finds its own
+   * classes through the context class loader of its first caller.
    */
   private <T> Object create(String name, Class<T> type, T argument)
       throws ReflectiveOperationException {
@@ -80,7 +81,8 @@ public final class StockLoader extends ClassLoader {
   }
 
   /**
-   * Removes rvi's providers from service files, because the merged jar lists them in the same files as Ratis's providers.
+   * Removes rvi's providers from service files, because the merged jar lists them in the same files
+   * as Ratis's providers.
    */
   @Override
   public Enumeration<URL> getResources(String name) throws IOException {

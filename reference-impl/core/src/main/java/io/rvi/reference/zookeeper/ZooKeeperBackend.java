@@ -45,17 +45,13 @@ public final class ZooKeeperBackend extends KvBackend {
   private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
   private static final int SYNC_LIMIT_TICKS = 6;
 
-  /**
-   * The time limit for a follower to load a snapshot from its leader.
-   */
+  /** The time limit for a follower to load a snapshot from its leader. */
   private static final long INIT_LIMIT_MS = 20_000;
 
   /** A client reads at most 2 MB of a value, unless a JVM-wide property says otherwise. */
   private static final int PAYLOAD_BYTES_MAX = 1536 << 10;
 
-  /**
-   * Called by {@link java.util.ServiceLoader}.
-   */
+  /** Called by {@link java.util.ServiceLoader}. */
   public ZooKeeperBackend() {}
 
   @Override
@@ -184,9 +180,7 @@ public final class ZooKeeperBackend extends KvBackend {
     return String.join("\n", lines) + "\n";
   }
 
-  /**
-   * Escapes a value for the configuration file, which ZooKeeper reads as Latin-1 properties.
-   */
+  /** Escapes a value for the configuration file, which ZooKeeper reads as Latin-1 properties. */
   private static String escaped(String text) {
     return text.chars()
         .mapToObj(

@@ -35,13 +35,16 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * A store on ZooKeeper, whose keys are children of the root znode. Each server has its own session, which is replaced when its connection breaks, because the client would sleep for up to two seconds before it reconnects.
+ * A store on ZooKeeper, whose keys are children of the root znode. Each server has its own session,
+ * which is replaced when its connection breaks, because the client would sleep for up to two
+ * seconds before it reconnects.
  */
 final class ZooKeeperStore implements Store {
   static final int SESSION_MS = 10_000;
 
   /**
-   * The client's response limit. It exceeds the largest response, which is a read of many batches of the maximum size.
+   * The client's response limit. It exceeds the largest response, which is a read of many batches
+   * of the maximum size.
    */
   private static final int RESPONSE_BYTES_MAX = 64 << 20;
 
@@ -50,9 +53,7 @@ final class ZooKeeperStore implements Store {
   private final Map<NodeId, Endpoint> nodes;
   private final int statusMs;
 
-  /**
-   * The pool for the two blocking calls: a status request and closing a session.
-   */
+  /** The pool for the two blocking calls: a status request and closing a session. */
   private final ExecutorService blocking =
       Executors.newCachedThreadPool(
           task -> {

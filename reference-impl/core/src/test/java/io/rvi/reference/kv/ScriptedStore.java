@@ -44,9 +44,7 @@ final class ScriptedStore implements Store {
     fates = next;
   }
 
-  /**
-   * Makes a node the leader. Node 0 means that there is no leader.
-   */
+  /** Makes a node the leader. Node 0 means that there is no leader. */
   synchronized void elect(int node) {
     leader = node;
     epoch++;

@@ -128,9 +128,7 @@ final class MysqlBackendTest {
     return Settings.resolve(BACKEND.settings(), Map.of(key, text));
   }
 
-  /**
-   * The site of the first of two servers. No port is bound.
-   */
+  /** The site of the first of two servers. No port is bound. */
   private record Site(String host, String flush) implements ServerSite {
     @Override
     public String cluster() {

@@ -16,9 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the Ratis keys that the backend sets, and the settings that it refuses.
- */
+/** Tests the Ratis keys that the backend sets, and the settings that it refuses. */
 final class RatisBackendTest {
   private static final Endpoint OWN = new Endpoint("127.0.0.2", 7001);
 

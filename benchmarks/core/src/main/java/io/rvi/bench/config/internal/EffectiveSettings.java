@@ -99,7 +99,8 @@ public final class EffectiveSettings {
   }
 
   /**
-   * Rejects a tick that the lab's ZooKeeper cannot use. That ZooKeeper grants no session timeout shorter than its tick.
+   * Rejects a tick that the lab's ZooKeeper cannot use. That ZooKeeper grants no session timeout
+   * shorter than its tick.
    */
   private static void checkTick(
       LogBackend backend, Settings settings, Map<String, String> derived) {
@@ -120,7 +121,8 @@ public final class EffectiveSettings {
   }
 
   /**
-   * Formats a derived value, such as {@code 306ms}, or {@code 306ms at nodes=3; 351ms at nodes=5} if it varies.
+   * Formats a derived value, such as {@code 306ms}, or {@code 306ms at nodes=3; 351ms at nodes=5}
+   * if it varies.
    */
   private static String text(List<Value> all) {
     boolean byNodes = variesWithin(all, Value::flush);

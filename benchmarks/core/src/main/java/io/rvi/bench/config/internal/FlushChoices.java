@@ -14,7 +14,8 @@ public final class FlushChoices {
   private static final String EVERY = "every";
 
   /**
-   * The key {@code deployments}. The experiment {@code deployment} declares and validates it, and the experiments {@code distance} and {@code rate} read it too.
+   * The key {@code deployments}. The experiment {@code deployment} declares and validates it, and
+   * the experiments {@code distance} and {@code rate} read it too.
    */
   public static final Setting<List<String>> KEY =
       new Setting<>(
@@ -28,7 +29,8 @@ public final class FlushChoices {
   private FlushChoices() {}
 
   /**
-   * Rejects a malformed choice, and a user's choice of a backend and flush class that the run does not include.
+   * Rejects a malformed choice, and a user's choice of a backend and flush class that the run does
+   * not include.
    */
   public static void check(RunConfig config) {
     List<String> flushes = Stream.of(Flush.values()).map(FlushChoices::label).toList();
@@ -48,7 +50,8 @@ public final class FlushChoices {
   }
 
   /**
-   * Returns the points that the key selects. If it selects none of a backend's points, all of that backend's points are kept.
+   * Returns the points that the key selects. If it selects none of a backend's points, all of that
+   * backend's points are kept.
    */
   public static List<Grid.Point> among(RunConfig config, List<Grid.Point> points) {
     List<String> choices = choices(config);
@@ -62,7 +65,8 @@ public final class FlushChoices {
   }
 
   /**
-   * Returns the run's flush classes that the user chose for a backend, or only the run's first flush class if the user chose none.
+   * Returns the run's flush classes that the user chose for a backend, or only the run's first
+   * flush class if the user chose none.
    */
   public static List<Flush> orFirst(RunConfig config, String backend) {
     // Ignore a preset's choices, which are meant only for that preset's own experiments.

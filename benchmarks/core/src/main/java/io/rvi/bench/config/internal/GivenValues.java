@@ -15,28 +15,21 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Validates inputs against their settings, and holds the normalized values by full key.
- */
+/** Validates inputs against their settings, and holds the normalized values by full key. */
 public final class GivenValues {
-  /**
-   * A value as text, with its origin.
-   */
+  /** A value as text, with its origin. */
   public record Sourced(String text, Origin origin) {}
 
-  /**
-   * Advises a user who gave several values for a key that accepts only one.
-   */
+  /** Advises a user who gave several values for a key that accepts only one. */
   public interface ListRemedy {
     /**
-     * Returns the advice that ends the error message. There are two or more values, and each is valid by itself.
+     * Returns the advice that ends the error message. There are two or more values, and each is
+     * valid by itself.
      */
     String of(String key, List<String> values);
   }
 
-  /**
-   * The advice for a command that cannot compare several values.
-   */
+  /** The advice for a command that cannot compare several values. */
   public static final ListRemedy ONLY_ONE = (key, values) -> "give one";
 
   /** Longer texts are not split, which bounds the time that the pattern below can take. */
@@ -49,7 +42,8 @@ public final class GivenValues {
   private final List<Deviation> overridden = new ArrayList<>();
 
   /**
-   * Keeps the valid inputs and reports the others. A later input overrides an earlier one, whose value is then not checked.
+   * Keeps the valid inputs and reports the others. A later input overrides an earlier one, whose
+   * value is then not checked.
    *
    * @param keyAdvice the advice for an unknown key that resembles no known key
    */
@@ -58,7 +52,8 @@ public final class GivenValues {
   }
 
   /**
-   * Keeps the valid inputs and reports the others. If a single-valued key has several values, {@code remedy} says how the command can compare them instead.
+   * Keeps the valid inputs and reports the others. If a single-valued key has several values,
+   * {@code remedy} says how the command can compare them instead.
    */
   public GivenValues(
       KeyNames names, List<Input> inputs, Problems problems, String keyAdvice, ListRemedy remedy) {
@@ -107,7 +102,8 @@ public final class GivenValues {
   }
 
   /**
-   * If the text lists several valid values for a key that accepts only one, returns those values. Otherwise returns an empty list.
+   * If the text lists several valid values for a key that accepts only one, returns those values.
+   * Otherwise returns an empty list.
    */
   private static List<String> severalValues(KeyNames.Match match, String text) {
     Setting<?> setting = match.setting();
@@ -153,9 +149,7 @@ public final class GivenValues {
     }
   }
 
-  /**
-   * The inputs that another value overrode.
-   */
+  /** The inputs that another value overrode. */
   public List<Deviation> overridden() {
     return overridden;
   }
@@ -165,9 +159,7 @@ public final class GivenValues {
     return values;
   }
 
-  /**
-   * The valid values as text by key, without their origins.
-   */
+  /** The valid values as text by key, without their origins. */
   public Map<String, String> texts() {
     Map<String, String> texts = new TreeMap<>();
     values.forEach((key, value) -> texts.put(key, value.text()));

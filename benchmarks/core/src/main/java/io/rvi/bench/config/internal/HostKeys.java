@@ -94,9 +94,7 @@ public final class HostKeys {
           "app.kubernetes.io/name=rvi-host",
           "The label selector of the pods on which the nodes run.");
 
-  /**
-   * All host keys. They describe the user's machines, so none is stored in a bundle.
-   */
+  /** All host keys. They describe the user's machines, so none is stored in a bundle. */
   public static final List<Setting<?>> ALL =
       List.of(
           HOSTS,
@@ -131,14 +129,10 @@ public final class HostKeys {
     /** The effective value of a key. */
     <T> T value(Setting<T> key);
 
-    /**
-     * Returns the prefix of an error message, which names the key and the origin of its value.
-     */
+    /** Returns the prefix of an error message, which names the key and the origin of its value. */
     String at(Setting<?> key);
 
-    /**
-     * Expands a leading {@code ~} in a local path.
-     */
+    /** Expands a leading {@code ~} in a local path. */
     String expand(String path);
   }
 
@@ -191,7 +185,8 @@ public final class HostKeys {
   }
 
   /**
-   * Reads the hosts from the host list, the inventory or the Kubernetes pods, or throws a {@link ConfigException}.
+   * Reads the hosts from the host list, the inventory or the Kubernetes pods, or throws a {@link
+   * ConfigException}.
    *
    * @param notes receives each key that is honoured only in part, with the reason
    */

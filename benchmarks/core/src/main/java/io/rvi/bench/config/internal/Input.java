@@ -11,9 +11,7 @@ import java.util.stream.Collectors;
 
 /** One key and its value, both as typed. */
 public record Input(String key, YamlNode value, Origin origin) {
-  /**
-   * The limit on the keys in a file, which is far above the number of settings.
-   */
+  /** The limit on the keys in a file, which is far above the number of settings. */
   private static final int KEYS_MAX = 10_000;
 
   /** A value that was typed outside a file. */
@@ -49,7 +47,8 @@ public record Input(String key, YamlNode value, Origin origin) {
   }
 
   /**
-   * Returns the value as text for a setting. A list's items are joined with commas, unless the setting's default is itself a YAML list.
+   * Returns the value as text for a setting. A list's items are joined with commas, unless the
+   * setting's default is itself a YAML list.
    */
   String textFor(Setting<?> setting) {
     if (value instanceof YamlNode.Sequence list) {

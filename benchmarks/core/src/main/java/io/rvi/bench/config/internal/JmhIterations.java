@@ -5,7 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JMH options that a configuration sets. An option that it does not set is null. The record is serializable because JMH serializes its options for each fork.
+ * The JMH options that a configuration sets. An option that it does not set is null. The record is
+ * serializable because JMH serializes its options for each fork.
  */
 public record JmhIterations(
     @Nullable Integer forks, @Nullable Phase warmUp, @Nullable Phase measurement)

@@ -7,7 +7,8 @@ import java.util.Set;
  * What a JMH command line selects and sets, which decides how a configuration applies to it.
  *
  * @param benchmarks the selected benchmarks; empty if they are unknown
- * @param options which of JMH's options {@code -f}, {@code -i}, {@code -r}, {@code -wi} and {@code -w} are on the command line
+ * @param options which of JMH's options {@code -f}, {@code -i}, {@code -r}, {@code -wi} and {@code
+ *     -w} are on the command line
  */
 public record JmhRequest(List<Benchmark> benchmarks, Set<String> options) {
   /**

@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 /** Types and checks that configuration keys share. A check returns "" for a valid value. */
 public final class KeyChecks {
   /**
-   * The most appends in one load. The limit keeps the data recorded for each append within the client's heap.
+   * The most appends in one load. The limit keeps the data recorded for each append within the
+   * client's heap.
    */
   public static final int APPENDS_MAX = 4_000_000;
 
@@ -89,7 +90,8 @@ public final class KeyChecks {
   }
 
   /**
-   * Throws a {@link SettingException} if such a cluster could not start or could not commit a record.
+   * Throws a {@link SettingException} if such a cluster could not start or could not commit a
+   * record.
    */
   public static void checkCluster(
       LogBackend backend, Settings settings, int replicas, int recordBytes) {

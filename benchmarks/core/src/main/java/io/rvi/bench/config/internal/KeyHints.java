@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 /** Says what to write instead of an unknown key. */
 public final class KeyHints {
   /**
-   * Maps keys of Kafka and the OpenMessaging Benchmark, in lower case and without separators, to the nearest rvi keys. They are only suggested and not accepted, because their meanings differ slightly. For example, {@code batch.size} counts record headers.
+   * Maps keys of Kafka and the OpenMessaging Benchmark, in lower case and without separators, to
+   * the nearest rvi keys. They are only suggested and not accepted, because their meanings differ
+   * slightly. For example, {@code batch.size} counts record headers.
    */
   private static final Map<String, String> OTHER_TOOLS =
       Map.of(
@@ -33,7 +35,8 @@ public final class KeyHints {
       Pattern.compile("(isr|kafka)?min(imum)?(isrs?|insync(replicas)?)");
 
   /**
-   * The advice on flush values. Users expect fsync to be an on/off switch, and the names of the flush classes do not mention it.
+   * The advice on flush values. Users expect fsync to be an on/off switch, and the names of the
+   * flush classes do not mention it.
    */
   public static final String FLUSH_VALUES = "group to run with fsync, or none to run without it";
 
@@ -68,7 +71,8 @@ public final class KeyHints {
   }
 
   /**
-   * Returns the end of an error message that suggests the key that was probably meant, if there is one.
+   * Returns the end of an error message that suggests the key that was probably meant, if there is
+   * one.
    */
   static Optional<String> hint(String typed, KeyNames names) {
     UnaryOperator<String> shown =
@@ -87,9 +91,7 @@ public final class KeyHints {
         .or(() -> near(typed, names.all().values().stream().map(Setting::key).toList()));
   }
 
-  /**
-   * Returns the rvi keys that users or other tools know under the typed name.
-   */
+  /** Returns the rvi keys that users or other tools know under the typed name. */
   public static Stream<String> synonyms(String typed) {
     String folded = KeyNames.fold(typed);
     Matcher minIsr = MIN_ISR.matcher(folded);

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the setting that a typed key means. Letter case and separators do not matter, a backend's prefix may be left out, and a duration's key may end in a unit, as Kafka's do. An ambiguous spelling matches no setting. A key that is passed through to a backend must have its prefix and exact spelling.
+ * Finds the setting that a typed key means. Letter case and separators do not matter, a backend's
+ * prefix may be left out, and a duration's key may end in a unit, as Kafka's do. An ambiguous
+ * spelling matches no setting. A key that is passed through to a backend must have its prefix and
+ * exact spelling.
  */
 public final class KeyNames {
   /** What the name of an environment variable starts with. */
@@ -35,11 +38,14 @@ public final class KeyNames {
   private final Map<String, Setting<?>> passThroughByPrefix = new HashMap<>();
 
   /**
-   * A matched setting with its full key. {@code unit} is the unit suffix that the typed key adds to the declared key or substitutes for its {@code .ms}. It is empty if the key was typed as declared.
+   * A matched setting with its full key. {@code unit} is the unit suffix that the typed key adds to
+   * the declared key or substitutes for its {@code .ms}. It is empty if the key was typed as
+   * declared.
    */
   public record Match(String key, Setting<?> setting, String unit) {
     /**
-     * Returns the standard spelling of a value, or throws a {@link SettingException} if it is invalid.
+     * Returns the standard spelling of a value, or throws a {@link SettingException} if it is
+     * invalid.
      */
     public String normalize(String text) {
       try {
@@ -83,7 +89,8 @@ public final class KeyNames {
   }
 
   /**
-   * Like {@link #add}, but if a key without its prefix matches a setting that was added earlier, the earlier setting wins.
+   * Like {@link #add}, but if a key without its prefix matches a setting that was added earlier,
+   * the earlier setting wins.
    */
   public KeyNames addYielding(String prefix, List<Setting<?>> settings) {
     return add(prefix, settings, true);
@@ -159,7 +166,8 @@ public final class KeyNames {
   }
 
   /**
-   * Explains why a key is not found, and what to write instead. The advice is {@code otherwise} if no known key is similar.
+   * Explains why a key is not found, and what to write instead. The advice is {@code otherwise} if
+   * no known key is similar.
    */
   public String complaint(String typed, String otherwise) {
     return KeyHints.complaint(typed, this, otherwise);

@@ -30,7 +30,8 @@ public final class Lifetimes {
   }
 
   /**
-   * Converts a duration to seconds. It avoids nanoseconds, because centuries of them overflow a long.
+   * Converts a duration to seconds. It avoids nanoseconds, because centuries of them overflow a
+   * long.
    */
   public static double seconds(Duration duration) {
     return duration.getSeconds() + duration.getNano() / 1e9;

@@ -13,7 +13,8 @@ public final class MinInSyncSweep {
   private MinInSyncSweep() {}
 
   /**
-   * Returns a backend's setting in the form that a configuration accepts: a list for min ISR, and otherwise unchanged.
+   * Returns a backend's setting in the form that a configuration accepts: a list for min ISR, and
+   * otherwise unchanged.
    */
   public static Setting<?> accepted(Setting<?> setting) {
     return setting.key().equals(Cell.MIN_IN_SYNC) ? listOf(setting) : setting;
@@ -33,9 +34,7 @@ public final class MinInSyncSweep {
                 .orElseGet(() -> KeyChecks.validateList(values)));
   }
 
-  /**
-   * Parses a list of min ISR values, and sorts them in ascending order.
-   */
+  /** Parses a list of min ISR values, and sorts them in ascending order. */
   public static List<Integer> values(String text) {
     return KeyChecks.listOf(SettingType.INT).parse(text).stream().sorted().toList();
   }

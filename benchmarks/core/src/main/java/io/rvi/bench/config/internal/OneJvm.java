@@ -4,7 +4,8 @@ import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 
 /**
- * Holds the key that makes the latency experiment run its nodes in the client's JVM. Code outside that experiment must respect the key too.
+ * Holds the key that makes the latency experiment run its nodes in the client's JVM. Code outside
+ * that experiment must respect the key too.
  */
 public final class OneJvm {
   public static final Setting<Boolean> KEY =

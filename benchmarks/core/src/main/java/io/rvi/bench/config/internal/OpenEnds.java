@@ -43,14 +43,16 @@ public final class OpenEnds {
   }
 
   /**
-   * A figure that the quantiles do not determine. {@code predict --json} prints this record directly.
+   * A figure that the quantiles do not determine. {@code predict --json} prints this record
+   * directly.
    */
   public record Mark(Forecast.Design design, int replicas, Figure figure, Relation relation) {}
 
   private OpenEnds() {}
 
   /**
-   * Returns the figures of these forecasts that the quantiles do not determine. {@code values} holds the scenario's values by key.
+   * Returns the figures of these forecasts that the quantiles do not determine. {@code values}
+   * holds the scenario's values by key.
    */
   public static List<Mark> of(
       List<Forecast> forecasts, Scenario scenario, Map<String, String> values) {

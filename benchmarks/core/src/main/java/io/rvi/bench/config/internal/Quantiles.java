@@ -19,7 +19,9 @@ public final class Quantiles {
   public static final Pattern KEY = Pattern.compile("(linkRtt|fsync)\\.p(\\d+(?:\\.\\d+)?)");
 
   /**
-   * The fraction of the range below the first or above the last quantile that {@link #shortest} and {@link #longest} change. It is below 1 because the model tabulates a distribution coarsely, so a step right next to a given quantile would distort that quantile.
+   * The fraction of the range below the first or above the last quantile that {@link #shortest} and
+   * {@link #longest} change. It is below 1 because the model tabulates a distribution coarsely, so
+   * a step right next to a given quantile would distort that quantile.
    */
   private static final double CHANGED_SHARE = 0.9;
 
@@ -82,7 +84,8 @@ public final class Quantiles {
   }
 
   /**
-   * Returns the delay distribution in seconds. It is linear between the quantiles, and equal to the nearest quantile outside them.
+   * Returns the delay distribution in seconds. It is linear between the quantiles, and equal to the
+   * nearest quantile outside them.
    */
   public Delay delay() {
     NavigableMap<Double, String> all = new TreeMap<>(texts);
@@ -93,7 +96,8 @@ public final class Quantiles {
   }
 
   /**
-   * Returns the p0 and p100 that {@link #delay} assumes because the file omits them, each as a key and its value.
+   * Returns the p0 and p100 that {@link #delay} assumes because the file omits them, each as a key
+   * and its value.
    */
   public List<String> assumed() {
     List<String> assumed = new ArrayList<>();
@@ -113,9 +117,7 @@ public final class Quantiles {
     return u -> u < from ? 0 : given.quantile(u);
   }
 
-  /**
-   * As {@link #delay}, but unbounded above the last quantile.
-   */
+  /** As {@link #delay}, but unbounded above the last quantile. */
   Delay longest() {
     Delay given = delay();
     double to = 1 - CHANGED_SHARE * (1 - texts.lastKey());

@@ -40,9 +40,7 @@ public final class ServerSpecs {
     unread = Input.of(ConfigFile.read(file));
   }
 
-  /**
-   * Returns a node's spec as JSON, or throws a {@link ConfigException} if the file is invalid.
-   */
+  /** Returns a node's spec as JSON, or throws a {@link ConfigException} if the file is invalid. */
   public static String node(Path file, String home, Consumer<String> notes) {
     ServerSpecs spec = new ServerSpecs(UserPaths.expand(file, home));
     spec.require(Setting.of("backend", SettingType.NAME, "isr", ""));
@@ -61,7 +59,8 @@ public final class ServerSpecs {
   }
 
   /**
-   * Returns a ZooKeeper server's spec as JSON, or throws a {@link ConfigException} if the file is invalid.
+   * Returns a ZooKeeper server's spec as JSON, or throws a {@link ConfigException} if the file is
+   * invalid.
    */
   public static String zooKeeper(Path file, String home, Consumer<String> notes) {
     ServerSpecs spec = new ServerSpecs(UserPaths.expand(file, home));

@@ -15,7 +15,8 @@ public final class SharedFile {
   private SharedFile() {}
 
   /**
-   * Returns the bytes of a valid file unchanged. If the file may hold a secret, returns a listing of its keys and values with the secrets hidden instead.
+   * Returns the bytes of a valid file unchanged. If the file may hold a secret, returns a listing
+   * of its keys and values with the secrets hidden instead.
    */
   public static byte[] of(ConfigFile file) {
     List<Input> inputs = Input.of(file);
@@ -34,7 +35,8 @@ public final class SharedFile {
   }
 
   /**
-   * Masks key names that look secret but are not, so that the search for secrets ignores them. In a nested block, a name such as {@code token} may be the last part of a key that holds no secret.
+   * Masks key names that look secret but are not, so that the search for secrets ignores them. In a
+   * nested block, a name such as {@code token} may be the last part of a key that holds no secret.
    */
   private static String withoutHarmlessNames(String original, List<Input> inputs) {
     List<String> lines = new ArrayList<>(original.lines().toList());

@@ -19,7 +19,8 @@ public final class SharedKeys {
   private SharedKeys() {}
 
   /**
-   * Returns one setting for each shared key that some backend has. The setting is used to look up the key and to parse its value.
+   * Returns one setting for each shared key that some backend has. The setting is used to look up
+   * the key and to parse its value.
    */
   public static List<Setting<?>> of(Collection<LogBackend> backends) {
     return KEYS.stream()

@@ -17,9 +17,7 @@ public final class UserPaths {
         key, SettingType.TEXT, defaultText, meaning, text -> complaint(text, "directory"));
   }
 
-  /**
-   * A key whose value is a file; {@link #expand} gives its path.
-   */
+  /** A key whose value is a file; {@link #expand} gives its path. */
   public static Setting<String> file(String key, String defaultText, String meaning) {
     return new Setting<>(
         key, SettingType.TEXT, defaultText, meaning, text -> complaint(text, "file"));
@@ -42,7 +40,8 @@ public final class UserPaths {
   }
 
   /**
-   * Replaces a leading {@code ~} in a path with the home directory, as in {@code --config=~/run.yaml}.
+   * Replaces a leading {@code ~} in a path with the home directory, as in {@code
+   * --config=~/run.yaml}.
    */
   public static Path expand(Path path, String home) {
     return Path.of(expand(path.toString(), home));

@@ -14,16 +14,15 @@ import java.util.regex.Pattern;
  * Distinguishes rvi's keys from other environment variables that happen to start with {@code RVI_}.
  */
 public final class Variables {
-  /**
-   * Matches the variables that Kubernetes sets for a service whose name is or starts with rvi.
-   */
+  /** Matches the variables that Kubernetes sets for a service whose name is or starts with rvi. */
   private static final Pattern OF_SERVICE =
       Pattern.compile("RVI_(.*_)?(SERVICE_(HOST|PORT.*)|PORT(_\\d+_(TCP|UDP|SCTP).*)?)");
 
   private Variables() {}
 
   /**
-   * Returns the variables that start with {@code RVI_}. A blank variable counts as unset, because CI systems pass omitted inputs as blank.
+   * Returns the variables that start with {@code RVI_}. A blank variable counts as unset, because
+   * CI systems pass omitted inputs as blank.
    */
   public static List<Input> of(Map<String, String> environment) {
     return new TreeMap<>(environment)

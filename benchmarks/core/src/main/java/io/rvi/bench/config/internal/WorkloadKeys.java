@@ -52,9 +52,7 @@ public final class WorkloadKeys {
 
   private WorkloadKeys() {}
 
-  /**
-   * Returns a run's layout, or throws a {@code ConfigException} if it is invalid.
-   */
+  /** Returns a run's layout, or throws a {@code ConfigException} if it is invalid. */
   public static Layout layout(RunConfig config) {
     int partitions = config.value(PARTITIONS);
     int consumers = config.value(CONSUMERS);
@@ -64,9 +62,7 @@ public final class WorkloadKeys {
     return new Layout(partitions, config.value(PRODUCERS), consumers);
   }
 
-  /**
-   * The error message for more consumers than partitions.
-   */
+  /** The error message for more consumers than partitions. */
   public static String tooManyConsumers(int consumers, int partitions) {
     return (consumers + " exceeds partitions, " + partitions)
         + ", so some would have nothing to read; lower consumers or raise partitions";

@@ -7,7 +7,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A YAML value with aliases resolved. Scalars stay text, because the type of a value depends on its key.
+ * A YAML value with aliases resolved. Scalars stay text, because the type of a value depends on its
+ * key.
  */
 public sealed interface YamlNode {
   /** A key without a value, or {@code null}. */
@@ -25,9 +26,7 @@ public sealed interface YamlNode {
   /** A key, the line that it is on, and its value. */
   record Entry(String key, int line, YamlNode value) {}
 
-  /**
-   * Converts this value to JSON, with every scalar as a string.
-   */
+  /** Converts this value to JSON, with every scalar as a string. */
   default JsonNode toJson() {
     JsonNodeFactory json = JsonNodeFactory.instance;
     if (this instanceof Sequence sequence) {

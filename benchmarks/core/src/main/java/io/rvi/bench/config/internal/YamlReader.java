@@ -41,9 +41,7 @@ public final class YamlReader {
   private static final int DEPTH_MAX = 32;
   private static final int KEY_LENGTH_MAX = 200;
 
-  /**
-   * The limit on the total number of characters that aliases expand to.
-   */
+  /** The limit on the total number of characters that aliases expand to. */
   private static final int EXPANDED_MAX = 1 << 20;
 
   /**
@@ -57,9 +55,7 @@ public final class YamlReader {
   private static final String QUOTE_SECRET =
       "check the indentation, and put the secret value in single quotes";
 
-  /**
-   * Patterns of common mistakes, each with a remedy that is clearer than the parser's error.
-   */
+  /** Patterns of common mistakes, each with a remedy that is clearer than the parser's error. */
   private static final List<Map.Entry<Pattern, String>> MISTAKES =
       List.of(
           Map.entry(PLACEHOLDER, UNFILLED),
@@ -119,7 +115,8 @@ public final class YamlReader {
   }
 
   /**
-   * Decodes UTF-8, or UTF-16 with a byte order mark. Throws an {@link IllegalArgumentException} for invalid input.
+   * Decodes UTF-8, or UTF-16 with a byte order mark. Throws an {@link IllegalArgumentException} for
+   * invalid input.
    */
   public static String decode(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
@@ -267,7 +264,8 @@ public final class YamlReader {
   }
 
   /**
-   * Applies a YAML merge key. A block's own keys win over merged ones, and earlier merged blocks win over later ones.
+   * Applies a YAML merge key. A block's own keys win over merged ones, and earlier merged blocks
+   * win over later ones.
    */
   private void merge(YamlNode source, Map<String, Entry> entries) {
     if (source instanceof Mapping mapping) {
@@ -279,9 +277,7 @@ public final class YamlReader {
     }
   }
 
-  /**
-   * Counts everything that an alias expands to against the size and depth limits.
-   */
+  /** Counts everything that an alias expands to against the size and depth limits. */
   private void expand(YamlNode node, int depth) {
     expanded += 1 + (node instanceof Scalar scalar ? scalar.text().length() : 0);
     checkLimits(depth);

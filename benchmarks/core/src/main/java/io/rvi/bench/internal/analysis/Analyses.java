@@ -24,16 +24,12 @@ public final class Analyses {
 
   private Analyses() {}
 
-  /**
-   * All analyses, in registration order.
-   */
+  /** All analyses, in registration order. */
   public static List<ExperimentAnalysis> all() {
     return ALL;
   }
 
-  /**
-   * Concatenates the lists that {@code part} returns for each analysis, in registration order.
-   */
+  /** Concatenates the lists that {@code part} returns for each analysis, in registration order. */
   public static <T> List<T> collect(Function<ExperimentAnalysis, List<T>> part) {
     return ALL.stream().map(part).flatMap(List::stream).toList();
   }
@@ -59,7 +55,8 @@ public final class Analyses {
   }
 
   /**
-   * Judges a run. {@code isFsyncFree} means that the run used fsync on an in-memory disk, where it costs nothing.
+   * Judges a run. {@code isFsyncFree} means that the run used fsync on an in-memory disk, where it
+   * costs nothing.
    */
   public static RunVerdict judge(RunData run, String preset, boolean isFsyncFree) {
     RunVerdict verdict = RunVerdict.of(run, preset, isFsyncFree);

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Judges the frozen claims. They span several experiments, so the experiments module provides the implementation.
+ * Judges the frozen claims. They span several experiments, so the experiments module provides the
+ * implementation.
  */
 public interface ClaimJudge {
   /** The verdicts on a run, sorted by id. */

@@ -10,22 +10,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of an experiment that needs no cluster: the order of its steps, what theory expects, and what its stored data mean. Implementations are stateless, and each is provided by a {@link Registration}.
- * <p>Every method is called for every run, and returns nothing if the experiment was not part of it.
+ * The part of an experiment that needs no cluster: the order of its steps, what theory expects, and
+ * what its stored data mean. Implementations are stateless, and each is provided by a {@link
+ * Registration}.
+ *
+ * <p>Every method is called for every run, and returns nothing if the experiment was not part of
+ * it.
  */
 public interface ExperimentAnalysis {
   /** The experiment's name in key {@code experiment} and in a stored plan. */
   String name();
 
-  /**
-   * The subject of a design review that this experiment measures, if any.
-   */
+  /** The subject of a design review that this experiment measures, if any. */
   default Optional<Subject> subject() {
     return Optional.empty();
   }
 
   /**
-   * Whether the experiment's load follows {@code WorkloadKeys}. If it does not and those keys are set, the plan says so.
+   * Whether the experiment's load follows {@code WorkloadKeys}. If it does not and those keys are
+   * set, the plan says so.
    */
   default boolean usesWorkloadKeys() {
     return false;
@@ -39,7 +42,8 @@ public interface ExperimentAnalysis {
   }
 
   /**
-   * Returns the experiment's steps in order. Only experiments with their own field in {@link Plan} have steps.
+   * Returns the experiment's steps in order. Only experiments with their own field in {@link Plan}
+   * have steps.
    */
   default List<Step> steps(Plan plan, StepOrder order) {
     return List.of();
@@ -48,13 +52,12 @@ public interface ExperimentAnalysis {
   /** Records what limits the run's validity or decides its exit code. */
   default void judge(RunData run, RunVerdict verdict) {}
 
-  /**
-   * Returns the experiment's figures, tables, charts and checks of raw files.
-   */
+  /** Returns the experiment's figures, tables, charts and checks of raw files. */
   ExperimentReport report();
 
   /**
-   * Whether a step belongs to this experiment and needs no warm-up, so that it runs before the loads.
+   * Whether a step belongs to this experiment and needs no warm-up, so that it runs before the
+   * loads.
    */
   default boolean isEarly(Plan plan, Step step) {
     return false;

@@ -18,19 +18,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The reports of published bundles as this version writes them. They are stored outside the bundles, because a bundle's own report is sealed and keeps the wording of the version that measured it.
+ * The reports of published bundles as this version writes them. They are stored outside the
+ * bundles, because a bundle's own report is sealed and keeps the wording of the version that
+ * measured it.
  */
 public final class PublishedReports {
-  /**
-   * The directory of the reports, which is next to the bundles' directories.
-   */
+  /** The directory of the reports, which is next to the bundles' directories. */
   public static final String DIRECTORY = "reports";
 
   private PublishedReports() {}
 
-  /**
-   * The address of a bundle's report, relative to the directory that holds the bundles.
-   */
+  /** The address of a bundle's report, relative to the directory that holds the bundles. */
   public static String address(String id) {
     return DIRECTORY + "/" + encoded(id) + "/" + ReportDocument.MARKDOWN;
   }

@@ -86,15 +86,14 @@ public final class RunReport {
     }
   }
 
-  /**
-   * The report of every registered experiment, in registration order.
-   */
+  /** The report of every registered experiment, in registration order. */
   public static List<ExperimentReport> reports() {
     return Analyses.all().stream().map(ExperimentAnalysis::report).toList();
   }
 
   /**
-   * Returns a message for each finding that the raw files do not support. Each message names its file.
+   * Returns a message for each finding that the raw files do not support. Each message names its
+   * file.
    */
   public List<String> check() {
     RawCheck check = new RawCheck(run);
@@ -120,16 +119,15 @@ public final class RunReport {
   }
 
   /**
-   * Returns stored derived data for display. It adds the {@link SampleLimits} that earlier versions of the rules did not store.
+   * Returns stored derived data for display. It adds the {@link SampleLimits} that earlier versions
+   * of the rules did not store.
    */
   public Derived shown(Derived stored) throws IOException {
     return new Derived(
         stored.table(), shown(stored.figures()), shown(stored.curves()), stored.tables());
   }
 
-  /**
-   * Returns stored figures for display, with their {@link SampleLimits} added.
-   */
+  /** Returns stored figures for display, with their {@link SampleLimits} added. */
   List<CitedFigure> shown(List<CitedFigure> stored) throws IOException {
     if (stored.isEmpty() || Rules.of(run.plan()).limitsClaimsToSamples()) {
       return stored;
@@ -140,9 +138,7 @@ public final class RunReport {
         .toList();
   }
 
-  /**
-   * Returns one stored figure for display, with its {@link SampleLimits} added.
-   */
+  /** Returns one stored figure for display, with its {@link SampleLimits} added. */
   CitedFigure shown(CitedFigure stored) throws IOException {
     if (stored.value() == null || Rules.of(run.plan()).limitsClaimsToSamples()) {
       return stored;
@@ -150,9 +146,7 @@ public final class RunReport {
     return find(stored.id()).map(again -> SampleLimits.add(stored, again.figure())).orElse(stored);
   }
 
-  /**
-   * Finds one figure. It stops deriving experiments as soon as the figure is found.
-   */
+  /** Finds one figure. It stops deriving experiments as soon as the figure is found. */
   Optional<DescribedFigure> find(FigureId id) throws IOException {
     Predicate<DescribedFigure> isWanted = one -> one.figure().id().equals(id);
     List<ExperimentAnalysis> likeliestFirst =
@@ -239,9 +233,7 @@ public final class RunReport {
     return reports.stream().flatMap(report -> report.tables(run).stream()).toList();
   }
 
-  /**
-   * Merges the {@link ExperimentReport#variants} of all experiments.
-   */
+  /** Merges the {@link ExperimentReport#variants} of all experiments. */
   Map<FigureId, String> variants() {
     Map<FigureId, String> variants = new HashMap<>();
     reports.forEach(report -> variants.putAll(report.variants(run)));
@@ -296,9 +288,7 @@ public final class RunReport {
     }
   }
 
-  /**
-   * The lines that a run prints once its failure trials are over. They do not need a bundle.
-   */
+  /** The lines that a run prints once its failure trials are over. They do not need a bundle. */
   public List<String> early(int width) {
     Summary summary =
         Summary.of(CellFilter.cells(run.plan()).toList(), DescribedFigure.figures(headline()));

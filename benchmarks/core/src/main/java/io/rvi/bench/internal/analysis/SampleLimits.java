@@ -6,15 +6,16 @@ import io.rvi.bench.stats.Mark;
 import java.util.List;
 
 /**
- * Adds or removes the attributes that describe the limits of a figure's sample: the kind of interval, whether a stall equals the gap without a fault, and the mark {@code SHORT_STEPS}. Experiments derive these attributes under every rules version, but bundles store them only from version 11 on.
+ * Adds or removes the attributes that describe the limits of a figure's sample: the kind of
+ * interval, whether a stall equals the gap without a fault, and the mark {@code SHORT_STEPS}.
+ * Experiments derive these attributes under every rules version, but bundles store them only from
+ * version 11 on.
  */
 final class SampleLimits {
 
   private SampleLimits() {}
 
-  /**
-   * Returns a derived figure without these attributes, as earlier rules versions store it.
-   */
+  /** Returns a derived figure without these attributes, as earlier rules versions store it. */
   static CitedFigure remove(CitedFigure derived) {
     List<Mark> marks = derived.marks().stream().filter(mark -> mark != Mark.SHORT_STEPS).toList();
     return copy(derived, marks, IntervalKind.CONFIDENCE, false);

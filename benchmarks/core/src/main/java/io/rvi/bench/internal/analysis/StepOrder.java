@@ -45,7 +45,8 @@ public final class StepOrder {
   }
 
   /**
-   * Returns the grid's steps, followed by the steps of each experiment. The order for a given seed must never change.
+   * Returns the grid's steps, followed by the steps of each experiment. The order for a given seed
+   * must never change.
    */
   public static List<Step> of(Plan plan) {
     StepOrder order = new StepOrder(plan);
@@ -82,7 +83,8 @@ public final class StepOrder {
   }
 
   /**
-   * Orders the steps of cells that share clusters. Each repetition runs the baselines, the loads, the baselines again, and then the crash trials.
+   * Orders the steps of cells that share clusters. Each repetition runs the baselines, the loads,
+   * the baselines again, and then the crash trials.
    */
   private List<Step> onSharedClusters(List<Cell> cells) {
     List<Step> steps = new ArrayList<>();

@@ -80,7 +80,8 @@ public final class StoredReport {
   }
 
   /**
-   * Returns the data for a bundle's first screen. The experiments' sections are derived only if that screen shows them.
+   * Returns the data for a bundle's first screen. The experiments' sections are derived only if
+   * that screen shows them.
    */
   public static ReportData summary(Bundle bundle) throws BundleException {
     ReportData data = data(bundle, forLimits(bundle), run -> List.of());
@@ -159,7 +160,8 @@ public final class StoredReport {
   }
 
   /**
-   * Returns the report from which the {@link SampleLimits} are derived. It is empty if the figures already store them, which avoids reading the findings.
+   * Returns the report from which the {@link SampleLimits} are derived. It is empty if the figures
+   * already store them, which avoids reading the findings.
    */
   private static Optional<RunReport> forLimits(Bundle bundle) throws BundleException {
     return bundle.has(RunFiles.FINDINGS) && !Rules.of(RunFiles.plan(bundle)).limitsClaimsToSamples()

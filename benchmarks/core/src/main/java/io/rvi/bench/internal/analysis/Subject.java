@@ -1,7 +1,8 @@
 package io.rvi.bench.internal.analysis;
 
 /**
- * A subject on which a design review needs measurements. Each subject is declared by one experiment.
+ * A subject on which a design review needs measurements. Each subject is declared by one
+ * experiment.
  */
 public enum Subject {
   /** Append latency on the links of the run. */

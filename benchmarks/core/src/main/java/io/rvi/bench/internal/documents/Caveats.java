@@ -24,14 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Describes the caveats that apply to figures in addition to their own marks.
- */
+/** Describes the caveats that apply to figures in addition to their own marks. */
 public record Caveats(ReportData data) {
 
-  /**
-   * Explanations of the marks whose names are not self-explanatory.
-   */
+  /** Explanations of the marks whose names are not self-explanatory. */
   public static final Map<Mark, String> MARKS =
       Map.of(
           Mark.SENDER_LATE,
@@ -65,7 +61,9 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Returns why timed figures must not be cited because of their warm-up, if there is a reason. Either the JVMs were cold, or the run used rules version 1, which did not check for a steady state.
+   * Returns why timed figures must not be cited because of their warm-up, if there is a reason.
+   * Either the JVMs were cold, or the run used rules version 1, which did not check for a steady
+   * state.
    */
   private Optional<Uncitable> cold() {
     if (data.qualifiers().coldJvms()) {
@@ -98,7 +96,8 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Whether a figure was measured with all nodes in one JVM. The cell's topology does not always show this: with {@code latencyInOneJvm}, a cell keeps the topology that its other trials use.
+   * Whether a figure was measured with all nodes in one JVM. The cell's topology does not always
+   * show this: with {@code latencyInOneJvm}, a cell keeps the topology that its other trials use.
    */
   private boolean ranInOneJvm(CitedFigure figure) {
     Basis basis = data.meanings().basis(figure);
@@ -111,7 +110,8 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Returns the caveats of these figures as short phrases, for the sentence that states the figures.
+   * Returns the caveats of these figures as short phrases, for the sentence that states the
+   * figures.
    */
   public List<String> of(List<CitedFigure> figures) {
     Set<String> words = new LinkedHashSet<>();
@@ -135,9 +135,7 @@ public record Caveats(ReportData data) {
         .toList();
   }
 
-  /**
-   * Returns the violated guarantees. A violation makes a run DEGRADED, not INVALID.
-   */
+  /** Returns the violated guarantees. A violation makes a run DEGRADED, not INVALID. */
   private Stream<Problem> violations() {
     return data.meanings().problems().stream()
         .filter(problem -> problem.severity() == Severity.UNSAFE);
@@ -148,7 +146,8 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Whether the run is invalid or violated a guarantee, so that its status must be read before its findings.
+   * Whether the run is invalid or violated a guarantee, so that its status must be read before its
+   * findings.
    */
   public boolean isGrave() {
     return isInvalid() || violations().findAny().isPresent();

@@ -46,9 +46,7 @@ public final class Column<R> {
                 : Objects.toString(value.of(row), "-");
   }
 
-  /**
-   * Also writes this column to the CSV file, under the given name.
-   */
+  /** Also writes this column to the CSV file, under the given name. */
   public Column<R> csv(String name) {
     csvName = name;
     return this;
@@ -75,25 +73,22 @@ public final class Column<R> {
                 .map(number -> Figure.of(number.doubleValue(), unit, 1)));
   }
 
-  /**
-   * Makes this column citable as the given figure, in the rows that have one.
-   */
+  /** Makes this column citable as the given figure, in the rows that have one. */
   public Column<R> citeAs(String name, Function<R, Optional<Figure>> cited) {
     metric = name;
     figure = cited;
     return number();
   }
 
-  /**
-   * Sets the sentence that says what this column's figures are. Every citable column needs one.
-   */
+  /** Sets the sentence that says what this column's figures are. Every citable column needs one. */
   public Column<R> means(String sentence) {
     meaning = sentence;
     return this;
   }
 
   /**
-   * Adjusts the row's measurement for this column, whose figures were measured differently from the rest of the row.
+   * Adjusts the row's measurement for this column, whose figures were measured differently from the
+   * rest of the row.
    */
   public Column<R> measured(BiFunction<R, Measurement, Measurement> change) {
     refine = change;
@@ -101,56 +96,45 @@ public final class Column<R> {
   }
 
   /**
-   * Declares that this column's figures are stalls. The predicate selects the rows in which the stall equals the gap in writes without a fault.
+   * Declares that this column's figures are stalls. The predicate selects the rows in which the
+   * stall equals the gap in writes without a fault.
    */
   public Column<R> likeControlIf(Predicate<R> isLike) {
     isLikeControl = isLike;
     return this;
   }
 
-  /**
-   * Displays this column's citable figure together with its interval.
-   */
+  /** Displays this column's citable figure together with its interval. */
   public Column<R> withInterval() {
     showsInterval = true;
     return this;
   }
 
-  /**
-   * Declares that this column's figures are totals over all of the row's trials.
-   */
+  /** Declares that this column's figures are totals over all of the row's trials. */
   public Column<R> total() {
     isTotal = true;
     return this;
   }
 
-  /**
-   * Declares that this column's figures follow from theory or from a setting.
-   */
+  /** Declares that this column's figures follow from theory or from a setting. */
   public Column<R> theory() {
     isTheory = true;
     return this;
   }
 
-  /**
-   * Links this column to figures that are stored elsewhere.
-   */
+  /** Links this column to figures that are stored elsewhere. */
   public Column<R> links(Function<R, List<CitedFigure>> figures) {
     links = figures;
     return number();
   }
 
-  /**
-   * Aligns this column to the right.
-   */
+  /** Aligns this column to the right. */
   public Column<R> number() {
     isNumber = true;
     return this;
   }
 
-  /**
-   * Omits this column in a terminal.
-   */
+  /** Omits this column in a terminal. */
   public Column<R> wide() {
     isWide = true;
     return this;

@@ -79,7 +79,8 @@ public final class Columns<R> {
   }
 
   /**
-   * Returns the citable figures with their meanings. {@code how} must create a new measurement on each call.
+   * Returns the citable figures with their meanings. {@code how} must create a new measurement on
+   * each call.
    */
   public List<DescribedFigure> described(List<R> rows, Function<R, Measurement> how) {
     List<DescribedFigure> described = new ArrayList<>();

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 public record ConditionsText(ReportData data) {
 
   /**
-   * Returns "all nodes in one JVM" if the latency experiment's nodes shared the client's JVM, and otherwise an empty string.
+   * Returns "all nodes in one JVM" if the latency experiment's nodes shared the client's JVM, and
+   * otherwise an empty string.
    */
   public String oneJvm() {
     return data.conditions().value("latencyInOneJvm").equals(Optional.of("true"))
@@ -39,7 +40,8 @@ public record ConditionsText(ReportData data) {
   }
 
   /**
-   * Describes the workload, such as {@code 12 partitions, 2 producers}. It is empty for one partition, one producer and no consumer.
+   * Describes the workload, such as {@code 12 partitions, 2 producers}. It is empty for one
+   * partition, one producer and no consumer.
    */
   public String workload() {
     return Layouts.inWords(
@@ -66,7 +68,8 @@ public record ConditionsText(ReportData data) {
   }
 
   /**
-   * Describes the detection time in effect on each backend, such as {@code failure detection 600ms}. It may be empty.
+   * Describes the detection time in effect on each backend, such as {@code failure detection
+   * 600ms}. It may be empty.
    */
   public String detection() {
     return data.parity().stream()
@@ -116,7 +119,8 @@ public record ConditionsText(ReportData data) {
   }
 
   /**
-   * Describes {@code min.insync.replicas} for these cells. If it varies, the text gives the value 1, which labels and cell names may omit.
+   * Describes {@code min.insync.replicas} for these cells. If it varies, the text gives the value
+   * 1, which labels and cell names may omit.
    */
   private String minInSync(List<Row> rows) {
     List<Integer> values =
@@ -191,7 +195,8 @@ public record ConditionsText(ReportData data) {
   }
 
   /**
-   * Says which figures are pooled, such as {@code "p98 and p99: pooled over 6600 operations. "}. It is empty if none is.
+   * Says which figures are pooled, such as {@code "p98 and p99: pooled over 6600 operations. "}. It
+   * is empty if none is.
    */
   private String pooling(List<CitedFigure> figures) {
     Stream<String> names =

@@ -29,14 +29,16 @@ public interface ExperimentReport {
   }
 
   /**
-   * Like {@link #figures}, but returns the figures of the decision table, which are stored in {@code derived/figures.*}.
+   * Like {@link #figures}, but returns the figures of the decision table, which are stored in
+   * {@code derived/figures.*}.
    */
   default List<DescribedFigure> headlineFigures(RunData run) {
     return List.of();
   }
 
   /**
-   * Describes in words what distinguishes figures of the same metric and cell, for the figures whose ids abbreviate that difference.
+   * Describes in words what distinguishes figures of the same metric and cell, for the figures
+   * whose ids abbreviate that difference.
    */
   default Map<FigureId, String> variants(RunData run) {
     return Map.of();
@@ -51,14 +53,18 @@ public interface ExperimentReport {
   default void check(RunData run, RawCheck check) {}
 
   /**
-   * Returns regular expressions for the paths of the files that a figure is derived from, or none for another experiment's figure. The cell's files that are named after the experiment need not be listed.
+   * Returns regular expressions for the paths of the files that a figure is derived from, or none
+   * for another experiment's figure. The cell's files that are named after the experiment need not
+   * be listed.
    */
   default List<String> sources(FigureId id) {
     return List.of();
   }
 
   /**
-   * Describes how {@code export} reads one of this experiment's files of operations, whose name is given without the extension. Returns empty for another experiment's file, and for a single-producer load without a warm-up, which is exported whole.
+   * Describes how {@code export} reads one of this experiment's files of operations, whose name is
+   * given without the extension. Returns empty for another experiment's file, and for a
+   * single-producer load without a warm-up, which is exported whole.
    */
   default Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
     return Optional.empty();
@@ -73,7 +79,8 @@ public interface ExperimentReport {
   default void addJson(RunData run, ObjectNode root) {}
 
   /**
-   * Returns extra blocks for the first screen. The figures on that screen are selected by the table of metrics instead.
+   * Returns extra blocks for the first screen. The figures on that screen are selected by the table
+   * of metrics instead.
    */
   default List<Block> summary(ReportData data) {
     return List.of();

@@ -36,9 +36,7 @@ public record ParityRow(
         row.path("inherent").asBoolean(false));
   }
 
-  /**
-   * Lists each backend's value, such as {@code isr 1, raft 8}.
-   */
+  /** Lists each backend's value, such as {@code isr 1, raft 8}. */
   public String values() {
     return byBackend.entrySet().stream()
         .map(one -> one.getKey() + " " + one.getValue())
@@ -58,7 +56,8 @@ public record ParityRow(
   }
 
   /**
-   * For the implementation row, returns the description that each backend gives of itself, if it gives one. For any other row, returns an empty map.
+   * For the implementation row, returns the description that each backend gives of itself, if it
+   * gives one. For any other row, returns an empty map.
    */
   public SortedMap<String, String> implementations() {
     SortedMap<String, String> stated = new TreeMap<>();
@@ -71,9 +70,7 @@ public record ParityRow(
     return stated;
   }
 
-  /**
-   * The text that shows this row's values in the parity table.
-   */
+  /** The text that shows this row's values in the parity table. */
   public String text() {
     return implementations().isEmpty()
         ? values()
@@ -82,9 +79,7 @@ public record ParityRow(
             .collect(Collectors.joining(" "));
   }
 
-  /**
-   * Whether the values differ only because a product cannot follow the shared settings.
-   */
+  /** Whether the values differ only because a product cannot follow the shared settings. */
   public boolean isProductsLimit() {
     return !isEqual
         && isInherent
@@ -108,7 +103,9 @@ public record ParityRow(
   }
 
   /**
-   * Whether a run's backends differ in an item in which they could be equal. Callers of the released entry points pass no bundle, so the answer then comes from the plan's list of differences.
+   * Whether a run's backends differ in an item in which they could be equal. Callers of the
+   * released entry points pass no bundle, so the answer then comes from the plan's list of
+   * differences.
    */
   public static boolean isAllowedToDiffer(RunData run, String key) {
     return run.read(Conditions.PARITY_PATH, JsonNode.class)

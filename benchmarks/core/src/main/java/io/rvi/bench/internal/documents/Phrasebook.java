@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.ServiceLoader;
 
 /**
- * The words for settings, and the experiments that each affects. The experiments module provides the implementation. A key without a phrase is stated as {@code key=value}.
+ * The words for settings, and the experiments that each affects. The experiments module provides
+ * the implementation. A key without a phrase is stated as {@code key=value}.
  */
 public interface Phrasebook {
   /** When a setting is stated. */
@@ -14,12 +15,11 @@ public interface Phrasebook {
      * The setting is always stated, because the experiment's figures are meaningless without it.
      */
     ALWAYS,
-    /**
-     * The setting is stated if a preset or the user set it.
-     */
+    /** The setting is stated if a preset or the user set it. */
     SET,
     /**
-     * The setting is stated only if the user set it. It is part of the method, so every preset has a value for it.
+     * The setting is stated only if the user set it. It is part of the method, so every preset has
+     * a value for it.
      */
     SET_BY_USER
   }
@@ -42,9 +42,7 @@ public interface Phrasebook {
   /** The experiments whose loads follow {@code latencyInOneJvm}. */
   List<String> inOneJvm();
 
-  /**
-   * Loads the implementation that is listed in {@code META-INF/services}.
-   */
+  /** Loads the implementation that is listed in {@code META-INF/services}. */
   static Phrasebook registered() {
     return ServiceLoader.load(Phrasebook.class, Phrasebook.class.getClassLoader())
         .findFirst()

@@ -50,7 +50,8 @@ public final class RatioTable {
   }
 
   /**
-   * Adds a ratio if at least one repetition measured both terms together. {@code how} receives the number of such repetitions.
+   * Adds a ratio if at least one repetition measured both terms together. {@code how} receives the
+   * number of such repetitions.
    */
   public void add(
       Terms terms, List<Series> over, List<Series> under, IntFunction<Measurement> how) {
@@ -66,9 +67,7 @@ public final class RatioTable {
         .toList();
   }
 
-  /**
-   * Returns one section with the table, or no section if there is no ratio.
-   */
+  /** Returns one section with the table, or no section if there is no ratio. */
   public List<Section> sections(String title, String finding) {
     boolean isWithinRun = rows.stream().anyMatch(row -> row.ratio().isWithinRun());
     Columns<Row> c = new Columns<>();

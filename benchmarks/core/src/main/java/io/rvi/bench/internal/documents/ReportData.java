@@ -107,7 +107,8 @@ public record ReportData(
   }
 
   /**
-   * Returns a copy with the plan's notes and the products' versions, parsed from the text of {@link #BACKENDS_PATH}.
+   * Returns a copy with the plan's notes and the products' versions, parsed from the text of {@link
+   * #BACKENDS_PATH}.
    */
   public ReportData withBackends(String text) {
     JsonNode root = Json.parse(text);
@@ -127,7 +128,8 @@ public record ReportData(
   }
 
   /**
-   * Returns a copy with the settings that were not honoured, parsed from the text of {@link Deviations#PATH}.
+   * Returns a copy with the settings that were not honoured, parsed from the text of {@link
+   * Deviations#PATH}.
    */
   public ReportData withDeviations(String text) {
     List<String> lines = new ArrayList<>(RunFiles.read(text, Deviations.class).lines());
@@ -135,9 +137,7 @@ public record ReportData(
     return with(book, conditions, lines);
   }
 
-  /**
-   * Returns a copy with the descriptions from {@link ExperimentReport#variants}.
-   */
+  /** Returns a copy with the descriptions from {@link ExperimentReport#variants}. */
   public ReportData withVariants(Map<FigureId, String> words) {
     return with(book.withVariants(words), conditions, notes);
   }
@@ -185,7 +185,8 @@ public record ReportData(
   }
 
   /**
-   * Names the backends' servers that hold no records, such as {@code ZooKeeper and controllers}. It is empty if there are none.
+   * Names the backends' servers that hold no records, such as {@code ZooKeeper and controllers}. It
+   * is empty if there are none.
    */
   public String services() {
     return Sentence.names(
@@ -199,7 +200,8 @@ public record ReportData(
   }
 
   /**
-   * Describes a row's min ISR, such as {@code min ISR 2}. It is empty for a backend without that setting.
+   * Describes a row's min ISR, such as {@code min ISR 2}. It is empty for a backend without that
+   * setting.
    */
   public String minIsr(Row row) {
     int least = CellName.of(row).minInSync();

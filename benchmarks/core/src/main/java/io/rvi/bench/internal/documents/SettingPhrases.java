@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  */
 public final class SettingPhrases {
   /**
-   * The keys that select what is measured and how often. They need no phrase, because the table's rows, columns and sample sizes show them.
+   * The keys that select what is measured and how often. They need no phrase, because the table's
+   * rows, columns and sample sizes show them.
    */
   private static final Set<String> IN_TABLE =
       Set.of(
@@ -57,7 +58,8 @@ public final class SettingPhrases {
           "distanceMatchedWindows");
 
   /**
-   * The keys for which the conditions state the effective value, which can differ from the configured one.
+   * The keys for which the conditions state the effective value, which can differ from the
+   * configured one.
    */
   private static final Set<String> AS_IN_EFFECT =
       Set.of(
@@ -74,13 +76,16 @@ public final class SettingPhrases {
           "allow");
 
   /**
-   * The keys that do not affect the figures themselves. A preset only sets other keys, and {@code jmh} adds a separate result. The rest are paths; the conditions describe the disk and the backends instead.
+   * The keys that do not affect the figures themselves. A preset only sets other keys, and {@code
+   * jmh} adds a separate result. The rest are paths; the conditions describe the disk and the
+   * backends instead.
    */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("preset", "jmh", "backendPath", "output", "work");
 
   /**
-   * The prefix of JMH's parameters and options. They need no phrase, because the notes of a JMH table name them.
+   * The prefix of JMH's parameters and options. They need no phrase, because the notes of a JMH
+   * table name them.
    */
   private static final String JMH_PREFIX = "jmh.";
 
@@ -118,7 +123,8 @@ public final class SettingPhrases {
   }
 
   /**
-   * The keys that were set for one backend. Min ISR is omitted, because the backend's column heading shows it.
+   * The keys that were set for one backend. Min ISR is omitted, because the backend's column
+   * heading shows it.
    */
   public List<String> of(String backend) {
     String prefix = backend + ".";
@@ -157,7 +163,8 @@ public final class SettingPhrases {
   }
 
   /**
-   * Whether the run included any of these experiments; an empty list means all. A run on existing clusters selects no experiments, so the result is then always true.
+   * Whether the run included any of these experiments; an empty list means all. A run on existing
+   * clusters selects no experiments, so the result is then always true.
    */
   private boolean ran(List<String> experiments) {
     return experiments.isEmpty()

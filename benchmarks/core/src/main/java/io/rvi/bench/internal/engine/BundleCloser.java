@@ -50,7 +50,8 @@ public final class BundleCloser {
   }
 
   /**
-   * Stores the findings, seals the bundle and returns its digest. Call this before judging the run, because judging may throw.
+   * Stores the findings, seals the bundle and returns its digest. Call this before judging the run,
+   * because judging may throw.
    */
   public static String seal(BundleWriter writer, RunData run) throws IOException {
     writer.add(Section.RAW, "findings.json", RunFiles.writeCompact(run.findings()));
@@ -89,7 +90,8 @@ public final class BundleCloser {
   }
 
   /**
-   * Refreshes the index of bundles. A damaged index only causes a note, because it must not hide the results of a finished run.
+   * Refreshes the index of bundles. A damaged index only causes a note, because it must not hide
+   * the results of a finished run.
    */
   public static void updateIndex(Path output, Consumer<String> notes) throws BundleException {
     try {

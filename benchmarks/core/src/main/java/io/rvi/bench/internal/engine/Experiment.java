@@ -23,9 +23,7 @@ import java.util.function.Function;
  * returns nothing if the experiment was not part of it.
  */
 public interface Experiment extends Registration {
-  /**
-   * The experiment's name in the key {@code experiment}.
-   */
+  /** The experiment's name in the key {@code experiment}. */
   default String name() {
     return analysis().name();
   }
@@ -36,7 +34,8 @@ public interface Experiment extends Registration {
   String summary();
 
   /**
-   * Whether the key {@code experiment} selects this experiment. If not, its own keys turn it on, and {@link #plan} is always called.
+   * Whether the key {@code experiment} selects this experiment. If not, its own keys turn it on,
+   * and {@link #plan} is always called.
    */
   default boolean isSelectable() {
     return true;
@@ -58,7 +57,8 @@ public interface Experiment extends Registration {
   }
 
   /**
-   * Whether the experiment can run on remote hosts. It cannot if its trials need every node on the harness's own machine.
+   * Whether the experiment can run on remote hosts. It cannot if its trials need every node on the
+   * harness's own machine.
    */
   default boolean runsOnHosts() {
     return true;
@@ -70,14 +70,16 @@ public interface Experiment extends Registration {
   }
 
   /**
-   * The number of coordinators (ZooKeeper servers or controllers) in each cluster, for backends that have any.
+   * The number of coordinators (ZooKeeper servers or controllers) in each cluster, for backends
+   * that have any.
    */
   default int coordinators() {
     return 1;
   }
 
   /**
-   * The number of coordinators in one trial. Only the hosts that run a node or a coordinator are contacted.
+   * The number of coordinators in one trial. Only the hosts that run a node or a coordinator are
+   * contacted.
    */
   default int coordinators(Trial trial) {
     return coordinators();
@@ -99,7 +101,8 @@ public interface Experiment extends Registration {
   }
 
   /**
-   * The class names of the JMH benchmarks that need the same support from a backend as this experiment.
+   * The class names of the JMH benchmarks that need the same support from a backend as this
+   * experiment.
    */
   default Set<String> benchmarks() {
     return Set.of();
@@ -124,9 +127,7 @@ public interface Experiment extends Registration {
   /** Adds its trials. A new experiment calls {@link PlanDraft#trial}. */
   void plan(PlanDraft draft);
 
-  /**
-   * Returns this experiment's task in a step, or empty if it has none.
-   */
+  /** Returns this experiment's task in a step, or empty if it has none. */
   default Optional<Task> task(Plan plan, Step step) {
     return Optional.empty();
   }

@@ -17,9 +17,7 @@ public final class Experiments {
 
   private Experiments() {}
 
-  /**
-   * All experiments, in registration order.
-   */
+  /** All experiments, in registration order. */
   public static List<Experiment> all() {
     return ALL;
   }

@@ -22,7 +22,8 @@ public final class HostRoles {
   private final int listed;
 
   /**
-   * Maps a host's index and a kind of coordinator to the clusters for which that host runs such a coordinator.
+   * Maps a host's index and a kind of coordinator to the clusters for which that host runs such a
+   * coordinator.
    */
   private final Map<Integer, Map<String, Set<String>>> coordinators = new TreeMap<>();
 
@@ -58,7 +59,8 @@ public final class HostRoles {
   }
 
   /**
-   * Returns the number of hosts that run a process. These are the first hosts of the list, and dropping the others does not change the placement.
+   * Returns the number of hosts that run a process. These are the first hosts of the list, and
+   * dropping the others does not change the placement.
    */
   public int used() {
     return Math.min(
@@ -66,7 +68,8 @@ public final class HostRoles {
   }
 
   /**
-   * Returns the number of hosts that JMH benchmarks need. Each benchmark belongs to one of the given experiments, or to none.
+   * Returns the number of hosts that JMH benchmarks need. Each benchmark belongs to one of the
+   * given experiments, or to none.
    */
   public static int used(
       Collection<String> backends, int replicas, Collection<String> experiments) {
@@ -85,9 +88,7 @@ public final class HostRoles {
     return replicas + (hasCoordinators ? most : 0);
   }
 
-  /**
-   * Describes the roles of one host, such as {@code node 2; ZooKeeper of isr-n1}.
-   */
+  /** Describes the roles of one host, such as {@code node 2; ZooKeeper of isr-n1}. */
   public String of(int index) {
     List<String> roles =
         new ArrayList<>(index < nodes ? List.of("node " + (index + 1)) : List.of());

@@ -7,12 +7,16 @@ import io.rvi.spi.Settings;
 import java.util.Locale;
 
 /**
- * Estimates the heap that a backend needs during a load if it keeps the index of its log on the heap.
- * <p>{@code doctor}, {@code run} and {@code plan} warn if the log would outgrow the disk, or if its entries would take over two thirds of the heap.
+ * Estimates the heap that a backend needs during a load if it keeps the index of its log on the
+ * heap.
+ *
+ * <p>{@code doctor}, {@code run} and {@code plan} warn if the log would outgrow the disk, or if its
+ * entries would take over two thirds of the heap.
  */
 public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings settings) {
   /**
-   * The approximate batch rate that one client reaches for one partition on two cores. Higher append rates make the batches larger instead.
+   * The approximate batch rate that one client reaches for one partition on two cores. Higher
+   * append rates make the batches larger instead.
    */
   public static final double BATCHES_PER_SECOND_MAX = 1_000;
 
@@ -25,7 +29,8 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
   }
 
   /**
-   * Returns the warning that the load does not fit in the heap. It offers {@code remedy} as an alternative to lowering the load.
+   * Returns the warning that the load does not fit in the heap. It offers {@code remedy} as an
+   * alternative to lowering the load.
    */
   public String warning(String remedy) {
     return String.format(

@@ -55,7 +55,8 @@ public final class PlanDraft {
   private String experiment = "";
 
   /**
-   * The number of rounds. Each third of a measurement needs at least one, because the medians of the thirds are compared to detect drift.
+   * The number of rounds. Each third of a measurement needs at least one, because the medians of
+   * the thirds are compared to detect drift.
    */
   private int rounds = 3;
 
@@ -116,9 +117,7 @@ public final class PlanDraft {
     return why.isPresent();
   }
 
-  /**
-   * Whether a backend must skip some work because it lacks a feature; if so, the user is told.
-   */
+  /** Whether a backend must skip some work because it lacks a feature; if so, the user is told. */
   public boolean skips(String backend, String work, Feature needed) {
     return skips(backend, work, support -> support.lacks(needed));
   }
@@ -157,15 +156,14 @@ public final class PlanDraft {
   }
 
   /**
-   * Returns the {@link #cells}, each followed by its variants with other min ISR values (see {@link #designs(Cell)}).
+   * Returns the {@link #cells}, each followed by its variants with other min ISR values (see {@link
+   * #designs(Cell)}).
    */
   public List<Cell> designs(List<Integer> counts, Flush flush) {
     return designs(config.grid().backends(), counts, flush);
   }
 
-  /**
-   * Like {@link #designs(List, Flush)}, but only for the given backends.
-   */
+  /** Like {@link #designs(List, Flush)}, but only for the given backends. */
   public List<Cell> designs(List<String> backends, List<Integer> counts, Flush flush) {
     return atEverySize(
         configuredCells(backends, counts, flush).stream()
@@ -194,7 +192,8 @@ public final class PlanDraft {
   }
 
   /**
-   * Returns the configured cell, followed by a variant for each other min ISR value that the key {@code minInSync} gives it.
+   * Returns the configured cell, followed by a variant for each other min ISR value that the key
+   * {@code minInSync} gives it.
    */
   public List<Cell> designs(Cell configured) {
     Map<String, Cell> byName = new LinkedHashMap<>(Map.of(configured.name(), configured));
@@ -209,9 +208,7 @@ public final class PlanDraft {
     return values.isEmpty() ? List.of(cell(point, Map.of())) : atMinInSync(point, values);
   }
 
-  /**
-   * Returns the backend's min ISR values if several are listed, and otherwise an empty list.
-   */
+  /** Returns the backend's min ISR values if several are listed, and otherwise an empty list. */
   private List<Integer> sweep(String backend) {
     return config.assignments().stream()
         .filter(one -> one.key().equals(backend + "." + Cell.MIN_IN_SYNC))
@@ -228,7 +225,8 @@ public final class PlanDraft {
   }
 
   /**
-   * Returns one cell for each value in the key {@code minInSync} or in the backend's own min ISR list. If that key does not apply, returns the {@link #swept} cells.
+   * Returns one cell for each value in the key {@code minInSync} or in the backend's own min ISR
+   * list. If that key does not apply, returns the {@link #swept} cells.
    */
   public List<Cell> variants(Grid.Point point) {
     Set<Integer> values = new TreeSet<>(config.experiments().minInSyncAt(point.replicas()));
@@ -331,7 +329,8 @@ public final class PlanDraft {
   }
 
   /**
-   * Plans load tests for the grid. {@code which} receives the grid's final cells and selects the ones to load, or returns empty to load all.
+   * Plans load tests for the grid. {@code which} receives the grid's final cells and selects the
+   * ones to load, or returns empty to load all.
    */
   public void load(int inRounds, Function<List<Cell>, Optional<LoadScope>> which) {
     rounds = inRounds;
@@ -376,7 +375,8 @@ public final class PlanDraft {
   }
 
   /**
-   * Rejects the plan if a backend that the user named has no cell. A backend that only a preset named may be left out with a note.
+   * Rejects the plan if a backend that the user named has no cell. A backend that only a preset
+   * named may be left out with a note.
    */
   private void requireNamedBackends(List<Cell> cells) {
     if (cells.isEmpty() || !config.origin(RunKeys.BACKEND).isUsers()) {
@@ -395,7 +395,8 @@ public final class PlanDraft {
   }
 
   /**
-   * Tells the user about each experiment that measures a backend at only one min ISR value, although several were listed.
+   * Tells the user about each experiment that measures a backend at only one min ISR value,
+   * although several were listed.
    */
   private void noteUnswept(List<Trial> ordered) {
     for (List<Trial> own : Groups.by(ordered, Trial::experiment)) {
@@ -418,7 +419,8 @@ public final class PlanDraft {
   }
 
   /**
-   * Orders the trials. Early trials without a step come first, then the trials of the steps (early steps first), and then the remaining trials.
+   * Orders the trials. Early trials without a step come first, then the trials of the steps (early
+   * steps first), and then the remaining trials.
    */
   private List<Trial> inOrder(Plan plan) {
     List<Trial> early = new ArrayList<>();
@@ -441,7 +443,8 @@ public final class PlanDraft {
   }
 
   /**
-   * How cells are warmed up and loaded in an experiment that measures its own load for the given time.
+   * How cells are warmed up and loaded in an experiment that measures its own load for the given
+   * time.
    */
   public Shape shape(Duration measured) {
     LoadShape load = config.load();

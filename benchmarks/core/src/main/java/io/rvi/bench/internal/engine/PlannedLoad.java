@@ -10,9 +10,7 @@ import java.util.List;
  * @param keys the keys that determine the phases, as text for the advice in a warning
  */
 public record PlannedLoad(List<Cell> cells, List<Phase> phases, boolean isEmbedded, String keys) {
-  /**
-   * A period with a constant rate.
-   */
+  /** A period with a constant rate. */
   public record Phase(double ratePerSecond, double seconds) {}
 
   /** The backend of its cells. */

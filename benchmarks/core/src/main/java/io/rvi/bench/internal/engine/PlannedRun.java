@@ -90,7 +90,8 @@ public record PlannedRun(
   }
 
   /**
-   * Returns the conditions that apply to all figures but are not stored in the plan. The caller may add to the list.
+   * Returns the conditions that apply to all figures but are not stored in the plan. The caller may
+   * add to the list.
    */
   public List<String> circumstances() {
     List<String> all = new ArrayList<>(deviations().labels(cell -> true));
@@ -101,7 +102,8 @@ public record PlannedRun(
   }
 
   /**
-   * Returns the settings that the run does not honour, and the changes to guarantees that the cells' names do not show.
+   * Returns the settings that the run does not honour, and the changes to guarantees that the
+   * cells' names do not show.
    */
   public Deviations deviations() {
     Set<Deviations.ChangedGuarantee> changes = new LinkedHashSet<>();
@@ -122,7 +124,9 @@ public record PlannedRun(
   }
 
   /**
-   * Removes private details from JSON that goes into the bundle. A file path in a backend setting is reduced to the file's name, the address of an external ZooKeeper is replaced, and secrets are hidden.
+   * Removes private details from JSON that goes into the bundle. A file path in a backend setting
+   * is reduced to the file's name, the address of an external ZooKeeper is replaced, and secrets
+   * are hidden.
    */
   public String withoutDirectories(String json) {
     String text =
@@ -170,9 +174,7 @@ public record PlannedRun(
     return times(trials, 1);
   }
 
-  /**
-   * The likely time of each kind of trial in this run, given its JIT thresholds.
-   */
+  /** The likely time of each kind of trial in this run, given its JIT thresholds. */
   public Map<String, Duration> times() {
     return times(trials, config.thresholdScaling());
   }

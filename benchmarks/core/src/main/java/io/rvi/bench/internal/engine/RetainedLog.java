@@ -10,7 +10,8 @@ import java.util.function.DoubleUnaryOperator;
 /** Estimates how much of a load one replica of a topic holds at once. */
 public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   /**
-   * The extra bytes that a replica holds because retention deletes only whole segments. A Raft node's segments add up to this size with the default heap.
+   * The extra bytes that a replica holds because retention deletes only whole segments. A Raft
+   * node's segments add up to this size with the default heap.
    */
   private static final double SEGMENT_BYTES = 16 << 20;
 
@@ -49,7 +50,8 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   }
 
   /**
-   * Returns the advice to set or lower the retention limit, which precedes other advice. It is empty if the backend has no retention.
+   * Returns the advice to set or lower the retention limit, which precedes other advice. It is
+   * empty if the backend has no retention.
    */
   public String remedy() {
     return policy()

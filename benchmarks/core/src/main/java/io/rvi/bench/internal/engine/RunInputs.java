@@ -39,7 +39,8 @@ public final class RunInputs {
   private RunInputs() {}
 
   /**
-   * Writes the configuration and environment. {@code file} is the configuration file, or null if there was none.
+   * Writes the configuration and environment. {@code file} is the configuration file, or null if
+   * there was none.
    */
   public static void write(
       BundleWriter writer,
@@ -127,7 +128,8 @@ public final class RunInputs {
   }
 
   /**
-   * Returns the SHA-256 of a file or directory. For a directory, it is the hash of its sorted {@code sha256sum} listing.
+   * Returns the SHA-256 of a file or directory. For a directory, it is the hash of its sorted
+   * {@code sha256sum} listing.
    */
   private static String hash(Path entry) throws IOException {
     if (!Files.isDirectory(entry)) {

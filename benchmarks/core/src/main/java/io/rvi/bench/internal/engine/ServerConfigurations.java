@@ -21,9 +21,7 @@ public final class ServerConfigurations {
   private final int earlier;
   private final Set<ClusterSpec> seen = new HashSet<>();
 
-  /**
-   * A recorder for one bundle. A resumed run continues the numbering of the existing files.
-   */
+  /** A recorder for one bundle. A resumed run continues the numbering of the existing files. */
   public ServerConfigurations(BundleWriter writer, PlannedRun run) throws BundleException {
     this.earlier = Bundle.open(writer.directory()).files("config/servers-").size();
     this.run = run;
@@ -31,7 +29,8 @@ public final class ServerConfigurations {
   }
 
   /**
-   * Records a cluster's configuration, unless a cluster with the same spec was already recorded. Such clusters differ only in their ports.
+   * Records a cluster's configuration, unless a cluster with the same spec was already recorded.
+   * Such clusters differ only in their ports.
    */
   public synchronized void add(Cluster cluster) {
     ClusterSpec spec = cluster.spec();

@@ -6,16 +6,15 @@ import java.time.Duration;
 /**
  * One unit of an experiment's work.
  *
- * @param size the amount of work as {@code rvi plan} shows it, such as {@code 12 events}; may be empty
+ * @param size the amount of work as {@code rvi plan} shows it, such as {@code 12 events}; may be
+ *     empty
  * @param seconds the likely duration on an idle two-core machine
  * @param scalableSeconds the part of that duration that becomes shorter with lower JIT thresholds
  * @param isEarly whether it needs no warm-up, and so runs before the loads
  */
 public record Task(
     String size, double seconds, double scalableSeconds, boolean isEarly, Work work) {
-  /**
-   * Creates a task that does not run early.
-   */
+  /** Creates a task that does not run early. */
   public Task(String size, double seconds, double scalableSeconds, Work work) {
     this(size, seconds, scalableSeconds, false, work);
   }
@@ -31,7 +30,8 @@ public record Task(
   }
 
   /**
-   * Returns the likely duration with scaled JIT thresholds. Compilation itself takes as long as before, so a quarter of the thresholds only halves a warm-up.
+   * Returns the likely duration with scaled JIT thresholds. Compilation itself takes as long as
+   * before, so a quarter of the thresholds only halves a warm-up.
    */
   Duration likely(double thresholdScaling) {
     double saved = scalableSeconds * (1 - Math.sqrt(thresholdScaling));

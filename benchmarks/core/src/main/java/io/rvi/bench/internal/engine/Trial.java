@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cells the cells that it measures, or that it is the baseline of; at least one
  * @param fork the repetition, from 0
- * @param position the index that determines the trial's seed; it does not change when trials are reordered
+ * @param position the index that determines the trial's seed; it does not change when trials are
+ *     reordered
  * @param step its entry in {@code Plan.steps}; null if it has none
  */
 public record Trial(
@@ -36,7 +37,8 @@ public record Trial(
   }
 
   /**
-   * Returns the trials of a step. There is usually one, but in a plan without rounds a step has both a load trial and a crash trial.
+   * Returns the trials of a step. There is usually one, but in a plan without rounds a step has
+   * both a load trial and a crash trial.
    */
   public static List<Trial> of(Plan plan, Step step, int position) {
     List<Trial> trials = new ArrayList<>();
@@ -57,9 +59,7 @@ public record Trial(
     return trials;
   }
 
-  /**
-   * The trial's name in progress lines.
-   */
+  /** The trial's name in progress lines. */
   public String name() {
     if (step instanceof Step.CellStep && cells.size() > 1) {
       return "crashes";

@@ -61,9 +61,7 @@ public final class UnequalSettings {
     return key.equals(RetentionPolicy.BYTES_KEY) || key.equals(RetentionPolicy.AGE_KEY);
   }
 
-  /**
-   * Normalizes a value, so that equal values have the same text.
-   */
+  /** Normalizes a value, so that equal values have the same text. */
   private static <T> String spelling(Setting<T> setting, String text) {
     return setting.type().writer().apply(setting.parse(text));
   }

@@ -19,7 +19,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits each latency into the baseline, which is the cost of the acknowledgement rule, and the overhead that the implementation adds. Bundles whose baseline had only one append in flight have no rows.
+ * Splits each latency into the baseline, which is the cost of the acknowledgement rule, and the
+ * overhead that the implementation adds. Bundles whose baseline had only one append in flight have
+ * no rows.
  *
  * @param failures one line per baseline run that failed
  */

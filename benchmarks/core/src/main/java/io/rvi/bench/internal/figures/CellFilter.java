@@ -31,7 +31,8 @@ public final class CellFilter {
   }
 
   /**
-   * The cells that a step measures. For a baseline step, these are the cells that share the baseline.
+   * The cells that a step measures. For a baseline step, these are the cells that share the
+   * baseline.
    */
   public static List<Cell> cells(Plan plan, Step step) {
     if (step instanceof Step.FloorStep baseline) {
@@ -67,9 +68,7 @@ public final class CellFilter {
     return cells(plan).anyMatch(cell -> cell.topology().isRemote());
   }
 
-  /**
-   * Returns the plan restricted to the cells that match {@code keep}.
-   */
+  /** Returns the plan restricted to the cells that match {@code keep}. */
   public static Plan plan(Plan plan, Predicate<Cell> keep) {
     OutagePlan o = plan.outages();
     DurabilityPlan d = plan.durability();
@@ -130,7 +129,8 @@ public final class CellFilter {
   }
 
   /**
-   * Returns one part, such as the load, from each repetition of a cell. Repetitions without that part are skipped.
+   * Returns one part, such as the load, from each repetition of a cell. Repetitions without that
+   * part are skipped.
    */
   public static <T> List<T> found(
       Findings all, Cell cell, Function<CellFinding, @Nullable T> part) {

@@ -15,7 +15,9 @@ public final class CrashCounts {
   private CrashCounts() {}
 
   /**
-   * Returns the lowest count of crashes survived, because a failure that is survived only sometimes is not tolerated. An undecided repetition might have had a lower count. If there is one, the result is therefore undecided too, unless another count is already below theory.
+   * Returns the lowest count of crashes survived, because a failure that is survived only sometimes
+   * is not tolerated. An undecided repetition might have had a lower count. If there is one, the
+   * result is therefore undecided too, unless another count is already below theory.
    *
    * @param absent the remark if there is no repetition
    */

@@ -277,7 +277,9 @@ public final class DecisionTables {
   }
 
   /**
-   * Returns the fewest disk losses survived in any trial, because a tolerance must hold every time. A trial that ended before it lost a record or reached the last replica gives only a lower bound, and is left out.
+   * Returns the fewest disk losses survived in any trial, because a tolerance must hold every time.
+   * A trial that ended before it lost a record or reached the last replica gives only a lower
+   * bound, and is left out.
    */
   private static DecisionTable.Tolerance permanentLoss(
       int theory, List<LossFinding> losses, ToIntFunction<LossFinding> measure) {

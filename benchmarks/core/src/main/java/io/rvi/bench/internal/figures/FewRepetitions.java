@@ -12,7 +12,8 @@ import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * Computes intervals that keep their confidence level with fewer than ten repetitions, where a plain bootstrap is too narrow.
+ * Computes intervals that keep their confidence level with fewer than ten repetitions, where a
+ * plain bootstrap is too narrow.
  */
 public final class FewRepetitions {
   private static final double UPPER_QUANTILE = 0.975;
@@ -20,7 +21,8 @@ public final class FewRepetitions {
   private FewRepetitions() {}
 
   /**
-   * Returns a bootstrap for this many repetitions. With few repetitions, its interval is widened by the ratio of Student's t interval to the normal interval.
+   * Returns a bootstrap for this many repetitions. With few repetitions, its interval is widened by
+   * the ratio of Student's t interval to the normal interval.
    */
   static Bootstrap bootstrap(long seed, int repetitions) {
     if (repetitions >= Tables.FORKS_FOR_INTERVAL) {
@@ -32,7 +34,9 @@ public final class FewRepetitions {
   }
 
   /**
-   * Returns the interval of a median. With enough values, it is based on ranks. Otherwise it is Student's t interval of the logarithms, which assumes multiplicative noise, or of the values themselves if any is not positive.
+   * Returns the interval of a median. With enough values, it is based on ranks. Otherwise it is
+   * Student's t interval of the logarithms, which assumes multiplicative noise, or of the values
+   * themselves if any is not positive.
    */
   static Interval median(double[] values, double median) {
     int count = values.length;
@@ -53,7 +57,8 @@ public final class FewRepetitions {
   }
 
   /**
-   * Returns the ratio of two independent medians. With few values, its interval is Student's t interval of the logarithms, extended if necessary to include the ratio.
+   * Returns the ratio of two independent medians. With few values, its interval is Student's t
+   * interval of the logarithms, extended if necessary to include the ratio.
    */
   public static Comparison compare(double[] over, double[] under, long seed) {
     Comparison plain = Comparison.of(over, under, Comparison.DEFAULT_BAND, seed);
@@ -78,9 +83,7 @@ public final class FewRepetitions {
         plain.a12());
   }
 
-  /**
-   * Returns the half-width of a 95% Student's t interval, in standard errors.
-   */
+  /** Returns the half-width of a 95% Student's t interval, in standard errors. */
   public static double student(int degrees) {
     return new TDistribution(null, degrees).inverseCumulativeProbability(UPPER_QUANTILE);
   }

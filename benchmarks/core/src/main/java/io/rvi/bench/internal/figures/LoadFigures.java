@@ -29,9 +29,7 @@ import org.apache.commons.math3.stat.StatUtils;
  * @param forksNeeded the fewest repetitions that give a median an interval
  */
 public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
-  /**
-   * The fewest repetitions whose range contains the true median with 95% confidence.
-   */
+  /** The fewest repetitions whose range contains the true median with 95% confidence. */
   public static final int FORKS_FOR_RANKS = 6;
 
   /** Fewer clusters than this do not show how much clusters differ. */
@@ -135,16 +133,15 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
         : withInterval(new Bootstrap(seed).median(sorted), unit, values, IntervalKind.CONFIDENCE);
   }
 
-  /**
-   * Returns exactly the median that a bootstrap would estimate, without the cost of resampling.
-   */
+  /** Returns exactly the median that a bootstrap would estimate, without the cost of resampling. */
   private static double middle(double[] values) {
     double[] sorted = Arrays.stream(values).sorted().toArray();
     return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 
   /**
-   * Returns a figure with this interval. The interval's kind is a range if its ends are the minimum and maximum of the values, and {@code otherwise} if not.
+   * Returns a figure with this interval. The interval's kind is a range if its ends are the minimum
+   * and maximum of the values, and {@code otherwise} if not.
    */
   private static Figure withInterval(
       Interval interval, String unit, double[] values, IntervalKind otherwise) {
@@ -156,7 +153,8 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   }
 
   /**
-   * Returns the kind of interval for trials that shared this many clusters. With few clusters, the interval covers only the clusters that were measured.
+   * Returns the kind of interval for trials that shared this many clusters. With few clusters, the
+   * interval covers only the clusters that were measured.
    */
   public static IntervalKind coverage(int clusters) {
     return clusters < CLUSTERS_TO_GENERALIZE

@@ -144,9 +144,7 @@ public final class LoadNotes {
     return notes;
   }
 
-  /**
-   * Returns notes that say which measurements share a cluster.
-   */
+  /** Returns notes that say which measurements share a cluster. */
   private static List<String> sharing(Plan plan, Workload.Layout layout) {
     List<String> notes = new ArrayList<>();
     notes.add(

@@ -23,9 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param isWithinRun whether the figure's interval comes from the rounds of a single repetition
  */
 public record PairedRatio(Figure figure, boolean isWithinRun) {
-  /**
-   * The fewest repetitions, or rounds of a single repetition, that give an interval.
-   */
+  /** The fewest repetitions, or rounds of a single repetition, that give an interval. */
   public static final int REPETITIONS_MIN = CitingRule.MEASUREMENTS_MIN;
 
   /** One in this many rounds is trimmed at each end, so that a stall does not decide the mean. */
@@ -58,13 +56,13 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   /**
    * One repetition of a load.
    *
-   * @param set the set of clusters that ran together; only series of the same repetition and set are paired
-   * @param values the median of each round; 0 if the round had no operation, and infinite if its median operation failed
+   * @param set the set of clusters that ran together; only series of the same repetition and set
+   *     are paired
+   * @param values the median of each round; 0 if the round had no operation, and infinite if its
+   *     median operation failed
    */
   public record Series(int fork, int set, List<Double> values) {
-    /**
-     * Returns the series of the slices' medians, or an empty stream if {@code slices} is null.
-     */
+    /** Returns the series of the slices' medians, or an empty stream if {@code slices} is null. */
     public static Stream<Series> of(int fork, @Nullable Slices slices) {
       return Stream.ofNullable(slices)
           .map(
@@ -83,7 +81,8 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * Returns the ratio with its interval, or empty unless the interval was computed across repetitions.
+   * Returns the ratio with its interval, or empty unless the interval was computed across
+   * repetitions.
    */
   public Optional<Interval> acrossRepetitions() {
     Double low = figure.low();
@@ -104,14 +103,16 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * Returns the geometric mean of the ratio over repetitions. It is empty if no repetition has both loads, or if failed operations make the mean of a repetition non-finite.
+   * Returns the geometric mean of the ratio over repetitions. It is empty if no repetition has both
+   * loads, or if failed operations make the mean of a repetition non-finite.
    */
   public static Optional<PairedRatio> of(List<Series> over, List<Series> under) {
     return of(over, under, Scale.LOG_RATIO);
   }
 
   /**
-   * Returns the mean difference in milliseconds between series in nanoseconds. It is empty in the same cases as the ratio.
+   * Returns the mean difference in milliseconds between series in nanoseconds. It is empty in the
+   * same cases as the ratio.
    */
   public static Optional<PairedRatio> difference(List<Series> over, List<Series> under) {
     return of(over, under, Scale.DIFFERENCE);
@@ -197,7 +198,8 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * Rounds to six significant digits, because {@code verify} compares exactly and platforms differ in the last digits of logarithms.
+   * Rounds to six significant digits, because {@code verify} compares exactly and platforms differ
+   * in the last digits of logarithms.
    */
   public static double rounded(double value) {
     return BigDecimal.valueOf(value).round(new MathContext(6)).doubleValue();

@@ -17,22 +17,22 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Answers questions about paired loads, which are measured in interleaved slices on clusters that run at the same time.
+ * Answers questions about paired loads, which are measured in interleaved slices on clusters that
+ * run at the same time.
  */
 public final class Pairing {
 
   private Pairing() {}
 
   /**
-   * Whether a plan's grid is measured with paired loads. A plan without rounds gives each cell its own step instead.
+   * Whether a plan's grid is measured with paired loads. A plan without rounds gives each cell its
+   * own step instead.
    */
   public static boolean applies(Plan plan) {
     return Rules.of(plan).pairsLoads() && plan.shape().rounds() != null;
   }
 
-  /**
-   * The number of repetitions that are needed to compare the grid's loads.
-   */
+  /** The number of repetitions that are needed to compare the grid's loads. */
   public static int repetitionsNeeded(Plan plan) {
     return applies(plan) ? LoadFigures.forksNeeded(plan) : Tables.FORKS_FOR_INTERVAL;
   }
@@ -48,7 +48,9 @@ public final class Pairing {
   }
 
   /**
-   * Whether crash trials halt nodes in the client's JVM, whose code the loads have compiled. They do not if the plan has disk-loss trials, which reuse the crash clusters and need separate processes.
+   * Whether crash trials halt nodes in the client's JVM, whose code the loads have compiled. They
+   * do not if the plan has disk-loss trials, which reuse the crash clusters and need separate
+   * processes.
    */
   public static boolean haltsNodes(Plan plan) {
     boolean isAsked =
@@ -71,7 +73,8 @@ public final class Pairing {
   }
 
   /**
-   * Whether, in some repetition, this cell and its counterpart on another backend ran in different sets of clusters, and so were not paired.
+   * Whether, in some repetition, this cell and its counterpart on another backend ran in different
+   * sets of clusters, and so were not paired.
    */
   public static boolean wasApart(Plan plan, Findings findings, Cell cell) {
     return plan.cells().stream()
@@ -96,16 +99,12 @@ public final class Pairing {
     return medians(findings, cell.name());
   }
 
-  /**
-   * The medians of the named cell's slices at the base rate, by repetition.
-   */
+  /** The medians of the named cell's slices at the base rate, by repetition. */
   public static List<Series> medians(Findings findings, String cell) {
     return medians(findings, cell, LoadLevel.BASE);
   }
 
-  /**
-   * The medians of the named cell's slices at the given load level, by repetition.
-   */
+  /** The medians of the named cell's slices at the given load level, by repetition. */
   public static List<Series> medians(Findings findings, String cell, LoadLevel level) {
     return findings.cells().stream()
         .filter(found -> found.cell().equals(cell))

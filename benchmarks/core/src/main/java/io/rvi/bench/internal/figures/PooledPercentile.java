@@ -30,14 +30,16 @@ public final class PooledPercentile {
   private PooledPercentile() {}
 
   /**
-   * The number of operations that a percentile is pooled over, based on the times that the findings store.
+   * The number of operations that a percentile is pooled over, based on the times that the findings
+   * store.
    */
   public static long operations(double quantile, List<LoadFinding> loads) {
     return operations(quantile, loads, stored(loads));
   }
 
   /**
-   * The number of operations that a percentile of these loads is pooled over, or 0 if {@link #of} would return empty.
+   * The number of operations that a percentile of these loads is pooled over, or 0 if {@link #of}
+   * would return empty.
    */
   public static long operations(
       double quantile, List<LoadFinding> loads, List<SlowestTimes> times) {
@@ -52,7 +54,8 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the pooled p99 from the times that the findings store. It is empty in the same cases as {@link #of}.
+   * Returns the pooled p99 from the times that the findings store. It is empty in the same cases as
+   * {@link #of}.
    */
   public static Optional<Figure> p99(List<LoadFinding> loads, LoadFigures rules) {
     return of(0.99, loads, stored(loads), rules);
@@ -63,7 +66,9 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the pooled percentile in milliseconds. It is empty if the rate was missed, if the times of a load are missing, if every repetition has enough operations, or if all together have too few.
+   * Returns the pooled percentile in milliseconds. It is empty if the rate was missed, if the times
+   * of a load are missing, if every repetition has enough operations, or if all together have too
+   * few.
    *
    * @param times the slowest times of each load
    */
@@ -103,7 +108,8 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the pooled percentile, without marks, of times that belong to no finding. {@code times} has one entry for each repetition.
+   * Returns the pooled percentile, without marks, of times that belong to no finding. {@code times}
+   * has one entry for each repetition.
    *
    * @param deadline the lower bound on the time of a failed operation
    */
@@ -146,7 +152,8 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the marks that apply to a median of these repetitions, plus {@code CPU_STARVED} if any repetition has it. A single starved repetition can supply the whole tail.
+   * Returns the marks that apply to a median of these repetitions, plus {@code CPU_STARVED} if any
+   * repetition has it. A single starved repetition can supply the whole tail.
    */
   private static List<Mark> marks(List<List<Mark>> repetitions) {
     Stream<Mark> starved =
@@ -155,7 +162,9 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the figure for a percentile that falls among failed operations. It takes the lower bound from a single load: if more than 1% of all operations failed, then more than 1% failed in at least one load.
+   * Returns the figure for a percentile that falls among failed operations. It takes the lower
+   * bound from a single load: if more than 1% of all operations failed, then more than 1% failed in
+   * at least one load.
    */
   private static Figure amongFailed(
       double quantile, List<LoadFinding> loads, String remark, List<Mark> marks) {
@@ -169,7 +178,8 @@ public final class PooledPercentile {
   }
 
   /**
-   * Describes the operation counts, such as {@code pooled over 6000 to 6600 operations}. It is empty if no count is above 0.
+   * Describes the operation counts, such as {@code pooled over 6000 to 6600 operations}. It is
+   * empty if no count is above 0.
    */
   public static Optional<String> inWords(LongStream operations) {
     LongSummaryStatistics sizes = operations.filter(count -> count > 0).summaryStatistics();
@@ -189,7 +199,8 @@ public final class PooledPercentile {
     private boolean isExact = true;
 
     /**
-     * One stored time. {@code hidesMore} means that its repetition has further times that were not stored, none of them longer than this one.
+     * One stored time. {@code hidesMore} means that its repetition has further times that were not
+     * stored, none of them longer than this one.
      */
     private record Time(long ns, int fork, boolean hidesMore) {}
 

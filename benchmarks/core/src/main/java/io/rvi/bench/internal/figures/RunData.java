@@ -32,22 +32,22 @@ public record RunData(
     @Nullable Path directory,
     @Nullable Bundle checking,
     Map<Class<?>, Object> cache) {
-  /**
-   * Creates the data of a run with an empty cache. It is not thread-safe.
-   */
+  /** Creates the data of a run with an empty cache. It is not thread-safe. */
   public RunData(Plan plan, Findings findings, @Nullable Path directory) {
     this(plan, findings, directory, null, new HashMap<>());
   }
 
   /**
-   * The run of an existing bundle. See {@link #refusal} for how files that fail the bundle's check are reported.
+   * The run of an existing bundle. See {@link #refusal} for how files that fail the bundle's check
+   * are reported.
    */
   public static RunData of(Plan plan, Findings findings, Bundle bundle) {
     return new RunData(plan, findings, bundle.directory(), bundle, new HashMap<>());
   }
 
   /**
-   * Returns a part of this run that uses the same files. If the part is the whole run, returns this object, which keeps its cached results.
+   * Returns a part of this run that uses the same files. If the part is the whole run, returns this
+   * object, which keeps its cached results.
    */
   public RunData part(Plan ownPlan, Findings ownFindings) {
     return ownPlan.equals(plan) && ownFindings.equals(findings)
@@ -55,9 +55,7 @@ public record RunData(
         : new RunData(ownPlan, ownFindings, directory, checking, new HashMap<>());
   }
 
-  /**
-   * Unwraps the exception that {@link #path} throws if a file fails the bundle's check.
-   */
+  /** Unwraps the exception that {@link #path} throws if a file fails the bundle's check. */
   public static BundleException refusal(UncheckedIOException e) {
     return e.getCause() instanceof BundleException refused
         ? refused

@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 public record SharedClusters(Plan plan) {
 
   /**
-   * Returns a key that is equal for cells that can share a cluster or its JVMs. Cells with several partitions cannot share: their partitions would spread over all nodes of the cell with the most replicas, and the idle partitions of other cells would use CPU time. Cells of a backend that puts every topic on every node cannot share either.
+   * Returns a key that is equal for cells that can share a cluster or its JVMs. Cells with several
+   * partitions cannot share: their partitions would spread over all nodes of the cell with the most
+   * replicas, and the idle partitions of other cells would use CPU time. Cells of a backend that
+   * puts every topic on every node cannot share either.
    */
   public Cell clusterOf(Cell cell) {
     if (Layouts.of(plan.shape()).partitions() > 1 || cell.has(Cell.Trait.NO_PLACEMENT)) {
@@ -32,7 +35,8 @@ public record SharedClusters(Plan plan) {
   }
 
   /**
-   * Whether {@code guest} can run in the JVMs of a cell that was under load. This requires that a saturation load has compiled the code for high rates, and that links are not delayed.
+   * Whether {@code guest} can run in the JVMs of a cell that was under load. This requires that a
+   * saturation load has compiled the code for high rates, and that links are not delayed.
    */
   public boolean hosts(Cell loaded, Cell guest) {
     return Rules.of(plan).reusesLatencyJvms()
@@ -68,7 +72,8 @@ public record SharedClusters(Plan plan) {
   }
 
   /**
-   * Whether a cell's nodes share their JVMs with other nodes. A new JVM needs minutes of warm-up, whereas a second node in a warm JVM needs almost none.
+   * Whether a cell's nodes share their JVMs with other nodes. A new JVM needs minutes of warm-up,
+   * whereas a second node in a warm JVM needs almost none.
    */
   public boolean sharesJvms(Cell cell) {
     return Rules.of(plan).sharesJvms()

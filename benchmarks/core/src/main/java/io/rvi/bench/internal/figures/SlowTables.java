@@ -55,9 +55,7 @@ public final class SlowTables {
     return new SlowTable(rows);
   }
 
-  /**
-   * Returns the marks of a median over the clusters on which this slowdown was not void.
-   */
+  /** Returns the marks of a median over the clusters on which this slowdown was not void. */
   private static List<Mark> marks(List<SlowFinding> clusters, Cell cell, SlowLevel level) {
     Predicate<Level> counts = made -> made.level().equals(level) && made.voidBecause() == null;
     return Mark.ofMedian(

@@ -10,16 +10,16 @@ import java.util.Arrays;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * Means of trials that share clusters. A bootstrap of few trials is too narrow, so its interval is widened to Student's t interval. Each array holds the trials of one cluster, and none is empty.
+ * Means of trials that share clusters. A bootstrap of few trials is too narrow, so its interval is
+ * widened to Student's t interval. Each array holds the trials of one cluster, and none is empty.
  *
  * @param seed the seed of the bootstrap
- * @param widens whether the interval is widened; false for the rules versions that stored the plain bootstrap interval
+ * @param widens whether the interval is widened; false for the rules versions that stored the plain
+ *     bootstrap interval
  */
 public record TrialMeans(long seed, boolean widens) {
 
-  /**
-   * Creates an instance with a plan's seed and rules.
-   */
+  /** Creates an instance with a plan's seed and rules. */
   public static TrialMeans of(Plan plan) {
     return new TrialMeans(plan.seed(), Rules.of(plan).limitsClaimsToSamples());
   }
@@ -67,7 +67,8 @@ public record TrialMeans(long seed, boolean widens) {
   }
 
   /**
-   * Returns the half-width of Student's t interval over the trials. With enough clusters, it returns the half-width over the clusters instead if that is larger.
+   * Returns the half-width of Student's t interval over the trials. With enough clusters, it
+   * returns the half-width over the clusters instead if that is larger.
    */
   static double margin(double[][] clusters) {
     double[] trials = trials(clusters);

@@ -34,9 +34,7 @@ public record Deviation(String key, Origin origin, Kind kind, String reason) {
     return notes.stream().map(Problems::oneLine).toList();
   }
 
-  /**
-   * Returns this deviation in the form that a bundle stores.
-   */
+  /** Returns this deviation in the form that a bundle stores. */
   public Deviations.Unhonoured stored() {
     return new Deviations.Unhonoured(
         Problems.oneLine(key),

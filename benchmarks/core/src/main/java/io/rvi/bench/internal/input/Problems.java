@@ -16,9 +16,7 @@ public final class Problems {
 
   private final Set<String> lines = new LinkedHashSet<>();
 
-  /**
-   * Returns the prefix of an error message, which names the key and the origin of its value.
-   */
+  /** Returns the prefix of an error message, which names the key and the origin of its value. */
   public static String at(String typed, Origin origin) {
     // The key may hold a secret: with a wrong separator, the value becomes part of the key.
     String key = Secrets.inSource(typed);
@@ -29,7 +27,8 @@ public final class Problems {
   }
 
   /**
-   * Prepares a message that quotes input. It hides secrets, shortens a long message in the middle, and makes invisible characters visible.
+   * Prepares a message that quotes input. It hides secrets, shortens a long message in the middle,
+   * and makes invisible characters visible.
    */
   public static String oneLine(String text) {
     String message = Secrets.inMessage(text);

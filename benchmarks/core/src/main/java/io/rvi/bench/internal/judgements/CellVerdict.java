@@ -23,9 +23,7 @@ public final class CellVerdict {
     this.where = where;
   }
 
-  /**
-   * Returns a verdict for problems that concern only the figures of one event or level.
-   */
+  /** Returns a verdict for problems that concern only the figures of one event or level. */
   public CellVerdict part(String part) {
     return new CellVerdict(
         verdict,
@@ -33,9 +31,7 @@ public final class CellVerdict {
         where);
   }
 
-  /**
-   * Records a problem that has no corresponding mark, if it applies. Citations quote the label.
-   */
+  /** Records a problem that has no corresponding mark, if it applies. Citations quote the label. */
   public void addIf(boolean applies, Severity severity, String label) {
     addIf(applies, severity, label, "");
   }
@@ -52,7 +48,8 @@ public final class CellVerdict {
   }
 
   /**
-   * Records a problem that has no corresponding mark, if it applies. The evidence appears in the problem's reason, but not in its label.
+   * Records a problem that has no corresponding mark, if it applies. The evidence appears in the
+   * problem's reason, but not in its label.
    */
   public void addIf(boolean applies, Severity severity, String label, @Nullable String evidence) {
     if (applies) {
@@ -76,16 +73,12 @@ public final class CellVerdict {
     marks.forEach(mark -> addIf(true, Severity.DEGRADED, new Warning(mark)));
   }
 
-  /**
-   * Records a problem. Its reason is this verdict's location followed by the given text.
-   */
+  /** Records a problem. Its reason is this verdict's location followed by the given text. */
   public void add(Severity severity, @Nullable Mark mark, String label, String text) {
     verdict.add(new Problem(severity, scope, mark, label, where + ": " + text));
   }
 
-  /**
-   * Records a trial's failure and the violations that its audit found, if there are any.
-   */
+  /** Records a trial's failure and the violations that its audit found, if there are any. */
   public void addTrial(@Nullable String failure, @Nullable AckAudit audit) {
     addIf(failure != null, Severity.INVALID, new Warning(Mark.FAILED, String.valueOf(failure)));
     if (audit != null) {
@@ -109,7 +102,8 @@ public final class CellVerdict {
   }
 
   /**
-   * Records lost records, unfinished read-backs and dropouts, even where no figure carries their mark.
+   * Records lost records, unfinished read-backs and dropouts, even where no figure carries their
+   * mark.
    *
    * @param a plural noun for the loads, such as "repetitions"
    */
@@ -129,7 +123,8 @@ public final class CellVerdict {
   }
 
   /**
-   * Like {@link #addAudits(List, String)}, but for deliberate overloads, in which a replica is expected to fall behind.
+   * Like {@link #addAudits(List, String)}, but for deliberate overloads, in which a replica is
+   * expected to fall behind.
    */
   public void addAuditsOfOverloads(List<LoadFinding> loads) {
     addAudits(loads, "overloads", false);

@@ -25,7 +25,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Collects the stored findings that a bundle's raw files do not support. It provides the checks that experiments share.
+ * Collects the stored findings that a bundle's raw files do not support. It provides the checks
+ * that experiments share.
  */
 public final class RawCheck {
   private final RunData run;
@@ -34,9 +35,7 @@ public final class RawCheck {
 
   /** Checks one file. */
   public interface FileCheck {
-    /**
-     * Returns what is wrong with the file, if anything.
-     */
+    /** Returns what is wrong with the file, if anything. */
     List<String> complaints(Path file) throws IOException;
   }
 
@@ -52,7 +51,8 @@ public final class RawCheck {
   }
 
   /**
-   * Returns a check for a run that is nested in this one. {@code ownPlace} maps the usual paths of its files to their actual paths.
+   * Returns a check for a run that is nested in this one. {@code ownPlace} maps the usual paths of
+   * its files to their actual paths.
    */
   public RawCheck ofPart(RunData part, UnaryOperator<String> ownPlace) {
     return new RawCheck(part, complaints, ownPlace);
@@ -68,9 +68,7 @@ public final class RawCheck {
     return "raw/" + Pattern.quote(step) + "/f\\d+/" + name;
   }
 
-  /**
-   * Returns the complaint if the condition is false, and otherwise an empty list.
-   */
+  /** Returns the complaint if the condition is false, and otherwise an empty list. */
   public static List<String> expect(boolean condition, String complaint) {
     return condition ? List.of() : List.of(complaint);
   }
@@ -122,7 +120,8 @@ public final class RawCheck {
   }
 
   /**
-   * Checks a load's percentiles, slowest times, slices, drift and lateness against its operations, and returns a complaint about the first mismatch.
+   * Checks a load's percentiles, slowest times, slices, drift and lateness against its operations,
+   * and returns a complaint about the first mismatch.
    */
   public List<String> load(OperationTimes times, LoadFinding load) {
     List<Percentile> percentiles = List.of(load.p50(), load.p99(), load.p999());

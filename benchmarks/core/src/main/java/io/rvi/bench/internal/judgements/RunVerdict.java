@@ -27,9 +27,7 @@ public final class RunVerdict {
 
   private final Set<Problem> problems = new LinkedHashSet<>();
 
-  /**
-   * Returns a verdict with the problems that belong to no single experiment.
-   */
+  /** Returns a verdict with the problems that belong to no single experiment. */
   public static RunVerdict of(RunData run, String preset, boolean isFsyncFree) {
     RunVerdict verdict = new RunVerdict();
     DecisionTable table = run.table();
@@ -89,7 +87,8 @@ public final class RunVerdict {
   }
 
   /**
-   * Marks an experiment's loads as degraded if the plan has too few repetitions for confidence intervals.
+   * Marks an experiment's loads as degraded if the plan has too few repetitions for confidence
+   * intervals.
    */
   public void addIfPreview(String experiment, Plan plan) {
     if (plan.repetitions() < LoadFigures.forksNeeded(plan)) {
@@ -101,7 +100,8 @@ public final class RunVerdict {
   }
 
   /**
-   * Returns a collector for the problems of one cell in an experiment. Each problem's reason starts with {@code where}.
+   * Returns a collector for the problems of one cell in an experiment. Each problem's reason starts
+   * with {@code where}.
    */
   public CellVerdict cell(String experiment, String cell, String where) {
     return new CellVerdict(this, new Problem.Scope(experiment, cell, "", false), where);
@@ -137,7 +137,8 @@ public final class RunVerdict {
   }
 
   /**
-   * Summarizes the verdict in one line: the validity and its reasons, or a text such as {@code PREVIEW, preset quick}.
+   * Summarizes the verdict in one line: the validity and its reasons, or a text such as {@code
+   * PREVIEW, preset quick}.
    */
   public String sentence() {
     if (Problem.onlyPreview(problems())) {
@@ -146,9 +147,7 @@ public final class RunVerdict {
     return validity() + (reasons().isEmpty() ? "" : ": " + String.join("; ", reasons()));
   }
 
-  /**
-   * Returns the validity and every problem as lines for the terminal.
-   */
+  /** Returns the validity and every problem as lines for the terminal. */
   public List<String> lines() {
     List<String> all = Problem.lines(problems(), Mark::label);
     if (Problem.onlyPreview(problems()) || (all.size() <= 1 && all.equals(reasons()))) {
@@ -159,7 +158,8 @@ public final class RunVerdict {
   }
 
   /**
-   * Whether a mark affects a row's median latency or throughput. A mark that affects only a tail percentile is shown on that percentile and does not degrade the bundle.
+   * Whether a mark affects a row's median latency or throughput. A mark that affects only a tail
+   * percentile is shown on that percentile and does not degrade the bundle.
    */
   private static boolean affectsHeadline(Mark mark, DecisionTable.Row row) {
     return mark == Mark.ONE_JVM

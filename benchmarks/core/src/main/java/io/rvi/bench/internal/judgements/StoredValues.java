@@ -25,7 +25,8 @@ public final class StoredValues {
   public static final String VERDICT = "verdict";
 
   /**
-   * Matches the apostrophe that escapes a spreadsheet formula. Earlier versions wrote it in some files only.
+   * Matches the apostrophe that escapes a spreadsheet formula. Earlier versions wrote it in some
+   * files only.
    */
   private static final Pattern FORMULA_GUARD = Pattern.compile("^(\"?)'(?=[=+\\-@\\t])");
 
@@ -33,7 +34,8 @@ public final class StoredValues {
       Set.of("note", "notes", "remark", "remarks", "claim", "expected", "text");
 
   /**
-   * The fields whose sentences are displayed as stored. The numbers and marks that these sentences quote are therefore compared as values.
+   * The fields whose sentences are displayed as stored. The numbers and marks that these sentences
+   * quote are therefore compared as values.
    */
   private static final Set<String> EVIDENCE = Set.of("marks", "seen", "stamp");
 
@@ -99,7 +101,8 @@ public final class StoredValues {
   }
 
   /**
-   * Parses CSV into one JSON object per row. Any malformed remainder is appended, so that every byte is compared.
+   * Parses CSV into one JSON object per row. Any malformed remainder is appended, so that every
+   * byte is compared.
    */
   private static JsonNode csv(String text) {
     ArrayNode rows = Json.object().arrayNode();

@@ -27,9 +27,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The user's bundles and the published ones, with the short names that commands accept. */
 public final class Catalog {
-  /**
-   * The name for the user's newest bundle. It never refers to a published bundle.
-   */
+  /** The name for the user's newest bundle. It never refers to a published bundle. */
   public static final String LATEST = "latest";
 
   private static final String SETTINGS = "config/resolved.json";
@@ -39,7 +37,8 @@ public final class Catalog {
       Comparator.comparing((Entry entry) -> entry.bundle().id()).reversed();
 
   /**
-   * Orders bundles by preference, so that a user's preview does not hide the published run of the same name.
+   * Orders bundles by preference, so that a user's preview does not hide the published run of the
+   * same name.
    */
   public static final Comparator<Entry> PREFERRED_FIRST =
       Comparator.comparing((Entry entry) -> !entry.isCurrent())
@@ -56,7 +55,8 @@ public final class Catalog {
   /**
    * A bundle and a summary of its run. The bundle's files have not been checked.
    *
-   * @param name the run's preset. If the run overrode the preset's experiments, this is the name of the file that overrode them, or else {@code custom}.
+   * @param name the run's preset. If the run overrode the preset's experiments, this is the name of
+   *     the file that overrode them, or else {@code custom}.
    * @param experiments the run's experiments, as a list for display
    * @param isCurrent whether the bundle is complete, and neither INVALID nor superseded
    */
@@ -66,7 +66,8 @@ public final class Catalog {
   /**
    * A catalog that reads its directories once, when it first needs them.
    *
-   * @param own the directory that the user's runs write to; in a checkout it also holds the published bundles
+   * @param own the directory that the user's runs write to; in a checkout it also holds the
+   *     published bundles
    * @param installed the directory of the bundles that came with rvi; null if it is unknown
    * @param notes receives a note for each bundle that is left out because it cannot be read
    */
@@ -77,7 +78,8 @@ public final class Catalog {
   }
 
   /**
-   * Returns the directories of the user's bundles, oldest first, followed by those of any other published bundles.
+   * Returns the directories of the user's bundles, oldest first, followed by those of any other
+   * published bundles.
    */
   public List<Path> directories() throws BundleException {
     List<Path> all = new ArrayList<>(new BundleShelf(own).directories());
@@ -106,7 +108,8 @@ public final class Catalog {
   }
 
   /**
-   * Returns the name of a bundle's plan. A command that selects no experiments uses its own name as the plan's name.
+   * Returns the name of a bundle's plan. A command that selects no experiments uses its own name as
+   * the plan's name.
    */
   private static String planName(Bundle bundle) throws BundleException {
     return bundle.has(RunFiles.PLAN)
@@ -161,7 +164,9 @@ public final class Catalog {
   }
 
   /**
-   * Finds a bundle as {@link BundleShelf#find} does, but also searches the published bundles, and also accepts a short name or {@link #LATEST}. If several bundles have the same name, returns the preferred one.
+   * Finds a bundle as {@link BundleShelf#find} does, but also searches the published bundles, and
+   * also accepts a short name or {@link #LATEST}. If several bundles have the same name, returns
+   * the preferred one.
    */
   public Bundle find(String name) throws BundleException, NoSuchBundleException {
     try {
@@ -207,7 +212,8 @@ public final class Catalog {
   }
 
   /**
-   * Returns false if a bundle's settings are intact and show that it cannot have this name. This check is much faster than {@link #describe}.
+   * Returns false if a bundle's settings are intact and show that it cannot have this name. This
+   * check is much faster than {@link #describe}.
    */
   private static boolean mayBeNamed(Path directory, String name) {
     try {

@@ -26,21 +26,13 @@ public record Deviations(
   public enum Kind {
     /** A source with higher precedence, or a later option, set the same key. */
     OVERRIDDEN,
-    /**
-     * The value was lowered to a limit.
-     */
+    /** The value was lowered to a limit. */
     REDUCED,
-    /**
-     * rvi cannot do what the setting asks for.
-     */
+    /** rvi cannot do what the setting asks for. */
     UNSUPPORTED,
-    /**
-     * Nothing in this run reads the setting.
-     */
+    /** Nothing in this run reads the setting. */
     UNUSED,
-    /**
-     * rvi has no such setting, so the name is probably misspelt.
-     */
+    /** rvi has no such setting, so the name is probably misspelt. */
     UNKNOWN
   }
 
@@ -59,9 +51,7 @@ public record Deviations(
    */
   public record ChangedGuarantee(String cell, String key, String label) {}
 
-  /**
-   * Creates deviations in the current format version.
-   */
+  /** Creates deviations in the current format version. */
   public Deviations(List<Unhonoured> settings, List<ChangedGuarantee> durability) {
     this(1, settings, durability);
   }

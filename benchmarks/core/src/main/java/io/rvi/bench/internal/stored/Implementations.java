@@ -10,7 +10,8 @@ public final class Implementations {
   private Implementations() {}
 
   /**
-   * Returns the implementation's short name, such as {@code Ratis 3.3.0, modified by rvi}, or an empty string if the backend states none.
+   * Returns the implementation's short name, such as {@code Ratis 3.3.0, modified by rvi}, or an
+   * empty string if the backend states none.
    */
   public static String name(String backend, String statement) {
     String name = LegacyWording.implementation(statement.split(":", 2)[0]);

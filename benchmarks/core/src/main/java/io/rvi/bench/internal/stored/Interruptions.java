@@ -5,14 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The contents of {@code env/interruptions.json}, which only a resumed run has. */
 public record Interruptions(int version, List<Interruption> interruptions) {
-  /**
-   * The file's name in {@code env/}.
-   */
+  /** The file's name in {@code env/}. */
   public static final String NAME = "interruptions.json";
 
-  /**
-   * The file's path in a bundle.
-   */
+  /** The file's path in a bundle. */
   public static final String PATH = "env/" + NAME;
 
   /**

@@ -25,7 +25,8 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Stores each figure's {@link Basis} and the run's problems, and reads them back. For bundles without these files, both are inferred.
+ * Stores each figure's {@link Basis} and the run's problems, and reads them back. For bundles
+ * without these files, both are inferred.
  */
 public final class MeaningFiles {
   /** The path of the bases in a bundle. */
@@ -44,7 +45,8 @@ public final class MeaningFiles {
   record StoredBases(int version, List<Group> groups) {}
 
   /**
-   * A group of figures that share one basis. Grouping saves space, because a timeline has hundreds of such figures.
+   * A group of figures that share one basis. Grouping saves space, because a timeline has hundreds
+   * of such figures.
    */
   record Group(Basis basis, List<String> figures) {}
 
@@ -82,18 +84,14 @@ public final class MeaningFiles {
     writer.add(Section.DERIVED, "qualifiers.json", RunFiles.write(qualifiers));
   }
 
-  /**
-   * Returns the qualifiers that a bundle stores, or empty for an older bundle that has none.
-   */
+  /** Returns the qualifiers that a bundle stores, or empty for an older bundle that has none. */
   public static Optional<Qualifiers> qualifiers(Bundle bundle) throws BundleException {
     return bundle.has(QUALIFIERS)
         ? Optional.of(RunFiles.read(bundle, QUALIFIERS, Qualifiers.class))
         : Optional.empty();
   }
 
-  /**
-   * Returns the bases that a bundle stores, or an empty map for an older bundle that has none.
-   */
+  /** Returns the bases that a bundle stores, or an empty map for an older bundle that has none. */
   public static Map<FigureId, Basis> bases(Bundle bundle) throws BundleException {
     Map<FigureId, Basis> bases = new HashMap<>();
     if (bundle.has(BASIS)) {
@@ -121,9 +119,7 @@ public final class MeaningFiles {
         : bundle.validity().toString();
   }
 
-  /**
-   * Reads the meanings of a bundle's figures.
-   */
+  /** Reads the meanings of a bundle's figures. */
   public static Meanings of(Bundle bundle) throws BundleException {
     if (!bundle.has(BASIS)) {
       LegacyBases inferred = inferred(bundle);
@@ -140,7 +136,8 @@ public final class MeaningFiles {
   }
 
   /**
-   * Builds the meanings from the given bases and problems. A figure that is not in {@code bases} gets an inferred basis without conditions.
+   * Builds the meanings from the given bases and problems. A figure that is not in {@code bases}
+   * gets an inferred basis without conditions.
    */
   public static Meanings of(Map<FigureId, Basis> bases, List<Problem> problems) {
     LegacyBases foreign = new LegacyBases(path -> Json.object(), List.of());

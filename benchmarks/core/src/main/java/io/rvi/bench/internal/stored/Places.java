@@ -8,19 +8,16 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Resolves paths to their real locations, however they are written.
- */
+/** Resolves paths to their real locations, however they are written. */
 public final class Places {
-  /**
-   * The most symbolic links to follow, which is also Linux's limit.
-   */
+  /** The most symbolic links to follow, which is also Linux's limit. */
   private static final int LINKS_MAX = 40;
 
   private Places() {}
 
   /**
-   * Returns the absolute path with dot segments and symbolic links resolved. Neither the path nor a link's target has to exist.
+   * Returns the absolute path with dot segments and symbolic links resolved. Neither the path nor a
+   * link's target has to exist.
    */
   public static Path real(Path path) throws IOException {
     return real(path.toAbsolutePath(), 0);
@@ -41,7 +38,8 @@ public final class Places {
   }
 
   /**
-   * Throws if an output path is a closed bundle or lies inside one, because writing there would make the bundle fail verification. The message starts with the path.
+   * Throws if an output path is a closed bundle or lies inside one, because writing there would
+   * make the bundle fail verification. The message starts with the path.
    */
   public static void requireOutsideClosedBundles(Path output) throws BundleException {
     Path place;

@@ -17,26 +17,21 @@ public final class RunFiles {
   public static final String PLAN = "plan.json";
 
   /**
-   * The path of the file that records what a JMH command was asked to run. Only JMH bundles have it.
+   * The path of the file that records what a JMH command was asked to run. Only JMH bundles have
+   * it.
    */
   public static final String JMH_PLAN = "config/jmh.json";
 
   /** The path of the findings in a bundle. */
   public static final String FINDINGS = "raw/findings.json";
 
-  /**
-   * The path of a file that is present only if the bundle measured existing clusters.
-   */
+  /** The path of a file that is present only if the bundle measured existing clusters. */
   public static final String ATTACH = "config/attach.json";
 
-  /**
-   * The path of the file with the trials of a fault schedule and their verdicts.
-   */
+  /** The path of the file with the trials of a fault schedule and their verdicts. */
   public static final String FAULT_TRIALS = "derived/faults.json";
 
-  /**
-   * The path of the decision table, which lists all cells.
-   */
+  /** The path of the decision table, which lists all cells. */
   public static final String TABLE = "derived/decision-table.json";
 
   /** The file in {@code config/} with the command that repeats a run other than {@code rvi run}. */
@@ -54,16 +49,15 @@ public final class RunFiles {
 
   private RunFiles() {}
 
-  /**
-   * Serializes a record to JSON.
-   */
+  /** Serializes a record to JSON. */
   public static String write(Record data) {
     JsonNode tree = MAPPER.valueToTree(data);
     return Json.text(tree);
   }
 
   /**
-   * Serializes a record with one list entry per line, because full indentation would take up much of the largest files.
+   * Serializes a record with one list entry per line, because full indentation would take up much
+   * of the largest files.
    */
   public static String writeCompact(Record data) {
     // Writing and re-parsing the text rejects numbers that JSON cannot represent.
@@ -80,9 +74,7 @@ public final class RunFiles {
     return convert(Json.parse(text), type);
   }
 
-  /**
-   * Reads a record from a file of a bundle. The bundle caches the result.
-   */
+  /** Reads a record from a file of a bundle. The bundle caches the result. */
   public static <T extends Record> T read(Bundle bundle, String path, Class<T> type)
       throws BundleException {
     return bundle.read(path, type, tree -> convert(tree, type));
@@ -107,9 +99,7 @@ public final class RunFiles {
     return toPlan(Json.parse(text));
   }
 
-  /**
-   * Reads the plan of a bundle. The bundle caches the result.
-   */
+  /** Reads the plan of a bundle. The bundle caches the result. */
   public static Plan plan(Bundle bundle) throws BundleException {
     return bundle.read(PLAN, Plan.class, RunFiles::toPlan);
   }

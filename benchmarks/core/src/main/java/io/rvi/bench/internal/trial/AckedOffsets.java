@@ -85,7 +85,9 @@ final class AckedOffsets {
   }
 
   /**
-   * Whether appends are outstanding and none has completed since the previous call. When sampling, not every completion is observed, so progress is inferred from new sends. That detects a stall only in a closed loop, which sends only after an append has completed.
+   * Whether appends are outstanding and none has completed since the previous call. When sampling,
+   * not every completion is observed, so progress is inferred from new sends. That detects a stall
+   * only in a closed loop, which sends only after an append has completed.
    */
   synchronized boolean isStalled() {
     long progress = isSample ? sent.get() : ended;

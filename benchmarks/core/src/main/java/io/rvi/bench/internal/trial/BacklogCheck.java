@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * Checks whether a cluster keeps up with an open loop. A cluster that falls behind has a backlog and no spare CPU time, so a fault trial would measure the overload and not the recovery.
+ * Checks whether a cluster keeps up with an open loop. A cluster that falls behind has a backlog
+ * and no spare CPU time, so a fault trial would measure the overload and not the recovery.
  *
- * @param medianMax the limit on the median response time; the slowest response may take three times as long
+ * @param medianMax the limit on the median response time; the slowest response may take three times
+ *     as long
  */
 public record BacklogCheck(Duration medianMax) {
   private static final long WINDOW_NS = Duration.ofMillis(500).toNanos();
@@ -18,7 +20,8 @@ public record BacklogCheck(Duration medianMax) {
   private static final int SLOWEST_FACTOR = 3;
 
   /**
-   * Returns the check for a cell. No append may take half of the failure detection time, because that would look like a failure.
+   * Returns the check for a cell. No append may take half of the failure detection time, because
+   * that would look like a failure.
    */
   public static BacklogCheck of(Cell cell) {
     Duration share = CellSettings.failureDetection(cell).dividedBy(2 * SLOWEST_FACTOR);
@@ -28,7 +31,8 @@ public record BacklogCheck(Duration medianMax) {
   }
 
   /**
-   * Whether the cluster keeps up, judged by the appends of the last half second, and by at least the last ten appends.
+   * Whether the cluster keeps up, judged by the appends of the last half second, and by at least
+   * the last ten appends.
    */
   public boolean isKept(OperationLog operations, long nowNs) {
     int size = operations.size();
@@ -53,7 +57,8 @@ public record BacklogCheck(Duration medianMax) {
   }
 
   /**
-   * Whether these waits are within the limits. Each wait is a response time, or the age of an append that is still in flight.
+   * Whether these waits are within the limits. Each wait is a response time, or the age of an
+   * append that is still in flight.
    */
   boolean isKept(long... waitedNs) {
     long[] sorted = Arrays.stream(waitedNs).sorted().toArray();

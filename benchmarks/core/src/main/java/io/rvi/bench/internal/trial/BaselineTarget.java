@@ -12,7 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts a baseline to {@link LoadTarget}, so that it takes turns with the clusters of a repetition.
+ * Adapts a baseline to {@link LoadTarget}, so that it takes turns with the clusters of a
+ * repetition.
  */
 public final class BaselineTarget implements LoadTarget {
   private final SlicedBaseline baseline;
@@ -28,7 +29,9 @@ public final class BaselineTarget implements LoadTarget {
   }
 
   /**
-   * Returns the baselines of these cells, with the cells' link delay. If the links are not delayed, one baseline is also run over links with jitter: that of the first flush class, at the smallest replica count at which the two acknowledgement rules differ.
+   * Returns the baselines of these cells, with the cells' link delay. If the links are not delayed,
+   * one baseline is also run over links with jitter: that of the first flush class, at the smallest
+   * replica count at which the two acknowledgement rules differ.
    */
   public static List<SlicedBaseline> under(List<Cell> cells, Shape shape, long seed) {
     List<SlicedBaseline> baselines = new ArrayList<>();

@@ -41,13 +41,12 @@ public record BaselineTrials(
   private static final String TOPIC = "floor";
 
   /**
-   * The uncounted lead-in of a saturation load. After a pause, heaps and pools take seconds to grow to the size that full speed needs.
+   * The uncounted lead-in of a saturation load. After a pause, heaps and pools take seconds to grow
+   * to the size that full speed needs.
    */
   private static final Duration WARM_AGAIN = Duration.ofSeconds(6);
 
-  /**
-   * Measures latency with one append in flight.
-   */
+  /** Measures latency with one append in flight. */
   public FloorTrial.Result latency(Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {
     Baselines baselines = new Baselines(lab.testbed(), base);
@@ -81,7 +80,8 @@ public record BaselineTrials(
   }
 
   /**
-   * Runs a load and audits its records and replicas. The result cannot carry a warning mark, so a replica that keeps dropping out fails the trial.
+   * Runs a load and audits its records and replicas. The result cannot carry a warning mark, so a
+   * replica that keeps dropping out fails the trial.
    */
   private <T> T audited(Cluster cluster, TopicClients clients, Extent extent, Load<T> load)
       throws TrialException, InterruptedException {
@@ -114,9 +114,7 @@ public record BaselineTrials(
     return histogram;
   }
 
-  /**
-   * Measures throughput with a full pipeline.
-   */
+  /** Measures throughput with a full pipeline. */
   public SaturationTrial.Result saturation(int inFlight, Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {
     requireNoFlush(cell);

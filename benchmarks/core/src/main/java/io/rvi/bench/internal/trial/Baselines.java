@@ -47,7 +47,8 @@ public final class Baselines {
   private static final Duration LONG_WARM_UP_MAX = Duration.ofSeconds(15);
 
   /**
-   * A tiny link delay for the warm-up. It exercises the proxies' timer code while the load runs at nearly full speed.
+   * A tiny link delay for the warm-up. It exercises the proxies' timer code while the load runs at
+   * nearly full speed.
    */
   static final Delay WARM_DELAY = new Delay.Constant(20_000);
 
@@ -96,7 +97,8 @@ public final class Baselines {
   }
 
   /**
-   * Measures the baseline at each delay or pause level, under the acknowledgement rule of the step's cell. Returns one finding per level.
+   * Measures the baseline at each delay or pause level, under the acknowledgement rule of the
+   * step's cell. Returns one finding per level.
    */
   public List<FloorFinding> measure(Step.SlowStep step, SlowPlan plan, long seed)
       throws InterruptedException {
@@ -132,9 +134,7 @@ public final class Baselines {
     return found;
   }
 
-  /**
-   * Measures a cell's baseline under an open loop.
-   */
+  /** Measures a cell's baseline under an open loop. */
   public LoadResult paced(Cell cell, double ratePerSecond, Duration measured)
       throws IOException, InterruptedException {
     return run(
@@ -144,9 +144,7 @@ public final class Baselines {
             baseline.paced(new Arrivals.Constant(ratePerSecond), measured, () -> {}));
   }
 
-  /**
-   * Measures the latencies of a cell's baseline with one append in flight, in nanoseconds.
-   */
+  /** Measures the latencies of a cell's baseline with one append in flight, in nanoseconds. */
   Histogram closed(Cell cell, Duration warmUp, Duration measured)
       throws IOException, InterruptedException {
     Duration enough = warmUp.compareTo(LONG_WARM_UP_MAX) < 0 ? warmUp : LONG_WARM_UP_MAX;
@@ -156,9 +154,7 @@ public final class Baselines {
         (baseline, faults, closed) -> closed);
   }
 
-  /**
-   * Measures the baseline's throughput with a full pipeline, in payloads per second.
-   */
+  /** Measures the baseline's throughput with a full pipeline, in payloads per second. */
   double saturated(FloorSpec spec, int inFlight, Duration measured) throws IOException {
     return SaturatedFloor.perSecond(
         spec,
@@ -185,7 +181,8 @@ public final class Baselines {
   }
 
   /**
-   * Returns the step's levels except for a cut link. A cut link tests failure detection, which the baseline does not have.
+   * Returns the step's levels except for a cut link. A cut link tests failure detection, which the
+   * baseline does not have.
    */
   private static List<SlowLevel> levels(Step.SlowStep step) {
     return step.levels().stream()
@@ -249,7 +246,8 @@ public final class Baselines {
   }
 
   /**
-   * Returns how long to measure the baseline: one second, or longer if a median needs more samples, but no longer than the backend is measured.
+   * Returns how long to measure the baseline: one second, or longer if a median needs more samples,
+   * but no longer than the backend is measured.
    */
   private static Duration length(Shape shape, Arrivals arrivals, Delay delay) {
     double ns = 1e9;
@@ -266,7 +264,8 @@ public final class Baselines {
   }
 
   /**
-   * Returns how long to measure one level: a whole number of pause periods, but no longer than the backend is measured at that level.
+   * Returns how long to measure one level: a whole number of pause periods, but no longer than the
+   * backend is measured at that level.
    */
   private static Duration length(SlowPlan plan) {
     long seconds = (long) Math.ceil(Math.max(LEVEL_MIN_S, SPREAD_SAMPLES / plan.ratePerSecond()));
@@ -280,7 +279,8 @@ public final class Baselines {
   }
 
   /**
-   * Builds a baseline's finding. {@code stretch} is how long the load ran without interruption, which is how long a queue could grow.
+   * Builds a baseline's finding. {@code stretch} is how long the load ran without interruption,
+   * which is how long a queue could grow.
    */
   static FloorFinding finding(
       String name,
@@ -313,9 +313,7 @@ public final class Baselines {
         paced.intended());
   }
 
-  /**
-   * Returns the finding for a baseline that could not be measured.
-   */
+  /** Returns the finding for a baseline that could not be measured. */
   public static FloorFinding failed(String baseline, int fork, String why) {
     return new FloorFinding(baseline, fork, 0, 0, 0, 0, "floor: " + Fleet.redact(why), 0L, 0L);
   }

@@ -29,12 +29,14 @@ public final class ClusterWarmUp {
   private final WarmUp warmUp;
 
   /**
-   * Scales the required number of warm-up operations when the nodes share a JVM, because all nodes then count towards the same JIT thresholds.
+   * Scales the required number of warm-up operations when the nodes share a JVM, because all nodes
+   * then count towards the same JIT thresholds.
    */
   private static final double SHARED_JVM_SCALING = 1 / 3.0;
 
   /**
-   * The backends whose client code this JVM has already compiled. This JVM keeps the default JIT thresholds, so lower thresholds in the nodes shorten the warm-up only once the client is warm.
+   * The backends whose client code this JVM has already compiled. This JVM keeps the default JIT
+   * thresholds, so lower thresholds in the nodes shorten the warm-up only once the client is warm.
    */
   private static final Set<String> WARM_CLIENTS = ConcurrentHashMap.newKeySet();
 
@@ -74,9 +76,7 @@ public final class ClusterWarmUp {
     }
   }
 
-  /**
-   * Runs the whole warm-up for a closed loop with {@code depth} operations in flight.
-   */
+  /** Runs the whole warm-up for a closed loop with {@code depth} operations in flight. */
   public static WarmUpCurve forClosedLoop(
       Cluster cluster, WarmUpLimits limits, Operation operation, int depth, Duration deadline)
       throws InterruptedException {
@@ -87,22 +87,22 @@ public final class ClusterWarmUp {
         : warmUp.primeAndApply(WarmUpLoad.saturation(operation, depth, deadline), single);
   }
 
-  /**
-   * Lowers the required number of operations, for a preview whose nodes share the client's JVM.
-   */
+  /** Lowers the required number of operations, for a preview whose nodes share the client's JVM. */
   public void inOneJvm() {
     warmUp.scaleThresholds(SHARED_JVM_SCALING);
   }
 
   /**
-   * Makes the warm-up end after enough operations, without waiting for the compilers. Use it for a preview that reports only medians.
+   * Makes the warm-up end after enough operations, without waiting for the compilers. Use it for a
+   * preview that reports only medians.
    */
   public void forMedians() {
     warmUp.endByCount();
   }
 
   /**
-   * Prepares for an open loop: primes the JVMs unless that was done, and collects their heaps. Add any link delays afterwards, because priming is faster without them.
+   * Prepares for an open loop: primes the JVMs unless that was done, and collects their heaps. Add
+   * any link delays afterwards, because priming is faster without them.
    */
   public void prepare(WarmUpLoad openLoop, WarmUpLoad closedLoop) throws InterruptedException {
     if (!isPrimed) {
@@ -116,7 +116,8 @@ public final class ClusterWarmUp {
   }
 
   /**
-   * Applies the load that will be measured next, until it is steady. Each load after the first gets a short warm-up with its own curve.
+   * Applies the load that will be measured next, until it is steady. Each load after the first gets
+   * a short warm-up with its own curve.
    */
   public WarmUpCurve apply(WarmUpLoad load) throws InterruptedException {
     WarmUp next = isWarm ? warmUp.forFurtherShape() : warmUp;
@@ -125,7 +126,8 @@ public final class ClusterWarmUp {
   }
 
   /**
-   * Applies a load for a few seconds, which is enough for a preview. Priming must have included this load.
+   * Applies a load for a few seconds, which is enough for a preview. Priming must have included
+   * this load.
    */
   public WarmUpCurve applyBriefly(WarmUpLoad load) throws InterruptedException {
     WarmUp further = warmUp.forFurtherShape();
@@ -134,14 +136,16 @@ public final class ClusterWarmUp {
   }
 
   /**
-   * Applies the latest load, which is already steady, at another rate until the compilers are quiet.
+   * Applies the latest load, which is already steady, at another rate until the compilers are
+   * quiet.
    */
   public WarmUpCurve applyAnotherRate(WarmUpLoad load) throws InterruptedException {
     return warmUp.forFurtherShape().applyWhileCompiling(load);
   }
 
   /**
-   * Throws if the cluster lost a node under load, because its figures would then describe fewer replicas.
+   * Throws if the cluster lost a node under load, because its figures would then describe fewer
+   * replicas.
    *
    * @throws LabException naming the node and the cause
    */

@@ -17,9 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/**
- * Cluster operations that trials use between faults. They assume topics with one partition.
- */
+/** Cluster operations that trials use between faults. They assume topics with one partition. */
 public final class Clusters {
   private Clusters() {}
 
@@ -32,9 +30,7 @@ public final class Clusters {
     }
   }
 
-  /**
-   * Returns the leader, followed by its followers in random order.
-   */
+  /** Returns the leader, followed by its followers in random order. */
   public static List<NodeId> leaderFirst(Cluster cluster, String topic, Random random)
       throws TrialException {
     NodeId leader =
@@ -48,9 +44,7 @@ public final class Clusters {
     return nodes;
   }
 
-  /**
-   * Returns the evidence that a fault took effect, and fails the trial if there is none.
-   */
+  /** Returns the evidence that a fault took effect, and fails the trial if there is none. */
   public static String evidence(Injected fault) throws TrialException {
     Proof proof = fault.landed();
     if (!proof.landed()) {

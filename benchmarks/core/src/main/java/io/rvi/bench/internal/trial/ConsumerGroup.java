@@ -34,9 +34,7 @@ final class ConsumerGroup implements AutoCloseable {
   /** The pause after an empty read, as in the backends' own consumers. */
   private static final int PAUSE_NS = 1_000_000;
 
-  /**
-   * The byte limit of one read of one partition. All partitions may be read at the same time.
-   */
+  /** The byte limit of one read of one partition. All partitions may be read at the same time. */
   private static final int BYTES_MAX = 256 << 10;
 
   private final List<ScheduledExecutorService> threads = new ArrayList<>();
@@ -101,7 +99,8 @@ final class ConsumerGroup implements AutoCloseable {
     private final AtomicInteger appending = new AtomicInteger();
 
     /**
-     * The offset after the last acknowledged record. It is updated before {@link #appending} is decremented.
+     * The offset after the last acknowledged record. It is updated before {@link #appending} is
+     * decremented.
      */
     private final AtomicLong acknowledged = new AtomicLong();
 
@@ -143,9 +142,7 @@ final class ConsumerGroup implements AutoCloseable {
               .whenCompleteAsync(this::received, thread);
     }
 
-    /**
-     * Skips records that retention has deleted, so that later records can still be received.
-     */
+    /** Skips records that retention has deleted, so that later records can still be received. */
     private CompletableFuture<Batch> skipDeleted(Throwable error) {
       Throwable cause = error instanceof CompletionException ? error.getCause() : error;
       if (cause instanceof LogException failure
@@ -157,9 +154,7 @@ final class ConsumerGroup implements AutoCloseable {
       return CompletableFuture.failedFuture(error);
     }
 
-    /**
-     * Handles the result of a read. A failed read is retried, so its records count as late.
-     */
+    /** Handles the result of a read. A failed read is retried, so its records count as late. */
     private void received(@Nullable Batch batch, @Nullable Throwable error) {
       if (batch != null) {
         long nowNs = System.nanoTime();

@@ -24,9 +24,7 @@ final class DropoutDetector {
   private final Map<Replica, Suspicion> suspects = new HashMap<>();
   private final SortedMap<NodeId, Sign> dropouts = new TreeMap<>();
 
-  /**
-   * The symptom by which a dropout was detected.
-   */
+  /** The symptom by which a dropout was detected. */
   enum Sign {
     LEFT("left the in-sync set"),
     UNRESPONSIVE("stopped responding"),
@@ -48,15 +46,14 @@ final class DropoutDetector {
   private record Suspicion(long logEnd, long sinceNs) {}
 
   /**
-   * Creates a detector that tolerates an unresponsive or stuck replica for less than {@code detection}.
+   * Creates a detector that tolerates an unresponsive or stuck replica for less than {@code
+   * detection}.
    */
   DropoutDetector(Duration detection) {
     this.detection = detection;
   }
 
-  /**
-   * Processes the next description of the topic.
-   */
+  /** Processes the next description of the topic. */
   synchronized void observe(TopicDescription topic, long nowNs) {
     for (Partition partition : topic.partitions()) {
       partition.replicas().forEach(node -> observe(partition, node, nowNs));
@@ -85,7 +82,8 @@ final class DropoutDetector {
   }
 
   /**
-   * Whether a replica was missing from the latest description, so that more descriptions are needed to decide if it dropped out.
+   * Whether a replica was missing from the latest description, so that more descriptions are needed
+   * to decide if it dropped out.
    */
   synchronized boolean awaitsResponse() {
     return dropouts.isEmpty()

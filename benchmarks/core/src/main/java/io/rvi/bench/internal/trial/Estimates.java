@@ -15,29 +15,24 @@ public final class Estimates {
 
   public static final double SERVER_S = 0.5;
 
-  /**
-   * The time to read all records back and close the cluster.
-   */
+  /** The time to read all records back and close the cluster. */
   public static final double READ_BACK_S = 1;
 
-  /**
-   * The time for the checks and counters around one slice of a load.
-   */
+  /** The time for the checks and counters around one slice of a load. */
   public static final double SLICE_S = 0.05;
 
   /** The extra observation time for a fault that takes a while to be detected. */
   public static final double UNNOTICED_S = 0.6;
 
   /**
-   * The time to catch up after a network partition or pause. A killed node takes longer, because it must first start a JVM.
+   * The time to catch up after a network partition or pause. A killed node takes longer, because it
+   * must first start a JVM.
    */
   public static final double HEAL_S = 0.3;
 
   public static final double RESTART_S = 1.6;
 
-  /**
-   * The time to warm up one JVM (a node or the client) until it is steady.
-   */
+  /** The time to warm up one JVM (a node or the client) until it is steady. */
   private static final double WARM_JVM_S = 7;
 
   private static final double MAJORITY_WARM_JVM_S = 45;
@@ -46,40 +41,37 @@ public final class Estimates {
   private static final double MAJORITY_ONE_JVM_S = 60;
 
   /**
-   * The start time per server for a backend like Kafka, whose servers first format their directories and then register.
+   * The start time per server for a backend like Kafka, whose servers first format their
+   * directories and then register.
    */
   private static final double BROKER_S = 3.5;
 
   private static final double BROKER_RESTART_S = 5;
 
   /**
-   * The start time per server for a backend like MySQL, whose servers start slowly and join their group one at a time.
+   * The start time per server for a backend like MySQL, whose servers start slowly and join their
+   * group one at a time.
    */
   private static final double MEMBER_S = 6;
 
-  /**
-   * The time to warm up for one more load shape until it is steady.
-   */
+  /** The time to warm up for one more load shape until it is steady. */
   private static final double FURTHER_SHAPE_S = 30;
 
-  /**
-   * The failure detection time that was in effect when the trial durations were measured.
-   */
+  /** The failure detection time that was in effect when the trial durations were measured. */
   private static final double USUAL_DETECTION_S = 0.6;
 
   private Estimates() {}
 
   /**
-   * The time to start a cluster, including {@code coordinators} ZooKeeper servers or controllers if the backend uses them.
+   * The time to start a cluster, including {@code coordinators} ZooKeeper servers or controllers if
+   * the backend uses them.
    */
   public static double start(Cell cell, int coordinators) {
     boolean hasService = cell.declaration().zooKeeper() || cell.has(Cell.Trait.CONTROLLERS);
     return CLUSTER_S + server(cell) * (cell.replicas() + (hasService ? coordinators : 0));
   }
 
-  /**
-   * The time that each server adds to the start of a cluster.
-   */
+  /** The time that each server adds to the start of a cluster. */
   public static double server(Cell cell) {
     if (cell.has(Cell.Trait.NO_FIXED_MEMBERSHIP)) {
       return MEMBER_S;
@@ -87,9 +79,7 @@ public final class Estimates {
     return cell.has(Cell.Trait.CONTROLLERS) ? BROKER_S : SERVER_S;
   }
 
-  /**
-   * The time to restart a node and let it catch up.
-   */
+  /** The time to restart a node and let it catch up. */
   public static double restart(Cell cell) {
     if (cell.has(Cell.Trait.NO_FIXED_MEMBERSHIP)) {
       return MEMBER_S;
@@ -103,9 +93,7 @@ public final class Estimates {
     return Math.max(0, seconds(CellSettings.failureDetection(cell)) - included);
   }
 
-  /**
-   * The time to warm up a fresh cluster.
-   */
+  /** The time to warm up a fresh cluster. */
   public static double warmUp(Shape shape, Cell cell) {
     if (cell.has(Cell.Trait.EXTERNAL)) {
       int jvms = 1 + (cell.has(Cell.Trait.NATIVE) ? 0 : cell.replicas());
@@ -123,7 +111,8 @@ public final class Estimates {
   }
 
   /**
-   * The time to warm up a fresh cluster whose nodes all run in the client's JVM, which compiles their code only once.
+   * The time to warm up a fresh cluster whose nodes all run in the client's JVM, which compiles
+   * their code only once.
    */
   public static double warmUpInOneJvm(Shape shape, Cell cell) {
     return within(
@@ -131,9 +120,7 @@ public final class Estimates {
         Replication.of(cell) == Replication.MAJORITY ? MAJORITY_ONE_JVM_S : ONE_JVM_S);
   }
 
-  /**
-   * The time to warm up an already warm cluster for another load.
-   */
+  /** The time to warm up an already warm cluster for another load. */
   public static double furtherWarmUp(Shape shape) {
     return within(shape.warmUpLimits().forFurtherShape(), FURTHER_SHAPE_S);
   }

@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Collects the lists of {@link Findings} during a run. One thread adds to them, and any thread may take a snapshot.
+ * Collects the lists of {@link Findings} during a run. One thread adds to them, and any thread may
+ * take a snapshot.
  */
 public final class FindingsLog {
   public final List<CellFinding> cells = new CopyOnWriteArrayList<>();
@@ -24,9 +25,7 @@ public final class FindingsLog {
   public final List<SlowFinding> slow = new CopyOnWriteArrayList<>();
   public final List<RateFinding> rate = new CopyOnWriteArrayList<>();
 
-  /**
-   * Returns the findings that were added or replaced since a snapshot.
-   */
+  /** Returns the findings that were added or replaced since a snapshot. */
   public Findings since(Findings before) {
     return new Findings(
         changed(before.cells(), cells),
@@ -70,15 +69,14 @@ public final class FindingsLog {
         .orElse(-1);
   }
 
-  /**
-   * Returns the findings so far.
-   */
+  /** Returns the findings so far. */
   public Findings snapshot(boolean complete) {
     return new Findings(cells, baselines, outages, durability, slow, rate, complete);
   }
 
   /**
-   * Adds a cell's finding, or merges it into the earlier finding of the same repetition. A repetition's load and crashes may run as separate steps.
+   * Adds a cell's finding, or merges it into the earlier finding of the same repetition. A
+   * repetition's load and crashes may run as separate steps.
    */
   public void add(CellFinding later) {
     int at = indexOf(later);

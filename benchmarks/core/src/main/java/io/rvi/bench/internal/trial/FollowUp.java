@@ -7,22 +7,17 @@ import io.rvi.spi.StartException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work of another experiment that runs after a latency repetition and reuses its warm JVMs, which saves a warm-up.
+ * Work of another experiment that runs after a latency repetition and reuses its warm JVMs, which
+ * saves a warm-up.
  */
 public interface FollowUp {
-  /**
-   * The name shown in plans and progress lines.
-   */
+  /** The name shown in plans and progress lines. */
   String name();
 
-  /**
-   * The cell to measure.
-   */
+  /** The cell to measure. */
   Cell cell();
 
-  /**
-   * The expected duration on warm JVMs, in seconds.
-   */
+  /** The expected duration on warm JVMs, in seconds. */
   double seconds();
 
   /**
@@ -33,17 +28,17 @@ public interface FollowUp {
   Ending run(TrialContext context, @Nullable WarmJvms jvms) throws InterruptedException;
 
   /**
-   * The result of a follow-up: its progress line and whether it failed. A failure may have damaged the JVMs.
+   * The result of a follow-up: its progress line and whether it failed. A failure may have damaged
+   * the JVMs.
    */
   record Ending(String progress, boolean hasFailed) {}
 
-  /**
-   * JVMs that have already run a paced load and bursts. They keep running after the follow-up.
-   */
+  /** JVMs that have already run a paced load and bursts. They keep running after the follow-up. */
   @FunctionalInterface
   interface WarmJvms {
     /**
-     * Returns the cell's topic, creating it if necessary. Its replicas keep the roles in which they were warmed up.
+     * Returns the cell's topic, creating it if necessary. Its replicas keep the roles in which they
+     * were warmed up.
      */
     WarmTopic topic(Cell cell) throws StartException, TrialException, InterruptedException;
   }

@@ -33,7 +33,8 @@ public final class LoadAudit {
   private static final int REPEATS_MAX = 2;
 
   /**
-   * The number of runs of consecutive records to read back from a sample, in total over all partitions.
+   * The number of runs of consecutive records to read back from a sample, in total over all
+   * partitions.
    */
   private static final int SAMPLE_RUNS = 32;
 
@@ -52,9 +53,7 @@ public final class LoadAudit {
 
   /** Which acknowledged records are read back. */
   public enum Extent {
-    /**
-     * Every acknowledged record.
-     */
+    /** Every acknowledged record. */
     ALL,
     /** A seeded sample, for loads at or near full speed. */
     SAMPLE
@@ -109,7 +108,8 @@ public final class LoadAudit {
   }
 
   /**
-   * Returns whether a round with these dropouts should be discarded and repeated. If so, this call uses up one of the allowed repeats.
+   * Returns whether a round with these dropouts should be discarded and repeated. If so, this call
+   * uses up one of the allowed repeats.
    */
   boolean repeats(List<String> ofRound) {
     if (ofRound.isEmpty() || repeated.size() == REPEATS_MAX) {
@@ -121,9 +121,7 @@ public final class LoadAudit {
     return true;
   }
 
-  /**
-   * Records the dropouts of a round whose results are kept.
-   */
+  /** Records the dropouts of a round whose results are kept. */
   void keep(List<String> ofRound) {
     dropouts.addAll(ofRound);
   }
@@ -136,7 +134,8 @@ public final class LoadAudit {
   }
 
   /**
-   * Reads the records back. Call it after the last round: a new kind of request deoptimizes the nodes' network code, which would slow down a later round.
+   * Reads the records back. Call it after the last round: a new kind of request deoptimizes the
+   * nodes' network code, which would slow down a later round.
    */
   public LoadFinding.Audit readBack() throws InterruptedException {
     ReadBack reader = new ReadBack(cluster, clients::stamped, beganNs, PATIENCE);
@@ -149,7 +148,8 @@ public final class LoadAudit {
   }
 
   /**
-   * Throws unless all records were read back intact. Use it where there is no finding in which to report the problem.
+   * Throws unless all records were read back intact. Use it where there is no finding in which to
+   * report the problem.
    *
    * @throws LostRecordsException when some are missing or different
    * @throws IllegalStateException when some could not be read in time
@@ -165,7 +165,8 @@ public final class LoadAudit {
   }
 
   /**
-   * Thins out the runs of consecutive offsets to limit the number of reads. The last run is always kept, because a log loses its tail first.
+   * Thins out the runs of consecutive offsets to limit the number of reads. The last run is always
+   * kept, because a log loses its tail first.
    */
   private List<Ack> thinned(List<Ack> all, Random random) {
     List<List<Ack>> runs = new ArrayList<>();

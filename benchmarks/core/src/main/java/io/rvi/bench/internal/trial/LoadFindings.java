@@ -23,13 +23,12 @@ public final class LoadFindings {
   private LoadFindings() {}
 
   /**
-   * How a load is stored as slices: the number of the set of loads with which it takes turns, and the number of slices per round.
+   * How a load is stored as slices: the number of the set of loads with which it takes turns, and
+   * the number of slices per round.
    */
   record Slicing(int set, int perRound) {}
 
-  /**
-   * Returns the load's slices, or null if the load is not sliced.
-   */
+  /** Returns the load's slices, or null if the load is not sliced. */
   static @Nullable Slices slices(@Nullable Slicing how, Rounds rounds, Slices.@Nullable Cpu cpu) {
     return how == null
         ? null
@@ -42,14 +41,16 @@ public final class LoadFindings {
   }
 
   /**
-   * Returns the slowest times, from which a p99 can be pooled across repetitions, or null if the load has enough operations for its own p99.
+   * Returns the slowest times, from which a p99 can be pooled across repetitions, or null if the
+   * load has enough operations for its own p99.
    */
   static @Nullable SlowestTimes slowest(LoadResult load) {
     return load.percentile(0.99).carried() ? null : load.slowest().stored();
   }
 
   /**
-   * Builds the finding of appends that were timed until a consumer received them, and writes the operations to a file.
+   * Builds the finding of appends that were timed until a consumer received them, and writes the
+   * operations to a file.
    */
   static LoadFinding endToEnd(
       Rounds all, OpenLoopPlan whole, @Nullable Slicing slicing, boolean keepsSlowest, Path file)
@@ -58,7 +59,8 @@ public final class LoadFindings {
   }
 
   /**
-   * Builds the finding of a paired load on nodes that rvi cannot monitor, and writes its operations to a file.
+   * Builds the finding of a paired load on nodes that rvi cannot monitor, and writes its operations
+   * to a file.
    */
   public static LoadFinding paired(
       Rounds all,

@@ -32,31 +32,24 @@ public interface LoadTarget extends PairedGroup.Member {
     set.inRounds(rounds, LoadTarget::latencySlices);
   }
 
-  /**
-   * The name shown in progress lines.
-   */
+  /** The name shown in progress lines. */
   String name();
 
-  /**
-   * The target's flush class, or the first one if it has several.
-   */
+  /** The target's flush class, or the first one if it has several. */
   Flush flush();
 
-  /**
-   * The number of nodes.
-   */
+  /** The number of nodes. */
   int replicas();
 
   /** The payload size of its records. */
   int recordBytes();
 
-  /**
-   * The memory that the target needs.
-   */
+  /** The memory that the target needs. */
   MemoryBudget.Need need();
 
   /**
-   * Whether the target can warm up while others do. This is safe if its warm-up only counts operations, because their load then cannot distort it.
+   * Whether the target can warm up while others do. This is safe if its warm-up only counts
+   * operations, because their load then cannot distort it.
    */
   default boolean warmsBesideOthers() {
     return false;
@@ -69,18 +62,15 @@ public interface LoadTarget extends PairedGroup.Member {
   default void settle() throws StartException, TrialException, IOException, InterruptedException {}
 
   /**
-   * Restores replicas and leaders before slices and before bursts. Any target's warm-up can saturate the CPUs for long enough to move a leader.
+   * Restores replicas and leaders before slices and before bursts. Any target's warm-up can
+   * saturate the CPUs for long enough to move a leader.
    */
   default void level() throws TrialException, IOException, InterruptedException {}
 
-  /**
-   * Returns the target's latency loads. Each call of a load runs one slice.
-   */
+  /** Returns the target's latency loads. Each call of a load runs one slice. */
   List<StepWork> latencySlices();
 
-  /**
-   * Starts an idle period. No target is under load until {@link #endIdle}.
-   */
+  /** Starts an idle period. No target is under load until {@link #endIdle}. */
   default void beginIdle() throws IOException {}
 
   /** Ends the period without load. */
@@ -89,9 +79,7 @@ public interface LoadTarget extends PairedGroup.Member {
   /** Checks the loads so far and warms up for the high rate, in a plan that has one. */
   default void settleAtHighRate() throws TrialException, IOException, InterruptedException {}
 
-  /**
-   * Returns the target's loads at the high rate. Each call of a load runs one slice.
-   */
+  /** Returns the target's loads at the high rate. Each call of a load runs one slice. */
   default List<StepWork> highRateSlices() {
     return List.of();
   }
@@ -100,9 +88,7 @@ public interface LoadTarget extends PairedGroup.Member {
   default void endLatency()
       throws StartException, TrialException, IOException, InterruptedException {}
 
-  /**
-   * Returns the target's loads at full speed. Each call of a load runs one burst.
-   */
+  /** Returns the target's loads at full speed. Each call of a load runs one burst. */
   default List<StepWork> bursts() {
     return List.of();
   }
@@ -110,8 +96,6 @@ public interface LoadTarget extends PairedGroup.Member {
   /** Checks its loads and writes their raw files. */
   default void finish() throws StartException, TrialException, IOException, InterruptedException {}
 
-  /**
-   * Adds the target's findings to the log. Called after the target has been closed.
-   */
+  /** Adds the target's findings to the log. Called after the target has been closed. */
   void record(FindingsLog found, @Nullable String failure);
 }

@@ -50,18 +50,18 @@ import org.jspecify.annotations.Nullable;
 public final class LoadTrial implements AutoCloseable {
   public static final String TOPIC = "load";
 
-  /**
-   * The length of a round at full speed is divided by this to get its uncounted lead-in.
-   */
+  /** The length of a round at full speed is divided by this to get its uncounted lead-in. */
   private static final int SATURATION_LEAD_IN_PART = 3;
 
   /**
-   * The minimum length of a round at full speed, in round trips. Over delayed links a full pipeline completes in waves, and measuring a rate needs many waves.
+   * The minimum length of a round at full speed, in round trips. Over delayed links a full pipeline
+   * completes in waves, and measuring a rate needs many waves.
    */
   private static final int SATURATION_ROUND_TRIPS = 30;
 
   /**
-   * The minimum length of a round at full speed, as a multiple of the time that an append waits in the pipeline. The pipeline is deeper with several partitions.
+   * The minimum length of a round at full speed, as a multiple of the time that an append waits in
+   * the pipeline. The pipeline is deeper with several partitions.
    */
   private static final int SATURATION_WAITS = 9;
 
@@ -71,13 +71,12 @@ public final class LoadTrial implements AutoCloseable {
   private static final int OWN_QUANTILES = 200;
   private static final double PERCENT = 100;
 
-  /**
-   * An open loop overflows when it has this many seconds' worth of appends in flight.
-   */
+  /** An open loop overflows when it has this many seconds' worth of appends in flight. */
   private static final int BEHIND_MAX_S = 5;
 
   /**
-   * How long before the counted phase the watch starts. Reading every thread's CPU time takes milliseconds, which must not affect the p99.
+   * How long before the counted phase the watch starts. Reading every thread's CPU time takes
+   * milliseconds, which must not affect the p99.
    */
   private static final long WATCH_AHEAD_NS = 50_000_000;
 
@@ -143,15 +142,14 @@ public final class LoadTrial implements AutoCloseable {
     keepsSlowest = true;
   }
 
-  /**
-   * Makes this trial store its rounds as slices of the given set of loads that take turns.
-   */
+  /** Makes this trial store its rounds as slices of the given set of loads that take turns. */
   public void joinSet(int number) {
     slicing = new LoadFindings.Slicing(number, 1);
   }
 
   /**
-   * Makes this trial store its single round as consecutive slices, so that a trend common to all repetitions can be detected.
+   * Makes this trial store its single round as consecutive slices, so that a trend common to all
+   * repetitions can be detected.
    */
   public void keepParts(int count) {
     slicing = new LoadFindings.Slicing(0, count);
@@ -162,9 +160,7 @@ public final class LoadTrial implements AutoCloseable {
     watch.start();
   }
 
-  /**
-   * Ends the period without load, and records the CPU time that the replicas used during it.
-   */
+  /** Ends the period without load, and records the CPU time that the replicas used during it. */
   public void endIdle() throws IOException {
     watch.countIdle();
   }
@@ -226,9 +222,7 @@ public final class LoadTrial implements AutoCloseable {
     return rounds.get(rounds.size() - 1).operations();
   }
 
-  /**
-   * The number of appends sent in all latency rounds, including repeated rounds.
-   */
+  /** The number of appends sent in all latency rounds, including repeated rounds. */
   public long sent() {
     return sent;
   }
@@ -274,7 +268,8 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Starts the watch near the end of the lead-in, and returns the number of appends sent until then.
+   * Starts the watch near the end of the lead-in, and returns the number of appends sent until
+   * then.
    */
   private int watchBeforeCounting(OpenLoop loop, OpenLoopPlan plan)
       throws IOException, InterruptedException {
@@ -405,7 +400,8 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Returns the arrivals for the next round. Each round has its own seed, so random arrivals differ between rounds.
+   * Returns the arrivals for the next round. Each round has its own seed, so random arrivals differ
+   * between rounds.
    */
   private Arrivals arrivals() {
     return Loads.arrivals(shape, seed + rounds.size());

@@ -38,9 +38,7 @@ import org.jspecify.annotations.Nullable;
  * client and the replicas at the start and end of each round, never in between.
  */
 final class LoadWatch {
-  /**
-   * The size limit for a JVM's safepoint log. Even the longest load produces far less.
-   */
+  /** The size limit for a JVM's safepoint log. Even the longest load produces far less. */
   private static final int LOG_BYTES_MAX = 16 << 20;
 
   private static final long NS_PER_MS = 1_000_000;
@@ -138,9 +136,7 @@ final class LoadWatch {
     return all;
   }
 
-  /**
-   * Records the time since {@link #start} as an idle period.
-   */
+  /** Records the time since {@link #start} as an idle period. */
   void countIdle() throws IOException {
     End end = end();
     idleLengthNs = end.atNs() - startNs;
@@ -159,7 +155,8 @@ final class LoadWatch {
   }
 
   /**
-   * Returns the replicas' CPU time under load and when idle, or null unless both were measured for every replica.
+   * Returns the replicas' CPU time under load and when idle, or null unless both were measured for
+   * every replica.
    */
   Slices.@Nullable Cpu cpu() {
     return isCpuTimeComplete && nodesWorkNs > 0 && idleLengthNs > 0
@@ -217,9 +214,7 @@ final class LoadWatch {
                     ticks.stolen(), ticks.busy(), throttled, CpuQuota.now().cores())));
   }
 
-  /**
-   * Groups the hosts by kernel, because hosts that share a kernel compete for its CPUs.
-   */
+  /** Groups the hosts by kernel, because hosts that share a kernel compete for its CPUs. */
   private List<LoadConditions.Machine> machines() {
     Map<Host.Kernel, List<String>> byKernel = new LinkedHashMap<>();
     hosts.forEach(
@@ -248,14 +243,16 @@ final class LoadWatch {
   }
 
   /**
-   * Returns the sum of the partitions' epochs. Epochs only grow, so the sum grows when any leader moves.
+   * Returns the sum of the partitions' epochs. Epochs only grow, so the sum grows when any leader
+   * moves.
    */
   private static long epochs(TopicDescription topic) {
     return topic.partitions().stream().mapToLong(TopicDescription.Partition::epoch).sum();
   }
 
   /**
-   * Describes the topic. Returns empty if the topic cannot be described or a partition has no leader, in which case the load gets a warning mark.
+   * Describes the topic. Returns empty if the topic cannot be described or a partition has no
+   * leader, in which case the load gets a warning mark.
    */
   private Optional<TopicDescription> describe() {
     try {

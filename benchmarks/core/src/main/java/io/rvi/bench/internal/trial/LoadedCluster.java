@@ -97,7 +97,8 @@ public final class LoadedCluster implements AutoCloseable {
   }
 
   /**
-   * Returns a second producer that records into the same history and is meant for a single caller. Close it before {@link #end}.
+   * Returns a second producer that records into the same history and is meant for a single caller.
+   * Close it before {@link #end}.
    */
   public RecordedProducer probe(ReplicatedLog log, int recordBytes) {
     return load.probe(log, recordBytes);

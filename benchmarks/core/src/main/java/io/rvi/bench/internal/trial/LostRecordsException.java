@@ -4,7 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a JMH fork whose backend lost acknowledged records. Such a fork has no finding in which to report the loss.
+ * Ends a JMH fork whose backend lost acknowledged records. Such a fork has no finding in which to
+ * report the loss.
  */
 public final class LostRecordsException extends IllegalStateException {
   private static final long serialVersionUID = 1;
@@ -15,7 +16,8 @@ public final class LostRecordsException extends IllegalStateException {
   }
 
   /**
-   * Whether a failure is or contains a {@code LostRecordsException}. Suppressed exceptions are searched too, because JMH attaches a fork's exceptions that way.
+   * Whether a failure is or contains a {@code LostRecordsException}. Suppressed exceptions are
+   * searched too, because JMH attaches a fork's exceptions that way.
    */
   public static boolean isIn(@Nullable Throwable failure) {
     return failure != null

@@ -29,7 +29,8 @@ public final class MatchedWindows {
   private MatchedWindows() {}
 
   /**
-   * Returns a limit on requests in flight that is high enough that no append queues in the client, and at least as high as any cell's limit.
+   * Returns a limit on requests in flight that is high enough that no append queues in the client,
+   * and at least as high as any cell's limit.
    */
   public static int inFlight(List<Cell> cells, double ratePerSecond, double roundTripMs) {
     double needed = Math.ceil(ratePerSecond * ROUND_TRIPS * roundTripMs / 1_000);
@@ -43,15 +44,14 @@ public final class MatchedWindows {
     return effective(cell).containsKey(ParityItem.REPLICATION_WINDOW);
   }
 
-  /**
-   * Returns the plan's note for a cell whose windows cannot be matched.
-   */
+  /** Returns the plan's note for a cell whose windows cannot be matched. */
   public static String skipped(Cell cell) {
     return cell.backend() + " skips matched windows: it has no replication window to set";
   }
 
   /**
-   * Whether two cells have the same effective replication and client windows, whichever keys set them.
+   * Whether two cells have the same effective replication and client windows, whichever keys set
+   * them.
    */
   public static boolean haveSameWindows(Cell one, Cell other) {
     return Stream.of(ParityItem.REPLICATION_WINDOW, ParityItem.IN_FLIGHT)

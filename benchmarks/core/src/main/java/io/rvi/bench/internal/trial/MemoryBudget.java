@@ -29,7 +29,8 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
   public static final long BESIDE_HEAP_BYTES = 200L << 20;
 
   /**
-   * The share of a machine's memory that clusters may use. The rest is for the client, the page cache and the system.
+   * The share of a machine's memory that clusters may use. The rest is for the client, the page
+   * cache and the system.
    */
   private static final double USABLE_SHARE = 0.8;
 
@@ -71,9 +72,7 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
     }
   }
 
-  /**
-   * Returns the budget for the fleet's hosts, or for this machine if the fleet has no hosts.
-   */
+  /** Returns the budget for the fleet's hosts, or for this machine if the fleet has no hosts. */
   public static MemoryBudget of(Fleet fleet) {
     List<Host.Kernel> hosts =
         fleet.hosts().stream().map(host -> host.place().host().kernel()).toList();
@@ -85,7 +84,8 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
   /**
    * Splits items into sets that fit, keeping their order.
    *
-   * @param partings the keys to split by. A set that is too large is split by the first key, any part that is still too large by the next key, and finally into single items.
+   * @param partings the keys to split by. A set that is too large is split by the first key, any
+   *     part that is still too large by the next key, and finally into single items.
    */
   public <T> List<List<T>> split(
       List<T> items, Function<T, Need> need, List<Function<T, ?>> partings) {
@@ -111,9 +111,7 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
         .toList();
   }
 
-  /**
-   * Whether these clusters and baselines fit into memory at the same time.
-   */
+  /** Whether these clusters and baselines fit into memory at the same time. */
   public boolean fit(List<Need> needs) {
     long heapBytes =
         needs.stream()
@@ -126,7 +124,8 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
   }
 
   /**
-   * Returns the memory that each machine needs to run these clusters and baselines at the same time.
+   * Returns the memory that each machine needs to run these clusters and baselines at the same
+   * time.
    */
   public Map<Host.Kernel, Long> memoryNeeded(List<Need> needs) {
     Map<Host.Kernel, Long> used = new HashMap<>();

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Gives local access to the data directory of a stopped node, through a temporary copy if the node is on another host.
+ * Gives local access to the data directory of a stopped node, through a temporary copy if the node
+ * is on another host.
  */
 public final class OfflineData implements AutoCloseable {
   private static final int CHUNK_BYTES = 1 << 20;
@@ -54,9 +55,7 @@ public final class OfflineData implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the local directory, which is valid until this object is closed.
-   */
+  /** Returns the local directory, which is valid until this object is closed. */
   public Path directory() {
     return directory;
   }

@@ -15,9 +15,7 @@ public final class OpenResources {
     return resource;
   }
 
-  /**
-   * Closes all resources, even if some fail to close, and then throws the first failure.
-   */
+  /** Closes all resources, even if some fail to close, and then throws the first failure. */
   public void close() {
     LabException failure = null;
     while (!open.isEmpty()) {

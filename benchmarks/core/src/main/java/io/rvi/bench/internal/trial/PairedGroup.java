@@ -32,25 +32,17 @@ public final class PairedGroup<T extends PairedGroup.Member> {
     void close() throws StartException, TrialException, IOException, InterruptedException;
   }
 
-  /**
-   * An action that is applied to one member.
-   */
+  /** An action that is applied to one member. */
   @FunctionalInterface
   public interface Action<T> {
-    /**
-     * Applies the action. An exception fails only this member.
-     */
+    /** Applies the action. An exception fails only this member. */
     void on(T member) throws StartException, TrialException, IOException, InterruptedException;
   }
 
-  /**
-   * The sequence of actions to run on a set of members.
-   */
+  /** The sequence of actions to run on a set of members. */
   @FunctionalInterface
   public interface Script<T extends Member> {
-    /**
-     * Runs the script in the calling thread.
-     */
+    /** Runs the script in the calling thread. */
     void run(PairedGroup<T> set) throws InterruptedException;
   }
 

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares acknowledged records with what a cluster serves.
- * <p>A record is lost only on evidence: its offset holds other bytes, the log provably ends before it, or it was deleted against the retention policy. Failed reads prove nothing, and neither does an incomplete response from a stale leader.
+ *
+ * <p>A record is lost only on evidence: its offset holds other bytes, the log provably ends before
+ * it, or it was deleted against the retention policy. Failed reads prove nothing, and neither does
+ * an incomplete response from a stale leader.
  */
 final class ReadBack {
   private static final int READ_BYTES = 1 << 20;
@@ -76,7 +79,8 @@ final class ReadBack {
   }
 
   /**
-   * Checks the first acknowledgements in the list, and returns how many were found to be either intact or lost.
+   * Checks the first acknowledgements in the list, and returns how many were found to be either
+   * intact or lost.
    */
   private int settle(ReplicatedLog log, List<Ack> acks) throws InterruptedException {
     long offset = acks.get(0).offset();
@@ -102,7 +106,8 @@ final class ReadBack {
   }
 
   /**
-   * Returns a read size that covers only the first run of consecutive offsets, so that the gaps in a sample are not read.
+   * Returns a read size that covers only the first run of consecutive offsets, so that the gaps in
+   * a sample are not read.
    */
   private int bytesToRead(List<Ack> acks) {
     int each = Math.max(1, records.apply(acks.get(0).stamp()).length);
@@ -161,7 +166,8 @@ final class ReadBack {
   }
 
   /**
-   * Whether the log provably ends before an offset. Without linearizable reads, this requires the log end of every replica.
+   * Whether the log provably ends before an offset. Without linearizable reads, this requires the
+   * log end of every replica.
    */
   private boolean endsBefore(ReplicatedLog log, long offset)
       throws TrialException, InterruptedException {

@@ -10,9 +10,7 @@ import java.util.OptionalLong;
  * never.
  */
 final class ReceiveTimes {
-  /**
-   * The placeholder for loads that are not timed end to end.
-   */
+  /** The placeholder for loads that are not timed end to end. */
   static final ReceiveTimes NONE = new ReceiveTimes(0);
 
   private static final long NOT_RECEIVED = Long.MIN_VALUE;
@@ -30,7 +28,8 @@ final class ReceiveTimes {
   }
 
   /**
-   * Returns the first eight bytes of a record, which identify this round and the record's index in it.
+   * Returns the first eight bytes of a record, which identify this round and the record's index in
+   * it.
    */
   long stamp(long index) {
     return ((long) round << Integer.SIZE) | Integer.toUnsignedLong((int) index);
@@ -56,7 +55,8 @@ final class ReceiveTimes {
   }
 
   /**
-   * Returns the {@link System#nanoTime} at which a record was received, or empty if it was not received.
+   * Returns the {@link System#nanoTime} at which a record was received, or empty if it was not
+   * received.
    */
   synchronized OptionalLong of(int index) {
     return index < receivedNs.length && receivedNs[index] != NOT_RECEIVED

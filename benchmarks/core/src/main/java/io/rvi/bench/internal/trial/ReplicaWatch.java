@@ -12,16 +12,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Watches replica membership during one round. Checking only at the end would miss a replica that dropped out and then returned.
+ * Watches replica membership during one round. Checking only at the end would miss a replica that
+ * dropped out and then returned.
  *
- * <p>The watch polls once a second, which is less often than the nodes exchange heartbeats. It polls more often only during and just after a stall, which is when an in-sync set shrinks.
+ * <p>The watch polls once a second, which is less often than the nodes exchange heartbeats. It
+ * polls more often only during and just after a stall, which is when an in-sync set shrinks.
  */
 final class ReplicaWatch implements AutoCloseable {
   private static final long TICK_MS = 100;
   private static final long PERIOD_NS = 1_000_000_000;
 
   /**
-   * How long to wait for the watch to end. This is longer than a request to describe the topic may take.
+   * How long to wait for the watch to end. This is longer than a request to describe the topic may
+   * take.
    */
   private static final long END_MAX_MS = 30_000;
 

@@ -24,11 +24,13 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A baseline that is measured in the same slices as the backends. One set of processes serves both acknowledgement rules, so that the rule is the only difference between the two measurements.
+ * A baseline that is measured in the same slices as the backends. One set of processes serves both
+ * acknowledgement rules, so that the rule is the only difference between the two measurements.
  */
 public final class SlicedBaseline {
   /**
-   * The minimum slice length that is assumed when judging whether the baseline sustained the rate. In a shorter slice, the queueing delay of a real overload is no longer than a single fsync.
+   * The minimum slice length that is assumed when judging whether the baseline sustained the rate.
+   * In a shorter slice, the queueing delay of a real overload is no longer than a single fsync.
    */
   private static final Duration JUDGED_MIN = Duration.ofMillis(500);
 
@@ -63,16 +65,15 @@ public final class SlicedBaseline {
     this.names = hasJitter ? BaselineSpecs::jitterName : spec -> BaselineSpecs.name(spec, shape);
   }
 
-  /**
-   * Overrides the names of the findings, which default to those of the latency experiment.
-   */
+  /** Overrides the names of the findings, which default to those of the latency experiment. */
   public SlicedBaseline named(Function<FloorSpec, String> others) {
     names = others;
     return this;
   }
 
   /**
-   * Shortens the set-up, for a preview that reports only medians. The warm-up still runs its minimum number of operations.
+   * Shortens the set-up, for a preview that reports only medians. The warm-up still runs its
+   * minimum number of operations.
    */
   public void setUpBriefly() {
     setUpDivisor = 3;
@@ -88,7 +89,8 @@ public final class SlicedBaseline {
   }
 
   /**
-   * The expected duration of the set-up and all slices. A brief set-up saves only part of the set-up time, because the processes take just as long to start.
+   * The expected duration of the set-up and all slices. A brief set-up saves only part of the
+   * set-up time, because the processes take just as long to start.
    */
   public double seconds() {
     return (isProxied() ? Baselines.PROXIED_SETUP_S : Baselines.SETUP_S) / Math.sqrt(setUpDivisor)
@@ -131,9 +133,7 @@ public final class SlicedBaseline {
     faults.delay(links, delay);
   }
 
-  /**
-   * Returns one load for each acknowledgement rule. Each call of a load runs one slice.
-   */
+  /** Returns one load for each acknowledgement rule. Each call of a load runs one slice. */
   public List<StepWork> slices() {
     return rules.stream().<StepWork>map(rule -> () -> slice(rule)).toList();
   }
@@ -151,9 +151,7 @@ public final class SlicedBaseline {
                     () -> {}));
   }
 
-  /**
-   * Returns one finding for each acknowledgement rule.
-   */
+  /** Returns one finding for each acknowledgement rule. */
   public List<FloorFinding> findings(int fork, int set, @Nullable String failure) {
     return failure != null
         ? specs.stream().map(spec -> Baselines.failed(names.apply(spec), fork, failure)).toList()

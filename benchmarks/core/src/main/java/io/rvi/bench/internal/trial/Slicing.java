@@ -27,7 +27,8 @@ public final class Slicing {
   }
 
   /**
-   * Returns the largest number of rounds, up to {@code wanted}, that leaves each slice enough appends and lead-in.
+   * Returns the largest number of rounds, up to {@code wanted}, that leaves each slice enough
+   * appends and lead-in.
    *
    * @param leadIn the total lead-in of all slices
    */

@@ -28,18 +28,18 @@ public final class TopicClients implements AutoCloseable {
   private final Payloads payloads;
   private final List<LogClient> connected = new ArrayList<>();
 
-  /**
-   * The logs, indexed by producer and then by partition.
-   */
+  /** The logs, indexed by producer and then by partition. */
   private final List<List<ReplicatedLog>> logs = new ArrayList<>();
 
   /**
-   * The round-robin counter. It continues across loads, so that even very short loads reach every partition in turn.
+   * The round-robin counter. It continues across loads, so that even very short loads reach every
+   * partition in turn.
    */
   private final AtomicLong turn = new AtomicLong();
 
   /**
-   * The number of appends after which plain round robin would repeat the same pairs of partition and producer.
+   * The number of appends after which plain round robin would repeat the same pairs of partition
+   * and producer.
    */
   private final long cycle;
 
@@ -113,7 +113,8 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /**
-   * Appends a record with a unique stamp. If records were identical, a read-back would mistake the next record for a lost one.
+   * Appends a record with a unique stamp. If records were identical, a read-back would mistake the
+   * next record for a lost one.
    */
   private CompletableFuture<Appended> appendStamped(
       int producer, int partition, long index, long number) {
@@ -133,7 +134,8 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /**
-   * Records the acknowledgements of subsequent appends in {@code acks}. Pass null to stop recording.
+   * Records the acknowledgements of subsequent appends in {@code acks}. Pass null to stop
+   * recording.
    */
   void track(@Nullable AckedOffsets acks) {
     tracked = acks;
@@ -172,9 +174,7 @@ public final class TopicClients implements AutoCloseable {
     receipts = latest;
   }
 
-  /**
-   * Waits for the consumers to catch up, stops timing, and returns the round's receive times.
-   */
+  /** Waits for the consumers to catch up, stops timing, and returns the round's receive times. */
   ReceiveTimes stopTiming(Duration patience) throws InterruptedException {
     awaitConsumers(patience);
     receipts = ReceiveTimes.NONE;
@@ -182,7 +182,8 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /**
-   * Gives the consumers time to catch up. Records that they have not received by then show up in their figures.
+   * Gives the consumers time to catch up. Records that they have not received by then show up in
+   * their figures.
    */
   void awaitConsumers(Duration patience) throws InterruptedException {
     if (consumers != null) {

@@ -41,7 +41,8 @@ public final class Topics {
   }
 
   /**
-   * Creates a topic with several partitions and returns when they have leaders. The backend spreads the leaders over the nodes.
+   * Creates a topic with several partitions and returns when they have leaders. The backend spreads
+   * the leaders over the nodes.
    */
   public static void create(LogClient client, String topic, int partitions, int replicas)
       throws TrialException, InterruptedException {
@@ -49,7 +50,8 @@ public final class Topics {
   }
 
   /**
-   * Returns each partition to its preferred leader, which corrects the imbalance that elections on cold JVMs cause. A backend without reassignment keeps its leaders.
+   * Returns each partition to its preferred leader, which corrects the imbalance that elections on
+   * cold JVMs cause. A backend without reassignment keeps its leaders.
    */
   public static void spreadLeaders(Cluster cluster, LogClient client, String topic)
       throws TrialException, InterruptedException {
@@ -68,7 +70,9 @@ public final class Topics {
   }
 
   /**
-   * Sets the automatic leader balancing interval of a backend that does not support reassignment, unless the user has set it. If a warm-up moves such a backend's leader, the harness cannot move it back, and the backend's own timer would do so in the middle of a measurement.
+   * Sets the automatic leader balancing interval of a backend that does not support reassignment,
+   * unless the user has set it. If a warm-up moves such a backend's leader, the harness cannot move
+   * it back, and the backend's own timer would do so in the middle of a measurement.
    *
    * @param interval the balancing interval; zero disables balancing
    */
@@ -90,7 +94,8 @@ public final class Topics {
   }
 
   /**
-   * Creates a topic on the first replicas of another and gives both the same leader, so that warming up either topic warms up both. A backend without reassignment keeps its own placement.
+   * Creates a topic on the first replicas of another and gives both the same leader, so that
+   * warming up either topic warms up both. A backend without reassignment keeps its own placement.
    */
   public static void createBeside(
       Cluster cluster, LogClient client, String topic, int replicas, String other)
@@ -107,7 +112,8 @@ public final class Topics {
   }
 
   /**
-   * Creates several topics, each on its own list of nodes and led by the first of them, if the backend has reassignment. Each step mostly waits, so it runs for all topics concurrently.
+   * Creates several topics, each on its own list of nodes and led by the first of them, if the
+   * backend has reassignment. Each step mostly waits, so it runs for all topics concurrently.
    */
   public static void createOn(Cluster cluster, LogClient client, Map<String, List<NodeId>> topics)
       throws TrialException, InterruptedException {

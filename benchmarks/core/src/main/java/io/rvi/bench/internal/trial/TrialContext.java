@@ -36,9 +36,7 @@ public record TrialContext(
     return tuning.apply(CellCluster.spec(cell));
   }
 
-  /**
-   * The cluster to start for a cell whose leaders must not move during the load.
-   */
+  /** The cluster to start for a cell whose leaders must not move during the load. */
   public ClusterSpec steadySpec(Cell cell) {
     return Topics.withOwnBalancing(spec(cell), Duration.ZERO);
   }
@@ -61,9 +59,7 @@ public record TrialContext(
     }
   }
 
-  /**
-   * The memory budget of the machines that run the trial's clusters.
-   */
+  /** The memory budget of the machines that run the trial's clusters. */
   public MemoryBudget memory() {
     return MemoryBudget.of(lab.testbed().fleet());
   }

@@ -50,7 +50,8 @@ record WorkloadOperations(Operation operation, Runnable end) implements Operatio
   }
 
   /**
-   * Returns operations that end when a consumer sees the record. The consumer has its own client, as it would on another machine.
+   * Returns operations that end when a consumer sees the record. The consumer has its own client,
+   * as it would on another machine.
    */
   private static WorkloadOperations visible(
       Cluster cluster, ReplicatedLog log, TopicClients clients)

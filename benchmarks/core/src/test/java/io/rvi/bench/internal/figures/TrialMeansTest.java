@@ -25,9 +25,7 @@ class TrialMeansTest {
 
   private final Random random = new Random(1);
 
-  /**
-   * These are the coverage percentages in the manual. The bootstrap can only increase them.
-   */
+  /** These are the coverage percentages in the manual. The bootstrap can only increase them. */
   @ParameterizedTest
   @CsvSource({
     "3 2, 0, 95",
@@ -104,7 +102,8 @@ class TrialMeansTest {
   }
 
   /**
-   * Returns normally distributed trials. The fraction {@code shareBetween} of the variance is common to all trials of a cluster.
+   * Returns normally distributed trials. The fraction {@code shareBetween} of the variance is
+   * common to all trials of a cluster.
    */
   private double[][] clusters(String sizes, double shareBetween) {
     return Stream.of(sizes.split(" ", -1))

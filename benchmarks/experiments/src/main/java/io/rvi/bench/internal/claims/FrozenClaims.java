@@ -23,7 +23,10 @@ import java.util.Set;
 
 /**
  * Judges claims per backend, so that one implementation's trials never count for another.
- * <p>Plain claim ids refer to the first backend of each protocol, where rvi's own backends come before other products. Each further backend is then substituted for the first one, and the claims that its data affects get ids like {@code C01@kafka}.
+ *
+ * <p>Plain claim ids refer to the first backend of each protocol, where rvi's own backends come
+ * before other products. Each further backend is then substituted for the first one, and the claims
+ * that its data affects get ids like {@code C01@kafka}.
  */
 public final class FrozenClaims implements ClaimJudge {
   @Override
@@ -62,7 +65,8 @@ public final class FrozenClaims implements ClaimJudge {
   }
 
   /**
-   * Judges all claims on the run's combined data. The run must have at most one backend per protocol, unless its rules version pools backends.
+   * Judges all claims on the run's combined data. The run must have at most one backend per
+   * protocol, unless its rules version pools backends.
    */
   private static List<Claim> pooled(RunData run) {
     Plan plan = run.plan();

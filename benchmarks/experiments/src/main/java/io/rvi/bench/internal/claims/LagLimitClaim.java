@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Judges claim C39 by comparing the follower trials of each ISR cell at its shortest and longest lag limit.
+ * Judges claim C39 by comparing the follower trials of each ISR cell at its shortest and longest
+ * lag limit.
  */
 public final class LagLimitClaim {
   private static final String ID = "C39";

@@ -137,7 +137,8 @@ record LinkClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * Whether the two cells' percentiles differ by no more than the band, for every pair of repetitions.
+   * Whether the two cells' percentiles differ by no more than the band, for every pair of
+   * repetitions.
    */
   private static boolean areEqual(List<UndisturbedPercentile> two) {
     return two.get(0).least() / two.get(1).most() >= 1 - BAND
@@ -224,7 +225,8 @@ record LinkClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * Judges whether the latencies are within the tolerance of the expected value. The verdict is inconclusive unless all repetitions agree.
+   * Judges whether the latencies are within the tolerance of the expected value. The verdict is
+   * inconclusive unless all repetitions agree.
    */
   private static Status isWithin(List<Double> ms, double expected) {
     long within = ms.stream().filter(m -> Math.abs(m / expected - 1) <= TOLERANCE).count();
@@ -275,7 +277,8 @@ record LinkClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * Judges whether one percentile is above the other. The verdict is inconclusive if their ranges over the repetitions overlap.
+   * Judges whether one percentile is above the other. The verdict is inconclusive if their ranges
+   * over the repetitions overlap.
    */
   private static Status isAbove(UndisturbedPercentile one, UndisturbedPercentile other) {
     return one.least() > other.most()

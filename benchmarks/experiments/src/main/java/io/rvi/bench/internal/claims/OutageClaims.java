@@ -62,9 +62,7 @@ public final class OutageClaims {
     this.table = run.derived(OutageTable.class, OutageTables::of);
   }
 
-  /**
-   * Returns the verdicts on the outage claims.
-   */
+  /** Returns the verdicts on the outage claims. */
   public List<Claim> judge() {
     return List.of(
         ofDetection(failover()),
@@ -76,7 +74,8 @@ public final class OutageClaims {
   }
 
   /**
-   * Returns the claim, or marks it as not run if the backends' failure detection times differ. Use it for claims that are stated as multiples of that time.
+   * Returns the claim, or marks it as not run if the backends' failure detection times differ. Use
+   * it for claims that are stated as multiples of that time.
    */
   private Claim ofDetection(Claim claim) {
     return !detectsUnequally
@@ -86,7 +85,8 @@ public final class OutageClaims {
   }
 
   /**
-   * Returns the matching cells, except those of backends whose detection time cannot be set, because their outages are not comparable.
+   * Returns the matching cells, except those of backends whose detection time cannot be set,
+   * because their outages are not comparable.
    */
   private List<Cell> cells(Predicate<Cell> which) {
     return plan.outages() == null

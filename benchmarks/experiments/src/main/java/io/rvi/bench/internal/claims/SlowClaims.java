@@ -42,19 +42,16 @@ final class SlowClaims {
    */
   private static final Bounds WHOLE = new Bounds(0.9, 1.6);
 
-  /**
-   * The growth that shows that appends wait for the slow followers.
-   */
+  /** The growth that shows that appends wait for the slow followers. */
   private static final Bounds WAITS = new Bounds(0.5, Double.POSITIVE_INFINITY);
 
   /**
-   * The growth that shows that appends do not wait for the slow followers. Appends may still slow down a little, because a follower that used to be fast is now slow.
+   * The growth that shows that appends do not wait for the slow followers. Appends may still slow
+   * down a little, because a follower that used to be fast is now slow.
    */
   private static final Bounds PROCEEDS = new Bounds(Double.NEGATIVE_INFINITY, WAITS.low());
 
-  /**
-   * The growth up to which appends are not measurably slower.
-   */
+  /** The growth up to which appends are not measurably slower. */
   private static final Bounds HIDDEN = new Bounds(Double.NEGATIVE_INFINITY, 0.05);
 
   /**
@@ -130,7 +127,8 @@ final class SlowClaims {
   }
 
   /**
-   * Returns the growth of the median in milliseconds, or an empty stream if either median falls among the unacknowledged appends.
+   * Returns the growth of the median in milliseconds, or an empty stream if either median falls
+   * among the unacknowledged appends.
    */
   private static DoubleStream addedMs(SlowFinding.Level level) {
     Long before = level.before().p50Ns();

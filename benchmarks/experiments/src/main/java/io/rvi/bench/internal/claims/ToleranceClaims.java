@@ -117,7 +117,8 @@ record ToleranceClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * Returns the cells of these protocols that have several replicas. A single replica says nothing about any of these claims.
+   * Returns the cells of these protocols that have several replicas. A single replica says nothing
+   * about any of these claims.
    */
   private List<Cell> cellsOfSeveral(Replication... protocols) {
     return plan.cells().stream()
@@ -183,9 +184,7 @@ record ToleranceClaims(Plan plan, Findings findings) {
                 "W " + crash.writesResume(), crash.writesResume() == (cell.replicas() - 1) / 2));
   }
 
-  /**
-   * The crashes survived (W) and disk losses survived (L) in a repetition that determined both.
-   */
+  /** The crashes survived (W) and disk losses survived (L) in a repetition that determined both. */
   private record Survived(int crashes, int losses) {
     static Optional<Survived> of(CellFinding found) {
       CrashFinding crash = found.crash();

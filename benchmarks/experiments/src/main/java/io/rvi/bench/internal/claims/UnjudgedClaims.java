@@ -6,9 +6,7 @@ import io.rvi.bench.internal.figures.CellFilter;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The claims that rvi never judges, each with a note on what would be needed to test it.
- */
+/** The claims that rvi never judges, each with a note on what would be needed to test it. */
 final class UnjudgedClaims {
   private static final String SCALING =
       "going from three replicas to five costs 30 to 35 % of throughput, mostly in CPU time";
@@ -66,9 +64,7 @@ final class UnjudgedClaims {
 
   private UnjudgedClaims() {}
 
-  /**
-   * Returns the unjudged claims, each with the reason why this plan cannot judge it.
-   */
+  /** Returns the unjudged claims, each with the reason why this plan cannot judge it. */
   public static List<Claim> of(Plan plan) {
     String why =
         CellFilter.isOnHosts(plan)

@@ -39,7 +39,8 @@ final class Verdicts {
   }
 
   /**
-   * Adds a verdict on the direction of the effect to a claim that was judged by the effect's size, unless the plan's rules version predates such verdicts.
+   * Adds a verdict on the direction of the effect to a claim that was judged by the effect's size,
+   * unless the plan's rules version predates such verdicts.
    */
   public static Claim withDirection(Plan plan, Claim bySize, Status direction, String expected) {
     if (!Rules.of(plan).separatesDirectionAndSize()) {

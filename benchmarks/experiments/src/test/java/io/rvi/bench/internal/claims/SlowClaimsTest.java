@@ -143,7 +143,8 @@ final class SlowClaimsTest {
   }
 
   /**
-   * Returns {@code good} clusters on which a 20 ms delay added the expected time, and one cluster on which it added more.
+   * Returns {@code good} clusters on which a 20 ms delay added the expected time, and one cluster
+   * on which it added more.
    */
   private static List<SlowFinding> repeated(int good) {
     List<SlowFinding> all =

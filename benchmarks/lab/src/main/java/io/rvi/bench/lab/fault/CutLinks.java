@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A set of links that have been cut. The cut is verified if no byte has passed since, and healing delivers the bytes that were held back.
+ * A set of links that have been cut. The cut is verified if no byte has passed since, and healing
+ * delivers the bytes that were held back.
  */
 final class CutLinks implements Injected {
   private final String what;

@@ -65,9 +65,7 @@ record DataFault(Kind kind, Aim aim) implements Fault {
     }
   }
 
-  /**
-   * Kills the node, unless an earlier fault has already stopped it.
-   */
+  /** Kills the node, unless an earlier fault has already stopped it. */
   private static void takeDown(Cluster cluster, NodeId node) {
     if (cluster.status(node).state() != NodeStatus.State.STOPPED) {
       cluster.kill(node);

@@ -128,7 +128,8 @@ public enum FaultKind {
   }
 
   /**
-   * Returns an error that names the offending key if the cluster does not support the fault configured at {@code key}, and otherwise empty.
+   * Returns an error that names the offending key if the cluster does not support the fault
+   * configured at {@code key}, and otherwise empty.
    */
   static Optional<SettingException> unavailable(String key, FaultSpec spec, ClusterSpec cluster) {
     Optional<SettingException> fault =

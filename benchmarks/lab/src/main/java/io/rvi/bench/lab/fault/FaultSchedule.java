@@ -96,7 +96,8 @@ public record FaultSchedule(List<Entry> entries, long seed) {
   }
 
   /**
-   * Returns an error that names the first entry and key that the cluster does not support, or empty if it supports them all.
+   * Returns an error that names the first entry and key that the cluster does not support, or empty
+   * if it supports them all.
    */
   public Optional<SettingException> unavailable(ClusterSpec cluster) {
     return entries.stream()

@@ -28,7 +28,9 @@ public final class Health {
     TopicPoller looks = new TopicPoller();
     Optional<String> complaint = complaint(looks);
     if (complaint.isPresent()) {
-      complaint = complaint(looks); // Poll again, because the first poll had no earlier one to compare with.
+      complaint =
+          complaint(
+              looks); // Poll again, because the first poll had no earlier one to compare with.
     }
     while (complaint.isPresent() && deadline - System.nanoTime() > 0) {
       PollDelay.millis(POLL_MS);

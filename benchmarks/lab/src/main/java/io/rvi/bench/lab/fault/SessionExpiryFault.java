@@ -74,7 +74,8 @@ record SessionExpiryFault(Aim aim) implements Fault {
   }
 
   /**
-   * Waits for the node's session, because the node may still be registering again after an earlier fault.
+   * Waits for the node's session, because the node may still be registering again after an earlier
+   * fault.
    */
   private static OptionalLong awaitSession(ZooKeeperEnsemble ensemble, NodeId node) {
     long deadline = System.nanoTime() + REGISTRATION_WAIT_MS * 1_000_000;

@@ -1,7 +1,9 @@
 package io.rvi.bench.lab.internal;
 
 /**
- * The testbed used by released methods that have no testbed parameter, such as {@code Lab.open(Path)}. It is this machine, except in a user's JMH benchmark whose {@code ClusterParams} have connected to hosts. The harness itself never reads it.
+ * The testbed used by released methods that have no testbed parameter, such as {@code
+ * Lab.open(Path)}. It is this machine, except in a user's JMH benchmark whose {@code ClusterParams}
+ * have connected to hosts. The harness itself never reads it.
  */
 public final class ImpliedTestbed {
   // Guarded by the class lock.
@@ -14,7 +16,8 @@ public final class ImpliedTestbed {
   }
 
   /**
-   * Replaces the implied testbed. It also disconnects the previous one, because JMH skips the tear-down of a failed benchmark.
+   * Replaces the implied testbed. It also disconnects the previous one, because JMH skips the
+   * tear-down of a failed benchmark.
    */
   public static synchronized void replace(Testbed testbed) {
     implied.fleet().close();

@@ -13,7 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Which host runs each server of a cluster. Node i is on host i. Coordinators go on the remaining hosts. If there are too few, placement wraps around to the first host.
+ * Which host runs each server of a cluster. Node i is on host i. Coordinators go on the remaining
+ * hosts. If there are too few, placement wraps around to the first host.
  *
  * @param places the cluster's directory on each host
  */

@@ -46,9 +46,7 @@ final class Connection {
     pump();
   }
 
-  /**
-   * Forwards the bytes that are due in both directions. Call it after a lane has changed.
-   */
+  /** Forwards the bytes that are due in both directions. Call it after a lane has changed. */
   void pump() {
     if (forward != null && backward != null) {
       forward.pump();
@@ -79,7 +77,8 @@ final class Connection {
   }
 
   /**
-   * The handler for one channel. The channel is the source of the outgoing flow and the sink of the incoming flow.
+   * The handler for one channel. The channel is the source of the outgoing flow and the sink of the
+   * incoming flow.
    */
   private class End extends ChannelInboundHandlerAdapter {
     private final Flow out;

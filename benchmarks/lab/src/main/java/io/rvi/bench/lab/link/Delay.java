@@ -67,7 +67,8 @@ public sealed interface Delay {
    */
   record Lognormal(long medianNs, double sigma) implements Delay {
     /**
-     * The maximum sigma. With a larger one, the mean is thousands of times the median and no experiment would finish.
+     * The maximum sigma. With a larger one, the mean is thousands of times the median and no
+     * experiment would finish.
      */
     static final double SIGMA_MAX = 4;
 
@@ -91,17 +92,13 @@ public sealed interface Delay {
 
   /** A delay that follows a recorded histogram. */
   final class Recorded implements Delay {
-    /**
-     * The number of stored quantiles, which is enough to reproduce p99.9.
-     */
+    /** The number of stored quantiles, which is enough to reproduce p99.9. */
     private static final int QUANTILES = 10_000;
 
     @JsonProperty private final String name;
     @JsonProperty private final long[] quantilesNs;
 
-    /**
-     * Deserializes a delay that was sent to the proxies on a remote host.
-     */
+    /** Deserializes a delay that was sent to the proxies on a remote host. */
     @JsonCreator
     private Recorded(String name, long[] quantilesNs) {
       this.name = name;

@@ -19,7 +19,8 @@ import java.util.ArrayDeque;
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Flow {
   /**
-   * The queue limit. It exceeds the bandwidth-delay product of any reasonable experiment on loopback.
+   * The queue limit. It exceeds the bandwidth-delay product of any reasonable experiment on
+   * loopback.
    */
   private static final long QUEUED_BYTES_MAX = 16 << 20;
 

@@ -24,7 +24,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Network implements AutoCloseable {
   /**
-   * The number of event loops. One could handle the traffic, but then a busy link would delay all the others.
+   * The number of event loops. One could handle the traffic, but then a busy link would delay all
+   * the others.
    */
   private static final int LOOPS = 2;
 

@@ -26,7 +26,8 @@ final class BaselineChain implements AutoCloseable {
   private static final long PAYLOAD_SEED = 1;
 
   /**
-   * The nodes' JVM flags. A node allocates almost nothing, so a small heap is enough. With these thresholds, C2 compiles a node's code within 1,500 records.
+   * The nodes' JVM flags. A node allocates almost nothing, so a small heap is enough. With these
+   * thresholds, C2 compiles a node's code within 1,500 records.
    */
   private static final List<String> JVM_FLAGS =
       List.of(
@@ -132,7 +133,8 @@ final class BaselineChain implements AutoCloseable {
   }
 
   /**
-   * Waits, up to a limit, until no node uses CPU time. Without load, only JIT compilation uses CPU time.
+   * Waits, up to a limit, until no node uses CPU time. Without load, only JIT compilation uses CPU
+   * time.
    */
   void awaitIdle() throws InterruptedException {
     for (int poll = 0; poll < IDLE_POLLS_MAX; poll++) {
@@ -196,7 +198,8 @@ final class BaselineChain implements AutoCloseable {
   }
 
   /**
-   * Kills the processes and also closes the socket, because an unreachable host can neither kill its nodes nor close its end of the connection.
+   * Kills the processes and also closes the socket, because an unreachable host can neither kill
+   * its nodes nor close its end of the connection.
    */
   private void abort() {
     try {
@@ -206,9 +209,7 @@ final class BaselineChain implements AutoCloseable {
     }
   }
 
-  /**
-   * From now on, makes the leader wait for this many fewer followers than its spec requires.
-   */
+  /** From now on, makes the leader wait for this many fewer followers than its spec requires. */
   void spare(int followers) {
     spared = (byte) followers;
   }

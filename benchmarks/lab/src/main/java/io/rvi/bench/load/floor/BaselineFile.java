@@ -50,9 +50,7 @@ final class BaselineFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Fsyncs the file if it was opened with {@code sync}, and otherwise does nothing.
-   */
+  /** Fsyncs the file if it was opened with {@code sync}, and otherwise does nothing. */
   void sync() throws IOException {
     if (sync) {
       channel.force(false);

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Receives records, forwards them to its followers, writes them, and acknowledges each once enough followers have acknowledged it. The required number of followers is the only difference between the two acknowledgement rules. The node never blocks on a socket, so neither a round trip nor a stalled follower holds up the next record.
+ * Receives records, forwards them to its followers, writes them, and acknowledges each once enough
+ * followers have acknowledged it. The required number of followers is the only difference between
+ * the two acknowledgement rules. The node never blocks on a socket, so neither a round trip nor a
+ * stalled follower holds up the next record.
  */
 final class BaselineNode {
   /** Bounds a group commit, so that a continuous stream of records is still acknowledged. */
@@ -50,7 +53,8 @@ final class BaselineNode {
         poll(selector, upstream);
       }
     } catch (EOFException e) {
-      return; // A peer has disconnected. Either the run is over, or the client detects the failure when its
+      return; // A peer has disconnected. Either the run is over, or the client detects the failure
+              // when its
       // connection closes.
     }
   }
@@ -113,9 +117,7 @@ final class BaselineNode {
     private long sent;
     private long received;
 
-    /**
-     * By how much the sender's latest message lowers the number of required acknowledgements.
-     */
+    /** By how much the sender's latest message lowers the number of required acknowledgements. */
     private int spared;
 
     Peer(SelectionKey key, ByteBuffer in, ByteBuffer body) {
@@ -126,9 +128,7 @@ final class BaselineNode {
       this.out = new ByteBuffer[] {header, body};
     }
 
-    /**
-     * Reads the available bytes, and returns whether they completed a message.
-     */
+    /** Reads the available bytes, and returns whether they completed a message. */
     boolean receive() throws IOException {
       if (channel.read(in.hasRemaining() ? in : in.clear()) < 0) {
         throw new EOFException("a peer disconnected");

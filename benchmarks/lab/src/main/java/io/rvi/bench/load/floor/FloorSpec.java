@@ -20,7 +20,8 @@ public record FloorSpec(int replicas, int acks, Flush flush, int recordBytes) {
           "a baseline of " + replicas + " nodes cannot wait for " + acks + " followers");
     }
     if (recordBytes < Long.BYTES || recordBytes > RECORD_BYTES_MAX) {
-      throw new IllegalArgumentException("a baseline's record must be 8 B to 16 MiB, not " + recordBytes);
+      throw new IllegalArgumentException(
+          "a baseline's record must be 8 B to 16 MiB, not " + recordBytes);
     }
   }
 

@@ -31,12 +31,14 @@ public final class RunningFloor implements AutoCloseable {
   private static final int DIGITS = 3;
 
   /**
-   * The limit on appends in flight. It is enough for the highest configurable rate over the longest configurable round trip.
+   * The limit on appends in flight. It is enough for the highest configurable rate over the longest
+   * configurable round trip.
    */
   private static final int IN_FLIGHT_MAX = 1 << 19;
 
   /**
-   * The minimum number of warm-up operations. It exceeds the nodes' C2 threshold (see {@link BaselineChain}), so their code is compiled even if fsync limits the rate.
+   * The minimum number of warm-up operations. It exceeds the nodes' C2 threshold (see {@link
+   * BaselineChain}), so their code is compiled even if fsync limits the rate.
    */
   private static final int WARM_OPERATIONS = 2_000;
 
@@ -83,9 +85,7 @@ public final class RunningFloor implements AutoCloseable {
 
   /** Runs in the calling thread during an open loop, for example to inject faults. */
   public interface Meanwhile {
-    /**
-     * Runs the action, which must return by the end of the load.
-     */
+    /** Runs the action, which must return by the end of the load. */
     void run() throws InterruptedException;
   }
 

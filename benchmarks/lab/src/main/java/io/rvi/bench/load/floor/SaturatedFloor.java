@@ -29,7 +29,8 @@ public final class SaturatedFloor {
   }
 
   /**
-   * Returns the payloads acknowledged per second when the nodes run at the given places. Nodes are assigned to the places round-robin, starting with the leader.
+   * Returns the payloads acknowledged per second when the nodes run at the given places. Nodes are
+   * assigned to the places round-robin, starting with the leader.
    */
   public static double perSecond(
       FloorSpec spec, int underWay, List<Place> places, Duration warmUp, Duration measured)

@@ -10,12 +10,14 @@ import java.util.function.ToDoubleFunction;
  */
 public final class SteadyState {
   /**
-   * The limit on the fraction of time that a JVM spends compiling in the median window. It is not zero because rarely used methods keep reaching their thresholds, which causes isolated bursts.
+   * The limit on the fraction of time that a JVM spends compiling in the median window. It is not
+   * zero because rarely used methods keep reaching their thresholds, which causes isolated bursts.
    */
   private static final double COMPILATION_SHARE_MAX = 0.10;
 
   /**
-   * Latency is still falling if a span's median is below this fraction of the previous span's median.
+   * Latency is still falling if a span's median is below this fraction of the previous span's
+   * median.
    */
   private static final double FALLING_BELOW = 0.9;
 

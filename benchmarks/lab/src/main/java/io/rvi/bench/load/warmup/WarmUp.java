@@ -16,17 +16,21 @@ public final class WarmUp {
   private static final int EMPTY_WINDOWS_MAX = 5;
 
   /**
-   * The number of operations that cold JVMs must run. C2 compiles in waves, as methods reach its thresholds of 5,000 to 15,000 calls, and is quiet in between. Some methods run for only a fraction of the operations, so this is four times the highest threshold.
+   * The number of operations that cold JVMs must run. C2 compiles in waves, as methods reach its
+   * thresholds of 5,000 to 15,000 calls, and is quiet in between. Some methods run for only a
+   * fraction of the operations, so this is four times the highest threshold.
    */
   private static final long FIRST_LOAD_OPERATIONS = 60_000;
 
   /**
-   * The number of operations that warm JVMs must run after their nodes were replaced. Code paths that only the new settings reach must still pass C2's highest threshold.
+   * The number of operations that warm JVMs must run after their nodes were replaced. Code paths
+   * that only the new settings reach must still pass C2's highest threshold.
    */
   private static final long RENEWED_NODES_OPERATIONS = 15_000;
 
   /**
-   * The minimum number of windows per load if the warm-up ends by operation count. A new load shape deoptimizes some code, which takes this long to be recompiled.
+   * The minimum number of windows per load if the warm-up ends by operation count. A new load shape
+   * deoptimizes some code, which takes this long to be recompiled.
    */
   private static final int COUNTED_WINDOWS_MIN = 3;
 

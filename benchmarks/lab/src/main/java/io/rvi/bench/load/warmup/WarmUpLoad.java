@@ -19,13 +19,12 @@ import org.HdrHistogram.Histogram;
  */
 public record WarmUpLoad(String name, Driver driver) {
   /**
-   * Each priming window spends 1/n of its time on the load shape that will be measured, where n is this value.
+   * Each priming window spends 1/n of its time on the load shape that will be measured, where n is
+   * this value.
    */
   private static final int MEASURED_SHAPE_PART = 10;
 
-  /**
-   * A full-speed burst lasts for 1/n of its window, where n is this value.
-   */
+  /** A full-speed burst lasts for 1/n of its window, where n is this value. */
   private static final int BURST_PART = 2;
 
   /** Runs one window of a load. */
@@ -112,7 +111,10 @@ public record WarmUpLoad(String name, Driver driver) {
   }
 
   /**
-   * Returns the load to apply before this one on cold JVMs. A paced or batched load makes too few requests to reach C2's thresholds, so its JVMs look quiet while they are still cold. The closed loop supplies enough requests. Each window also runs this load briefly, which keeps its branches in the JIT profile, so that switching to it does not deoptimize the code.
+   * Returns the load to apply before this one on cold JVMs. A paced or batched load makes too few
+   * requests to reach C2's thresholds, so its JVMs look quiet while they are still cold. The closed
+   * loop supplies enough requests. Each window also runs this load briefly, which keeps its
+   * branches in the JIT profile, so that switching to it does not deoptimize the code.
    */
   WarmUpLoad primedBy(WarmUpLoad closedLoop) {
     return new WarmUpLoad(

@@ -45,7 +45,8 @@ final class DiscreteDistribution {
   }
 
   /**
-   * Sorts both arrays by the values of the first, with a stable merge sort. The sum of two distributions has too many points to sort as boxed objects.
+   * Sorts both arrays by the values of the first, with a stable merge sort. The sum of two
+   * distributions has too many points to sort as boxed objects.
    */
   private static void sort(double[] points, double[] shares, int from, int to) {
     int ascending = from + 1;

@@ -12,15 +12,23 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A continuously written log whose machines fail and are repaired independently, as a Markov chain. Elections and ISR changes take no time here; {@link Forecast} adds failovers and common-cause failures. <p>It is enough to track which replicas have the newest acknowledged record: replicas hold prefixes of the log, so that record is the first to be lost. Under ISR, the replicas that have it are the ones that can be elected.
+ * A continuously written log whose machines fail and are repaired independently, as a Markov chain.
+ * Elections and ISR changes take no time here; {@link Forecast} adds failovers and common-cause
+ * failures.
+ *
+ * <p>It is enough to track which replicas have the newest acknowledged record: replicas hold
+ * prefixes of the log, so that record is the first to be lost. Under ISR, the replicas that have it
+ * are the ones that can be elected.
  *
  * @param machines all machines, in their healthy state
- * @param write the number of running replicas needed to write: the write quorum, or {@code min.insync.replicas}
+ * @param write the number of running replicas needed to write: the write quorum, or {@code
+ *     min.insync.replicas}
  * @param election the number of running replicas needed to elect a leader; 1 under ISR
  */
 record FailureChain(List<Machine> machines, int write, int election) {
   /**
-   * A state of the chain. The machines are sorted, so that states which differ only in the order of the machines are equal.
+   * A state of the chain. The machines are sorted, so that states which differ only in the order of
+   * the machines are equal.
    */
   private record State(List<Machine> machines, boolean hasLeader) {
     State {
@@ -32,7 +40,8 @@ record FailureChain(List<Machine> machines, int write, int election) {
     }
 
     /**
-     * Whether an acknowledged record is lost. A witness holds only the end of the log, so it cannot replace the last full copy.
+     * Whether an acknowledged record is lost. A witness holds only the end of the log, so it cannot
+     * replace the last full copy.
      */
     boolean hasLostRecords() {
       return count(Machine::hasNewestRecord) == 0
@@ -62,7 +71,9 @@ record FailureChain(List<Machine> machines, int write, int election) {
   }
 
   /**
-   * Models ISR with replicas on the first machines and ZooKeeper servers on the last ones, so that they share machines only if there are too few. A server count of zero models a ZooKeeper that never fails.
+   * Models ISR with replicas on the first machines and ZooKeeper servers on the last ones, so that
+   * they share machines only if there are too few. A server count of zero models a ZooKeeper that
+   * never fails.
    */
   static FailureChain ofIsr(int machines, int replicas, int minInSync, int servers) {
     return new FailureChain(
@@ -80,7 +91,8 @@ record FailureChain(List<Machine> machines, int write, int election) {
   }
 
   /**
-   * Returns the reciprocal of the mean time from a healthy cluster to the loss of an acknowledged record.
+   * Returns the reciprocal of the mean time from a healthy cluster to the loss of an acknowledged
+   * record.
    */
   double lossRate(Failures failures) {
     Rates rates = rates(failures, (1 - failures.commonShare()) / failures.diskMttf());
@@ -175,7 +187,8 @@ record FailureChain(List<Machine> machines, int write, int election) {
   }
 
   /**
-   * Applies the protocol's reaction: A leader is elected and running replicas catch up. If writes continue, the replicas that are down fall behind..
+   * Applies the protocol's reaction: A leader is elected and running replicas catch up. If writes
+   * continue, the replicas that are down fall behind..
    */
   private State settle(State state) {
     if (state.lacksZooKeeper() || state.count(Machine::isInSync) == 0) {

@@ -41,7 +41,8 @@ public record Forecast(
   private static final double SECONDS_PER_YEAR = 365.25 * 86_400;
 
   /**
-   * The largest replica count that is solved exactly. With more replicas and co-located ZooKeeper servers, the chain for disk losses has up to 5,000 states and takes seconds to solve.
+   * The largest replica count that is solved exactly. With more replicas and co-located ZooKeeper
+   * servers, the chain for disk losses has up to 5,000 states and takes seconds to solve.
    */
   private static final int EXACT_REPLICAS_MAX = 7;
 
@@ -87,7 +88,8 @@ public record Forecast(
   }
 
   /**
-   * Forecasts a model-only design. As in Raft, its leader pushes records to all followers, including witnesses.
+   * Forecasts a model-only design. As in Raft, its leader pushes records to all followers,
+   * including witnesses.
    */
   public static Forecast of(Scenario scenario, Quorums quorums) {
     Outlook.Latency latency = pushed(scenario.load(), scenario.delays(), quorums);

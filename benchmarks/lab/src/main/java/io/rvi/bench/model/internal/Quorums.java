@@ -30,7 +30,8 @@ public record Quorums(int replicas, int witnesses, int write, int election) {
   }
 
   /**
-   * Returns the number of failures that these quorums tolerate. The crashes may include the leader, and only full replicas hold old records.
+   * Returns the number of failures that these quorums tolerate. The crashes may include the leader,
+   * and only full replicas hold old records.
    */
   Tolerance tolerance() {
     int spareCopies = fullReplicas() - 1;

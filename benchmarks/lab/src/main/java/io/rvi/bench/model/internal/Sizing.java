@@ -44,7 +44,8 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
   }
 
   /**
-   * Finds the smallest sufficient server count. One always exists, because the fraction of servers in any one zone tends to a third or less as the count grows.
+   * Finds the smallest sufficient server count. One always exists, because the fraction of servers
+   * in any one zone tends to a third or less as the count grows.
    */
   private static int least(IntPredicate isEnough) {
     return IntStream.iterate(1, n -> n + 1).filter(isEnough).findFirst().orElseThrow();
@@ -57,15 +58,14 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
         .toList();
   }
 
-  /**
-   * Returns the number of machines. Each runs at most one replica and one coordinator.
-   */
+  /** Returns the number of machines. Each runs at most one replica and one coordinator. */
   public int machines() {
     return Math.max(replicas, coordinators);
   }
 
   /**
-   * Whether writes continue after the loss of the zone with the most servers, given the number of zones.
+   * Whether writes continue after the loss of the zone with the most servers, given the number of
+   * zones.
    */
   public boolean keepsWritingWithoutZone(int zones) {
     int voters = protocol == Protocol.MAJORITY ? replicas : coordinators;
@@ -74,7 +74,8 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
   }
 
   /**
-   * Whether every acknowledged record has a copy outside the zone with the most replicas, given the number of zones.
+   * Whether every acknowledged record has a copy outside the zone with the most replicas, given the
+   * number of zones.
    */
   public boolean keepsRecordsWithoutZone(int zones) {
     return copies > placement(replicas, zones).get(0);

@@ -9,7 +9,8 @@ package io.rvi.bench.model.internal;
  */
 public record Survival(int crashes, int disks, int zones, ZoneLoss zoneLoss, PowerLoss powerLoss) {
   /**
-   * The zone failure that a cluster must survive. The loss of a zone must neither stop writes nor destroy all copies of a record.
+   * The zone failure that a cluster must survive. The loss of a zone must neither stop writes nor
+   * destroy all copies of a record.
    */
   public enum ZoneLoss {
     NONE,
@@ -26,9 +27,7 @@ public record Survival(int crashes, int disks, int zones, ZoneLoss zoneLoss, Pow
     ALL
   }
 
-  /**
-   * The default requirement: survive one crash or one disk loss, in a single zone.
-   */
+  /** The default requirement: survive one crash or one disk loss, in a single zone. */
   public static final Survival USUAL = new Survival(1, 1, 1, ZoneLoss.NONE, PowerLoss.NONE);
 
   public Survival {
@@ -43,14 +42,16 @@ public record Survival(int crashes, int disks, int zones, ZoneLoss zoneLoss, Pow
   }
 
   /**
-   * Returns how many servers can be down at once, out of the given number spread evenly over the zones.
+   * Returns how many servers can be down at once, out of the given number spread evenly over the
+   * zones.
    */
   int down(int servers) {
     return Math.max(crashes, inLostZone(servers) + (zoneLoss == ZoneLoss.ZONE_AND_CRASH ? 1 : 0));
   }
 
   /**
-   * Returns how many replicas can be destroyed at once, out of the given number spread evenly over the zones.
+   * Returns how many replicas can be destroyed at once, out of the given number spread evenly over
+   * the zones.
    */
   int destroyed(int replicas) {
     return Math.max(disks, inLostZone(replicas));

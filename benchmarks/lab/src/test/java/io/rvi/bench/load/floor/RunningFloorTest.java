@@ -23,9 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the baseline's open loop against real processes.
- */
+/** Tests the baseline's open loop against real processes. */
 final class RunningFloorTest {
   private static final Duration SHORT = Duration.ofMillis(200);
   private static final Arrivals ARRIVALS = new Arrivals.Constant(1_000);

@@ -30,7 +30,8 @@ final class ForecastSimulationTest {
   private final SplittableRandom random = new SplittableRandom(1);
 
   /**
-   * Returns failure rates at which a machine is down a quarter of the time, and has two brief crashes for each long failure.
+   * Returns failure rates at which a machine is down a quarter of the time, and has two brief
+   * crashes for each long failure.
    */
   private static Failures frequent(int servers) {
     return new Failures(3 * YEAR, YEAR, 0, HOUR, YEAR, 1, 1, servers, 3 * YEAR, 2 * YEAR, 30);
@@ -230,7 +231,8 @@ final class ForecastSimulationTest {
   }
 
   /**
-   * Returns the rate of brief crashes. It is zero for a quorum protocol, where they only cause failovers, which are not simulated.
+   * Returns the rate of brief crashes. It is zero for a quorum protocol, where they only cause
+   * failovers, which are not simulated.
    */
   private static double restarts(SimulatedCluster cluster, Failures failures) {
     double rate = 1 / failures.crashInterval() - 1 / failures.mttf();

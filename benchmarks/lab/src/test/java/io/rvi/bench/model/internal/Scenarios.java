@@ -10,9 +10,7 @@ import io.rvi.bench.model.Scenario.Load;
 import io.rvi.bench.model.Scenario.Persistence;
 import java.util.Optional;
 
-/**
- * Builds forecasts for the tests of availability and durability.
- */
+/** Builds forecasts for the tests of availability and durability. */
 final class Scenarios {
   static final double HOUR = 3_600;
   static final double YEAR = 8_766 * HOUR;
@@ -26,7 +24,8 @@ final class Scenarios {
   }
 
   /**
-   * Returns a scenario whose load saturates the leader, so that the costly latency calculation is skipped.
+   * Returns a scenario whose load saturates the leader, so that the costly latency calculation is
+   * skipped.
    */
   static Scenario with(Failures failures, int minInSync) {
     Delay delay = u -> 1e-3;

@@ -4,7 +4,9 @@ import static java.lang.Integer.bitCount;
 import static java.lang.Integer.numberOfTrailingZeros;
 
 /**
- * A test oracle for the model, deliberately built in a different way. The model only counts the replicas that have the newest record. This class tracks individual machines, the leader, log offsets, the ISR and the set of eligible replicas. Sets of machines are bit masks.
+ * A test oracle for the model, deliberately built in a different way. The model only counts the
+ * replicas that have the newest record. This class tracks individual machines, the leader, log
+ * offsets, the ISR and the set of eligible replicas. Sets of machines are bit masks.
  */
 final class SimulatedCluster {
   private static final int NOBODY = -1;
@@ -78,7 +80,8 @@ final class SimulatedCluster {
   }
 
   /**
-   * Kills a replica's process and restarts it at once. A ZooKeeper server on the same machine keeps running.
+   * Kills a replica's process and restarts it at once. A ZooKeeper server on the same machine keeps
+   * running.
    */
   void restartReplica(int machine) {
     unregistered |= 1 << machine;

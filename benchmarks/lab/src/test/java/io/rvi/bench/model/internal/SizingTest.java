@@ -14,7 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Compares the sizing formulas with an exhaustive search, which represents sets of servers as bit masks.
+ * Compares the sizing formulas with an exhaustive search, which represents sets of servers as bit
+ * masks.
  */
 final class SizingTest {
   /** No randomly generated requirement needs more servers than this. */
@@ -87,9 +88,7 @@ final class SizingTest {
         List.of(PowerLoss.values()).get(random.nextInt(3)));
   }
 
-  /**
-   * Searches for the smallest sufficient numbers of replicas, copies and coordinators.
-   */
+  /** Searches for the smallest sufficient numbers of replicas, copies and coordinators. */
   private static Optional<List<Integer>> search(Protocol protocol, Survival wanted) {
     boolean isRaft = protocol == Protocol.MAJORITY;
     Optional<Integer> coordinators =

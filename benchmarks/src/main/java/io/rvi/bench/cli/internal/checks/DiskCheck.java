@@ -30,9 +30,7 @@ import org.jspecify.annotations.Nullable;
  * full-speed loads write depends on the machine's speed.
  */
 final class DiskCheck {
-  /**
-   * The space reserved for logs, metadata and unpacked native libraries.
-   */
+  /** The space reserved for logs, metadata and unpacked native libraries. */
   private static final long RESERVE_BYTES = 16L << 20;
 
   private final RunConfig config;
@@ -63,9 +61,7 @@ final class DiskCheck {
     }
   }
 
-  /**
-   * Returns the disk space that one host needs, given that it holds one replica of each topic.
-   */
+  /** Returns the disk space that one host needs, given that it holds one replica of each topic. */
   long bytesPerHost() {
     return needed(cell -> 1);
   }
@@ -149,9 +145,7 @@ final class DiskCheck {
         : bytes;
   }
 
-  /**
-   * Returns the value of a backend's setting, or null if the backend has no such key.
-   */
+  /** Returns the value of a backend's setting, or null if the backend has no such key. */
   private @Nullable Object value(String backend, String key) {
     return Lab.backend(backend).settings().stream()
         .filter(setting -> setting.key().equals(key))

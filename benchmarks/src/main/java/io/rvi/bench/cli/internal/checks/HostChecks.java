@@ -59,7 +59,8 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
   }
 
   /**
-   * Returns the reason why hosts in these zones cannot represent a three-zone deployment, or empty if they can.
+   * Returns the reason why hosts in these zones cannot represent a three-zone deployment, or empty
+   * if they can.
    */
   static Optional<String> zones(List<String> zones) {
     if (FleetRecord.sharesZone(zones)) {

@@ -36,7 +36,8 @@ public record LogGrowthCheck(PlannedRun run) {
   private static final String LOAD_KEYS = "ratePerSecond, duration or warmup";
 
   /**
-   * Returns the warnings for this machine. The disks of other hosts are not checked, because their sizes are unknown here.
+   * Returns the warnings for this machine. The disks of other hosts are not checked, because their
+   * sizes are unknown here.
    */
   public List<Result> results() {
     List<Result> results = new ArrayList<>();
@@ -49,7 +50,8 @@ public record LogGrowthCheck(PlannedRun run) {
   }
 
   /**
-   * Returns a warning if a load would exhaust a node's heap, or empty if every load fits. Embedded nodes share {@code ownHeapBytes}.
+   * Returns a warning if a load would exhaust a node's heap, or empty if every load fits. Embedded
+   * nodes share {@code ownHeapBytes}.
    */
   Optional<Result> heap(long ownHeapBytes) {
     return loads()
@@ -71,7 +73,8 @@ public record LogGrowthCheck(PlannedRun run) {
   }
 
   /**
-   * Returns a warning if a load would fill the disk, or empty if every load fits. Loads are checked separately, because each cluster is deleted before the next step starts.
+   * Returns a warning if a load would fill the disk, or empty if every load fits. Loads are checked
+   * separately, because each cluster is deleted before the next step starts.
    */
   Optional<Result> disk(long freeBytes) {
     return loads()
@@ -117,7 +120,8 @@ public record LogGrowthCheck(PlannedRun run) {
   }
 
   /**
-   * Plans a load at the run's rate. Topics that share JVMs take turns during the warm-up, so each gets only a part of the warm-up time.
+   * Plans a load at the run's rate. Topics that share JVMs take turns during the warm-up, so each
+   * gets only a part of the warm-up time.
    */
   private PlannedLoad atRunRate(List<Cell> cells, double seconds, boolean isInOneJvm) {
     Cell widest = cells.get(0);

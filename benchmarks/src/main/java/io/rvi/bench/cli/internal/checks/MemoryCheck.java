@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that there is enough memory for one cluster, which a run requires, and for each set of paired clusters, which is preferable but optional.
+ * Checks that there is enough memory for one cluster, which a run requires, and for each set of
+ * paired clusters, which is preferable but optional.
  */
 public record MemoryCheck(PlannedRun run) {
   /** The memory for a host's agent and a coordinator. */
@@ -42,9 +43,7 @@ public record MemoryCheck(PlannedRun run) {
     return new Result("memory", Grade.FINE, paired > needed ? text + pairing : text);
   }
 
-  /**
-   * Returns the cause and the remedy if a host has too little memory for a node.
-   */
+  /** Returns the cause and the remedy if a host has too little memory for a node. */
   Optional<String> lackOfHost(long totalBytes) {
     return CellFilter.cells(run.plan())
         .max(Comparator.comparingLong(this::nodeBytes))
@@ -58,7 +57,8 @@ public record MemoryCheck(PlannedRun run) {
   }
 
   /**
-   * Returns a warning if a set of paired clusters does not fit in memory, or empty if every set fits.
+   * Returns a warning if a set of paired clusters does not fit in memory, or empty if every set
+   * fits.
    */
   public Optional<Result> pairing(MemoryBudget memory) {
     List<List<MemoryBudget.Need>> tooLarge =
@@ -92,9 +92,7 @@ public record MemoryCheck(PlannedRun run) {
                 + " MiB per host, paired clusters may be measured apart; rvi doctor checks that");
   }
 
-  /**
-   * Returns a budget for this many machines whose memory size is unknown.
-   */
+  /** Returns a budget for this many machines whose memory size is unknown. */
   private static MemoryBudget machines(int count) {
     return new MemoryBudget(
         IntStream.range(0, count).mapToObj(i -> new Host.Kernel("" + i, 1, 0)).toList(), 0);
@@ -119,7 +117,8 @@ public record MemoryCheck(PlannedRun run) {
   }
 
   /**
-   * Returns the memory that a cluster needs. It includes one extra JVM for ZooKeeper, a controller or the client.
+   * Returns the memory that a cluster needs. It includes one extra JVM for ZooKeeper, a controller
+   * or the client.
    */
   private long clusterBytes(Cell cell) {
     return jvmBytes()

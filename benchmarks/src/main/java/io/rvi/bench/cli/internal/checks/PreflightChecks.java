@@ -50,7 +50,8 @@ public final class PreflightChecks {
   public record Result(String check, Grade grade, String text) {}
 
   /**
-   * The lowest open-file limit that is enough for one node's sockets, segments and libraries. A lower limit causes obscure failures.
+   * The lowest open-file limit that is enough for one node's sockets, segments and libraries. A
+   * lower limit causes obscure failures.
    */
   private static final long OPEN_FILES_MIN = 1_024;
 

@@ -10,16 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that the programs which a run's backends need are installed, and downloads missing ones where rvi can.
+ * Checks that the programs which a run's backends need are installed, and downloads missing ones
+ * where rvi can.
  */
 final class ProgramCheck {
   private static final String NAME = "programs";
 
   private ProgramCheck() {}
 
-  /**
-   * Returns the result of the check, or empty if the run needs no external program.
-   */
+  /** Returns the result of the check, or empty if the run needs no external program. */
   static Optional<Result> result(RunConfig config) {
     try {
       List<String> products =

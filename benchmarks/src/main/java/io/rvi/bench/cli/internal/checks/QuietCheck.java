@@ -28,7 +28,8 @@ final class QuietCheck {
   }
 
   /**
-   * Grades the machine's load. {@code othersShare} supplies the fraction of CPU time that other processes use, or empty if that is unknown. It is called only if the load average is high.
+   * Grades the machine's load. {@code othersShare} supplies the fraction of CPU time that other
+   * processes use, or empty if that is unknown. It is called only if the load average is high.
    */
   static Result result(double load, int processors, Supplier<OptionalDouble> othersShare) {
     String text = String.format(Locale.ROOT, "load average %.2f", load);
@@ -48,7 +49,8 @@ final class QuietCheck {
   }
 
   /**
-   * Samples the CPU use of other processes. This JVM is still compiling, so its own CPU time is measured and subtracted.
+   * Samples the CPU use of other processes. This JVM is still compiling, so its own CPU time is
+   * measured and subtracted.
    */
   private static OptionalDouble sample(OperatingSystemMXBean system) {
     try {

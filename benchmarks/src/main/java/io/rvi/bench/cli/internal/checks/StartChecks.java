@@ -43,7 +43,8 @@ final class StartChecks {
   }
 
   /**
-   * Checks that the native libraries load. {@code unpacked} is an existing directory, below which nodes unpack their native libraries.
+   * Checks that the native libraries load. {@code unpacked} is an existing directory, below which
+   * nodes unpack their native libraries.
    */
   static Result nativeLibraries(Path unpacked) {
     String remedy = "; " + TemporaryDirectory.REMEDY;

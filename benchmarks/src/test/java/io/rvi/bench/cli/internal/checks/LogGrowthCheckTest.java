@@ -20,9 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the warnings about Raft loads that outgrow the heap or the disk.
- */
+/** Tests the warnings about Raft loads that outgrow the heap or the disk. */
 final class LogGrowthCheckTest {
   private static final long GIB = 1L << 30;
 
@@ -32,9 +30,7 @@ final class LogGrowthCheckTest {
 
   @TempDir private Path temp;
 
-  /**
-   * A million entries of 440 bytes each fill two thirds of a heap of 629.4 MiB.
-   */
+  /** A million entries of 440 bytes each fill two thirds of a heap of 629.4 MiB. */
   @ParameterizedTest
   @CsvSource({
     "nodeHeap=629MiB, '1,000,000', 630",
@@ -65,9 +61,7 @@ final class LogGrowthCheckTest {
     assertThat(check.disk(GIB / 4)).isEmpty();
   }
 
-  /**
-   * The retained 900 MiB plus one segment of 16 MiB hold 937,984 records.
-   */
+  /** The retained 900 MiB plus one segment of 16 MiB hold 937,984 records. */
   @Test
   void shouldNameTheRetentionKey() {
     LogGrowthCheck check = check(MILLION + " log.retention.bytes=900MiB");
@@ -136,7 +130,8 @@ final class LogGrowthCheckTest {
   }
 
   /**
-   * Creates a check from the given keys. Lists use semicolons, and a later value of a key replaces an earlier one.
+   * Creates a check from the given keys. Lists use semicolons, and a later value of a key replaces
+   * an earlier one.
    */
   private static LogGrowthCheck check(String keys) {
     Map<String, String> byKey = new LinkedHashMap<>();

@@ -26,7 +26,9 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Runs {@code rvi attach} as a user would. Each command runs in a new JVM, so that a test sees everything that any library prints. Output, bundles and journals all go to one directory, and inputs go to another.
+ * Runs {@code rvi attach} as a user would. Each command runs in a new JVM, so that a test sees
+ * everything that any library prints. Output, bundles and journals all go to one directory, and
+ * inputs go to another.
  */
 final class Attach {
   final Path inputs;

@@ -45,14 +45,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Injects failures into three real brokers through the commands of a targets file.
- */
+/** Injects failures into three real brokers through the commands of a targets file. */
 @Tag("clusters")
 @SuppressWarnings("NullAway.Init") // JUnit's static set-up assigns the cluster.
 final class AttachFaultsTest {
   /**
-   * A fault command that only waits, so that the test can inject the fault itself. The command also exits if its directory is deleted.
+   * A fault command that only waits, so that the test can inject the fault itself. The command also
+   * exits if its directory is deleted.
    */
   private static final String HANDED_OVER =
       "touch began; while [ -e began ] && [ ! -e ended ]; do sleep 0.1; done";

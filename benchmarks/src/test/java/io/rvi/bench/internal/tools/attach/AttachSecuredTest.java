@@ -30,13 +30,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Attaches to clusters with TLS, logins and ACLs. Every test also checks that no password was revealed.
+ * Attaches to clusters with TLS, logins and ACLs. Every test also checks that no password was
+ * revealed.
  */
 @Tag("clusters")
 @SuppressWarnings("NullAway.Init") // JUnit's static set-up assigns the clusters.
 final class AttachSecuredTest {
   /**
-   * A topic that this run did not create. Its name has rvi's prefix, so the ACL does not protect it from rvi.
+   * A topic that this run did not create. Its name has rvi's prefix, so the ACL does not protect it
+   * from rvi.
    */
   private static final String FOREIGN = "rvi-0123456789abcdef0123-old-1";
 

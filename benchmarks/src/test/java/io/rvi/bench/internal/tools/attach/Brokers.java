@@ -41,7 +41,9 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Real Kafka servers on loopback, started as a user would and not through rvi's lab. Their directory contains the scripts {@code start.sh} and {@code stop.sh}. Each server ends with this JVM.
+ * Real Kafka servers on loopback, started as a user would and not through rvi's lab. Their
+ * directory contains the scripts {@code start.sh} and {@code stop.sh}. Each server ends with this
+ * JVM.
  */
 final class Brokers {
   static final String PASSWORD = "planted-Pw-7391";
@@ -72,9 +74,7 @@ final class Brokers {
     Files.writeString(directory.resolve("java.path"), JDK.resolve("java").toString());
   }
 
-  /**
-   * Starts brokers 0, 1 and 2 without security. They detect a failure within seconds.
-   */
+  /** Starts brokers 0, 1 and 2 without security. They detect a failure within seconds. */
   void startThree() throws Exception {
     controller = ports.take().toString();
     String common =
@@ -101,7 +101,8 @@ final class Brokers {
   }
 
   /**
-   * Starts broker 0 with SASL_SSL. The users {@code rvi} and {@code slow} each have one ACL, on the prefix {@code rvi-}. The user {@code writer} may not read.
+   * Starts broker 0 with SASL_SSL. The users {@code rvi} and {@code slow} each have one ACL, on the
+   * prefix {@code rvi-}. The user {@code writer} may not read.
    */
   void startSecured() throws Exception {
     String keys = directory.resolve("keys.p12").toString();
@@ -177,9 +178,7 @@ final class Brokers {
     return BASE64.encodeToString(text.getBytes(UTF_8));
   }
 
-  /**
-   * Creates a key store with a new key and a certificate for the loopback address.
-   */
+  /** Creates a key store with a new key and a certificate for the loopback address. */
   void createStore(String file) throws Exception {
     run(
         JDK.resolve("keytool").toString(),
@@ -202,9 +201,7 @@ final class Brokers {
         new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW));
   }
 
-  /**
-   * Starts broker 0 on Kafka 2.8, together with its ZooKeeper.
-   */
+  /** Starts broker 0 on Kafka 2.8, together with its ZooKeeper. */
   void startOld() throws Exception {
     run(
         "mvn",

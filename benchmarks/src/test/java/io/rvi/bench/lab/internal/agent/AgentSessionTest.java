@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs the agent's script in a local shell, preceded by commands that imitate ssh or a login. {@code .ci/hosts} tests with a real sshd.
+ * Runs the agent's script in a local shell, preceded by commands that imitate ssh or a login.
+ * {@code .ci/hosts} tests with a real sshd.
  */
 @EnabledOnOs(OS.LINUX)
 final class AgentSessionTest {

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that text from the user is never interpreted as code or as an option. The remote command runs in a real local shell.
+ * Checks that text from the user is never interpreted as code or as an option. The remote command
+ * runs in a real local shell.
  */
 final class SshCommandTest {
   private static final HostSpec.Login LOGIN = new HostSpec.Login("", "", "");
@@ -169,9 +170,7 @@ final class SshCommandTest {
     return new HostSpec("a", LOGIN, "", work, java, false);
   }
 
-  /**
-   * Passes the last argument of ssh to a shell in the home directory, as sshd does.
-   */
+  /** Passes the last argument of ssh to a shell in the home directory, as sshd does. */
   private Process shell(HostSpec host) throws IOException {
     List<String> line = new SshCommand(host).line();
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", line.get(line.size() - 1));

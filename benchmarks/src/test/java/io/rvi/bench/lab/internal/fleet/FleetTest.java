@@ -6,9 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Checks that texts written to a bundle reveal no address or directory of a host.
- */
+/** Checks that texts written to a bundle reveal no address or directory of a host. */
 final class FleetTest {
   private static final Map<String, String> NAMES =
       Map.of(

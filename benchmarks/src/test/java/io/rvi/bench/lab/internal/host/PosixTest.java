@@ -9,9 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests pausing a process with only the facilities that macOS offers.
- */
+/** Tests pausing a process with only the facilities that macOS offers. */
 final class PosixTest {
   @Test
   void shouldPauseWithoutProcfsAndDespiteAMissingFunction() throws Exception {

@@ -8,7 +8,9 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 
 /**
- * Converts client replies to and from protobuf messages. A successful reply omits the ids, which the frame's id makes redundant, and the replicas' commit indexes, which the client does not read. Those fields make up most of Ratis's own message.
+ * Converts client replies to and from protobuf messages. A successful reply omits the ids, which
+ * the frame's id makes redundant, and the replicas' commit indexes, which the client does not read.
+ * Those fields make up most of Ratis's own message.
  */
 public final class ClientReplies {
   private static final RaftRpcReplyProto SUCCESS =
@@ -16,9 +18,7 @@ public final class ClientReplies {
 
   private ClientReplies() {}
 
-  /**
-   * Converts a reply to its protobuf message.
-   */
+  /** Converts a reply to its protobuf message. */
   public static RaftClientReplyProto toProto(RaftClientReply reply) {
     Message message = reply.getMessage();
     return reply.isSuccess() && message != null
@@ -30,9 +30,7 @@ public final class ClientReplies {
         : ClientProtoUtils.toRaftClientReplyProto(reply);
   }
 
-  /**
-   * Rebuilds the reply to a request from the output of {@link #toProto}.
-   */
+  /** Rebuilds the reply to a request from the output of {@link #toProto}. */
   public static RaftClientReply fromProto(RaftClientRequest request, RaftClientReplyProto proto) {
     return proto.getRpcReply().getSuccess()
         ? RaftClientReply.newBuilder()

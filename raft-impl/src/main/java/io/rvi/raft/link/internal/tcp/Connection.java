@@ -27,32 +27,36 @@ import org.apache.ratis.util.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outgoing connection. It connects on its first request and never reconnects. Requests are sent in call order. Each request completes exactly once: with its reply, with a timeout, or when the connection ends.
+ * An outgoing connection. It connects on its first request and never reconnects. Requests are sent
+ * in call order. Each request completes exactly once: with its reply, with a timeout, or when the
+ * connection ends.
  *
- * <p>Any thread may send requests and close the connection. All state is confined to the network thread, which also runs all callbacks.
+ * <p>Any thread may send requests and close the connection. All state is confined to the network
+ * thread, which also runs all callbacks.
  */
 public final class Connection {
   /**
-   * The maximum number of pending requests. Senders limit their own requests, so this limit only catches a sender that fails to do so.
+   * The maximum number of pending requests. Senders limit their own requests, so this limit only
+   * catches a sender that fails to do so.
    */
   private static final int PENDING_MAX = 65_536;
 
   /**
-   * The connect timeout. It is short because a new attempt does not inherit TCP's backoff, but long enough for a retransmission on a slow link.
+   * The connect timeout. It is short because a new attempt does not inherit TCP's backoff, but long
+   * enough for a retransmission on a slow link.
    */
   private static final Duration CONNECT_MAX = Duration.ofSeconds(4);
 
   /** Receives either the reply to a request or its failure. Must not block. */
   public interface Callback {
     /**
-     * Reports the outcome of a request. The class of a reply always matches the kind of the request.
+     * Reports the outcome of a request. The class of a reply always matches the kind of the
+     * request.
      */
     void ended(@Nullable MessageLite reply, @Nullable IOException failure);
   }
 
-  /**
-   * Is notified when the state of the connection changes. Must not block.
-   */
+  /** Is notified when the state of the connection changes. Must not block. */
   public interface Listener {
     /** The connection {@link #hasRoom has room} again. */
     default void drained() {}
@@ -70,7 +74,8 @@ public final class Connection {
   private final Map<Long, Call> pending = new LinkedHashMap<>();
 
   /**
-   * The requests that wait for the connection to open, or for the end of the current event loop iteration.
+   * The requests that wait for the connection to open, or for the end of the current event loop
+   * iteration.
    */
   private final Queue<Frame> unsent = new ArrayDeque<>();
 
@@ -81,9 +86,7 @@ public final class Connection {
   private boolean flushQueued;
   private @Nullable IOException end;
 
-  /**
-   * Creates a connection, which does not connect until its first request.
-   */
+  /** Creates a connection, which does not connect until its first request. */
   public Connection(NetworkThread network, Endpoint endpoint, int bodyBytesMax, Listener listener) {
     this.network = network;
     this.endpoint = endpoint;
@@ -105,9 +108,7 @@ public final class Connection {
     }
   }
 
-  /**
-   * Sends a request and waits for its reply. Must not be called on the network thread.
-   */
+  /** Sends a request and waits for its reply. Must not be called on the network thread. */
   public MessageLite await(Frame.Kind kind, MessageLite request, Duration timeout)
       throws IOException {
     CompletableFuture<MessageLite> result = new CompletableFuture<>();
@@ -125,9 +126,7 @@ public final class Connection {
     return IOUtils.getFromFuture(result, () -> kind + " to " + endpoint);
   }
 
-  /**
-   * Whether the peer keeps up with what was sent. Must be called on the network thread.
-   */
+  /** Whether the peer keeps up with what was sent. Must be called on the network thread. */
   public boolean hasRoom() {
     return !connected || Objects.requireNonNull(channel).isWritable();
   }
@@ -184,9 +183,7 @@ public final class Connection {
             TimeUnit.NANOSECONDS);
   }
 
-  /**
-   * Sends all requests of one event loop iteration in a single system call.
-   */
+  /** Sends all requests of one event loop iteration in a single system call. */
   private void flush() {
     flushQueued = false;
     Channel open = Objects.requireNonNull(channel);
@@ -204,9 +201,7 @@ public final class Connection {
     open.flush();
   }
 
-  /**
-   * Resolves the host name. Runs on the thread pool, because a lookup can block.
-   */
+  /** Resolves the host name. Runs on the thread pool, because a lookup can block. */
   private void resolve() {
     try {
       Iterator<InetAddress> addresses =

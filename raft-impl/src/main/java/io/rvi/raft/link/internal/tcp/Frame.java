@@ -34,13 +34,12 @@ import org.jspecify.annotations.Nullable;
  * the id of its request, and replies may come in any order.
  */
 public record Frame(Kind kind, long id, MessageLite body) {
-  /**
-   * The key of the property that limits the size of a body that a connection sends or accepts.
-   */
+  /** The key of the property that limits the size of a body that a connection sends or accepts. */
   public static final String BODY_BYTES_MAX_KEY = "raft.tcp.frame.size.max";
 
   /**
-   * The first byte of every frame. It differs from the first byte that either side sends in HTTP/2, and therefore in gRPC.
+   * The first byte of every frame. It differs from the first byte that either side sends in HTTP/2,
+   * and therefore in gRPC.
    */
   static final byte MAGIC = 'r';
 
@@ -87,7 +86,8 @@ public record Frame(Kind kind, long id, MessageLite body) {
     }
 
     /**
-     * Returns the kind of the reply to this kind of request, or null if this kind is itself a reply.
+     * Returns the kind of the reply to this kind of request, or null if this kind is itself a
+     * reply.
      */
     public @Nullable Kind reply() {
       return reply;

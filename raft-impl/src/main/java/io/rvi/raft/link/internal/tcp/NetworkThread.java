@@ -35,7 +35,10 @@ import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Netty event loop, with a pool for the work that may block. A node or client uses a single loop for all its connections, so that a request and the messages that it causes need no handoff. The loop uses NIO, because other threads may safely write to NIO sockets. It shuts down when its last reference is released. Thread-safe.
+ * One Netty event loop, with a pool for the work that may block. A node or client uses a single
+ * loop for all its connections, so that a request and the messages that it causes need no handoff.
+ * The loop uses NIO, because other threads may safely write to NIO sockets. It shuts down when its
+ * last reference is released. Thread-safe.
  */
 public final class NetworkThread {
   /** A connection counts as full above the upper mark, until it has drained to the lower one. */
@@ -48,23 +51,17 @@ public final class NetworkThread {
   private static final long IDLE_THREAD_S = 2;
   private static final long CLOSE_MAX_S = 5;
 
-  /**
-   * The instance that {@link #shared()} returns. Guarded by the class's lock.
-   */
+  /** The instance that {@link #shared()} returns. Guarded by the class's lock. */
   private static @Nullable NetworkThread shared;
 
   private final EventLoop loop;
   private final ThreadPoolExecutor blocking;
   private final AtomicInteger references = new AtomicInteger(1);
 
-  /**
-   * The outgoing connections that are still open. Accessed only on the event loop.
-   */
+  /** The outgoing connections that are still open. Accessed only on the event loop. */
   private final Set<Connection> connections = new HashSet<>();
 
-  /**
-   * Creates an instance with a single reference. Its threads start when they are first needed.
-   */
+  /** Creates an instance with a single reference. Its threads start when they are first needed. */
   public NetworkThread(String name) {
     ThreadFactory threads = new DefaultThreadFactory(name + "-network", true);
     this.loop = new NioEventLoopGroup(1, threads).next();
@@ -83,7 +80,8 @@ public final class NetworkThread {
   }
 
   /**
-   * Returns a new reference to the JVM-wide instance, which serves occasional requests between nodes.
+   * Returns a new reference to the JVM-wide instance, which serves occasional requests between
+   * nodes.
    */
   public static synchronized NetworkThread shared() {
     if (shared == null || shared.references.getAndUpdate(n -> n == 0 ? 0 : n + 1) == 0) {
@@ -92,17 +90,13 @@ public final class NetworkThread {
     return shared;
   }
 
-  /**
-   * Adds a reference, unless the last one has already been released.
-   */
+  /** Adds a reference, unless the last one has already been released. */
   public NetworkThread retain() {
     references.updateAndGet(n -> n == 0 ? 0 : n + 1);
     return this;
   }
 
-  /**
-   * Drops a reference. Releasing the last reference closes all connections, without waiting.
-   */
+  /** Drops a reference. Releasing the last reference closes all connections, without waiting. */
   public void release() {
     if (references.getAndUpdate(n -> Math.max(0, n - 1)) == 1) {
       loop.execute(this::end);
@@ -110,7 +104,8 @@ public final class NetworkThread {
   }
 
   /**
-   * Shuts down the threads and closes each connection. Netty would close the channels by itself, but would not fail the requests that are still waiting to connect.
+   * Shuts down the threads and closes each connection. Netty would close the channels by itself,
+   * but would not fail the requests that are still waiting to connect.
    */
   private void end() {
     var unused = loop.parent().shutdownGracefully(0, CLOSE_MAX_S, TimeUnit.SECONDS);
@@ -146,14 +141,17 @@ public final class NetworkThread {
   }
 
   /**
-   * Returns the executor for blocking work. It runs each task on a separate thread, so callers must limit the number of their tasks. After the last release, tasks run on the caller's thread.
+   * Returns the executor for blocking work. It runs each task on a separate thread, so callers must
+   * limit the number of their tasks. After the last release, tasks run on the caller's thread.
    */
   public Executor blocking() {
     return blocking;
   }
 
   /**
-   * Runs a short task on an executor, or on the calling thread if the JVM cannot start another thread. That may delay the caller, but dropping the task would leave a request incomplete forever.
+   * Runs a short task on an executor, or on the calling thread if the JVM cannot start another
+   * thread. That may delay the caller, but dropping the task would leave a request incomplete
+   * forever.
    */
   public static void executeOrRun(Executor executor, Runnable task) {
     try {

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppendMessages {
   /**
-   * How often a message includes the commit indexes of all replicas. A damaged replica needs them to tell whether it can be replaced.
+   * How often a message includes the commit indexes of all replicas. A damaged replica needs them
+   * to tell whether it can be replaced.
    */
   private static final long ALL_COMMITS_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -32,9 +33,7 @@ final class AppendMessages {
   private final RaftRpcRequestProto header;
   private final RaftPeerProto self;
 
-  /**
-   * The leader's term. An appender is created within that term, and never sends in a later one.
-   */
+  /** The leader's term. An appender is created within that term, and never sends in a later one. */
   private final long term;
 
   private long allCommitsDueNanos = System.nanoTime();
@@ -82,7 +81,8 @@ final class AppendMessages {
   }
 
   /**
-   * Builds a message that carries a snapshot. A snapshot holds only committed state, so the message is valid even after the term has ended.
+   * Builds a message that carries a snapshot. A snapshot holds only committed state, so the message
+   * is valid even after the term has ended.
    */
   InstallSnapshotRequestProto build(Snapshot snapshot) {
     return SnapshotMessages.request(
@@ -90,7 +90,8 @@ final class AppendMessages {
   }
 
   /**
-   * Returns the commit indexes for the next message. The leader's own index always comes first, because a replica that is being refilled reads it from that position.
+   * Returns the commit indexes for the next message. The leader's own index always comes first,
+   * because a replica that is being refilled reads it from that position.
    */
   private Collection<CommitInfoProto> commits() {
     long now = System.nanoTime();

@@ -6,13 +6,17 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
 
 /**
- * Decides when heartbeats are due. Ratis sends a heartbeat once a follower has been silent for half the minimum election timeout, and at most once per quarter of that timeout. Here all heartbeats are sent on the ticks of one timer, so that the heartbeats of many groups share a system call.
+ * Decides when heartbeats are due. Ratis sends a heartbeat once a follower has been silent for half
+ * the minimum election timeout, and at most once per quarter of that timeout. Here all heartbeats
+ * are sent on the ticks of one timer, so that the heartbeats of many groups share a system call.
  *
- * @param timeoutMinNanos the configured minimum election timeout, because a follower may not have lengthened its timeout
+ * @param timeoutMinNanos the configured minimum election timeout, because a follower may not have
+ *     lengthened its timeout
  */
 record HeartbeatTimes(long timeoutMinNanos) {
   /**
-   * The longest tick. An idle follower learns of a commit within two ticks, however long the timeouts are.
+   * The longest tick. An idle follower learns of a commit within two ticks, however long the
+   * timeouts are.
    */
   private static final Duration TICK_MAX = Duration.ofMillis(30);
 

@@ -39,7 +39,8 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
   private final ReplyWriter replies;
 
   /**
-   * The queued requests of each group. A lane exists only while it has requests, and its first request is the one being handled.
+   * The queued requests of each group. A lane exists only while it has requests, and its first
+   * request is the one being handled.
    */
   private final Map<ByteString, Queue<Frame>> lanes = new HashMap<>();
 
@@ -106,7 +107,8 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Advances a lane, or closes the connection if that fails. A lane without a worker would hold its group's requests forever.
+   * Advances a lane, or closes the connection if that fails. A lane without a worker would hold its
+   * group's requests forever.
    */
   private void advanceOrClose(ChannelHandlerContext context, ByteString group) {
     try {

@@ -13,8 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 
 /**
- * The two connections from a node to one peer, which all groups share. One carries entries. The other carries heartbeats and votes, which therefore never queue behind entries.
- * <p>If either connection ends, both are closed. If the peer's host restarts, only a connection that sends something learns of it, and the one for entries may be waiting for replies. Thread-safe.
+ * The two connections from a node to one peer, which all groups share. One carries entries. The
+ * other carries heartbeats and votes, which therefore never queue behind entries.
+ *
+ * <p>If either connection ends, both are closed. If the peer's host restarts, only a connection
+ * that sends something learns of it, and the one for entries may be waiting for replies.
+ * Thread-safe.
  */
 final class Peer implements Connection.Listener {
   private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(20);
@@ -77,7 +81,8 @@ final class Peer implements Connection.Listener {
   }
 
   /**
-   * Periodically sends a keep-alive on the connection for entries. A firewall could silently drop that connection when it is idle, while heartbeats still pass on the other one.
+   * Periodically sends a keep-alive on the connection for entries. A firewall could silently drop
+   * that connection when it is idle, while heartbeats still pass on the other one.
    */
   private void keepAlive(long nowNanos) {
     if (!appenders.isEmpty() && !keepAliveInFlight && nowNanos - keepAliveDueNanos >= 0) {

@@ -3,11 +3,22 @@ package io.rvi.raft.transport.internal.tcp;
 import java.util.function.IntToLongFunction;
 
 /**
- * What a leader knows of the messages in flight to one follower, and what it may send next. Not thread-safe. <p>While it is <i>streaming</i>, the leader sends entries without waiting for replies, up to the window. A refusal or a failure ends that. The leader then waits until no entries are in flight, and <i>probes</i> with heartbeats until the follower confirms the entry before the next index. So no entries are wasted on a follower that is down or has diverged. <p>No timer resends anything: a connection delivers in order or fails, and the follower answers every request. Each refusal or failure begins a new <i>generation</i>. The replies to older messages still acknowledge entries, but their refusals describe a state that has been dealt with.
+ * What a leader knows of the messages in flight to one follower, and what it may send next. Not
+ * thread-safe.
+ *
+ * <p>While it is <i>streaming</i>, the leader sends entries without waiting for replies, up to the
+ * window. A refusal or a failure ends that. The leader then waits until no entries are in flight,
+ * and <i>probes</i> with heartbeats until the follower confirms the entry before the next index. So
+ * no entries are wasted on a follower that is down or has diverged.
+ *
+ * <p>No timer resends anything: a connection delivers in order or fails, and the follower answers
+ * every request. Each refusal or failure begins a new <i>generation</i>. The replies to older
+ * messages still acknowledge entries, but their refusals describe a state that has been dealt with.
  */
 final class Pipeline {
   /**
-   * The limit on unanswered heartbeats. It bounds the backlog of a paused follower, and still covers a round trip of several seconds.
+   * The limit on unanswered heartbeats. It bounds the backlog of a paused follower, and still
+   * covers a round trip of several seconds.
    */
   private static final int HEARTBEATS_IN_FLIGHT_MAX = 32;
 
@@ -26,12 +37,14 @@ final class Pipeline {
   private boolean streaming;
 
   /**
-   * Whether a probe is in flight: a verifying heartbeat of this generation, sent while not streaming.
+   * Whether a probe is in flight: a verifying heartbeat of this generation, sent while not
+   * streaming.
    */
   private boolean probing;
 
   /**
-   * The number of messages with entries in flight, of any generation. Invariant: {@code 0 <= batchesInFlight <= window}.
+   * The number of messages with entries in flight, of any generation. Invariant: {@code 0 <=
+   * batchesInFlight <= window}.
    */
   private int batchesInFlight;
 
@@ -82,7 +95,8 @@ final class Pipeline {
   }
 
   /**
-   * Whether a message with this many entries verifies the follower's log. A heartbeat can overtake entries, so it verifies nothing while any entries are in flight.
+   * Whether a message with this many entries verifies the follower's log. A heartbeat can overtake
+   * entries, so it verifies nothing while any entries are in flight.
    */
   boolean verifies(int entries) {
     return entries > 0 || batchesInFlight == 0;
@@ -116,7 +130,8 @@ final class Pipeline {
   }
 
   /**
-   * Records that the follower refused a message because its log does not match. Returns whether the leader should continue at {@code nextIndex}.
+   * Records that the follower refused a message because its log does not match. Returns whether the
+   * leader should continue at {@code nextIndex}.
    */
   boolean refused(Sent sent, long nextIndex, long nowNanos) {
     if (!end(sent)) {
@@ -131,7 +146,8 @@ final class Pipeline {
   }
 
   /**
-   * Records that a message got no reply. Returns whether the leader should continue at the message's first index.
+   * Records that a message got no reply. Returns whether the leader should continue at the
+   * message's first index.
    */
   boolean failed(Sent sent, long nowNanos) {
     // The failure of a heartbeat says nothing about the entries that were sent after it.
@@ -156,7 +172,8 @@ final class Pipeline {
   }
 
   /**
-   * Marks a message as no longer in flight. Returns whether it is a verifying message of the current generation.
+   * Marks a message as no longer in flight. Returns whether it is a verifying message of the
+   * current generation.
    */
   private boolean end(Sent sent) {
     if (sent.entries() > 0) {

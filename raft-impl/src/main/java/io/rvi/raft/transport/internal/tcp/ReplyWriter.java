@@ -12,7 +12,10 @@ import org.apache.ratis.thirdparty.io.netty.channel.nio.AbstractNioChannel;
 
 /**
  * Writes the replies of one connection. Thread-safe, and never blocks.
- * <p>Ratis completes requests on its own threads, and Netty would wake the network thread to write each reply. Here the completing thread writes a small reply to the socket itself. Netty writes large replies, any bytes that the socket does not accept, and all replies that queue behind them.
+ *
+ * <p>Ratis completes requests on its own threads, and Netty would wake the network thread to write
+ * each reply. Here the completing thread writes a small reply to the socket itself. Netty writes
+ * large replies, any bytes that the socket does not accept, and all replies that queue behind them.
  */
 final class ReplyWriter {
   private static final int SMALL_BYTES_MAX = 512;
@@ -25,7 +28,8 @@ final class ReplyWriter {
   private final ByteBuffer small = ByteBuffer.allocate(SMALL_BYTES_MAX);
 
   /**
-   * The number of writes that Netty has yet to finish. This class may write directly to the socket only while it is 0.
+   * The number of writes that Netty has yet to finish. This class may write directly to the socket
+   * only while it is 0.
    */
   private int queued;
 
@@ -36,7 +40,8 @@ final class ReplyWriter {
   }
 
   /**
-   * Writes a reply. If that fails, closes the connection, so that the peer does not keep waiting for the reply.
+   * Writes a reply. If that fails, closes the connection, so that the peer does not keep waiting
+   * for the reply.
    */
   void write(Frame reply) {
     try {
@@ -64,7 +69,8 @@ final class ReplyWriter {
   }
 
   /**
-   * Passes bytes to Netty. They always go through the event loop's queue, so that they cannot overtake the rest of an earlier frame.
+   * Passes bytes to Netty. They always go through the event loop's queue, so that they cannot
+   * overtake the rest of an earlier frame.
    */
   private synchronized void queue(ByteBuf bytes) {
     queued++;

@@ -38,12 +38,14 @@ final class RequestHandler {
   private final RoutineAppends routine;
 
   /**
-   * The replicas that have received an append, by group. They are cached because Ratis's own lookup blocks while a replica is opening.
+   * The replicas that have received an append, by group. They are cached because Ratis's own lookup
+   * blocks while a replica is opening.
    */
   private final Map<ByteString, RaftServer.Division> replicas = new ConcurrentHashMap<>();
 
   /**
-   * The requests from leaders that await a reply. Ratis never answers the pending requests of a closed replica.
+   * The requests from leaders that await a reply. Ratis never answers the pending requests of a
+   * closed replica.
    */
   private final Set<Unanswered> unanswered = ConcurrentHashMap.newKeySet();
 
@@ -137,7 +139,8 @@ final class RequestHandler {
   }
 
   /**
-   * Lists the node's groups, but fails until all are open. If a restarting node reported no groups, a peer could found a new cluster.
+   * Lists the node's groups, but fails until all are open. If a restarting node reported no groups,
+   * a peer could found a new cluster.
    */
   private GroupListReplyProto listGroups(GroupListRequestProto request) throws IOException {
     if (!checks.hasOpenedGroups()) {

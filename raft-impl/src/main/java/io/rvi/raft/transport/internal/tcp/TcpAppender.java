@@ -143,7 +143,8 @@ final class TcpAppender extends LogAppenderBase {
   }
 
   /**
-   * Wakes the appender only if it has unsent entries. Ratis also calls this after each commit, when there is usually nothing to send.
+   * Wakes the appender only if it has unsent entries. Ratis also calls this after each commit, when
+   * there is usually nothing to send.
    */
   @Override
   public void notifyLogAppender() {
@@ -215,7 +216,8 @@ final class TcpAppender extends LogAppenderBase {
   }
 
   /**
-   * Whether a read of the log has outlasted the minimum election timeout. A leader that cannot read its log must stop sending, so that its group elects another leader.
+   * Whether a read of the log has outlasted the minimum election timeout. A leader that cannot read
+   * its log must stop sending, so that its group elects another leader.
    */
   private boolean isReadHung(long nowNanos) {
     return nowNanos - readingSinceNanos.orElse(nowNanos) > times.timeoutMinNanos();
@@ -242,9 +244,7 @@ final class TcpAppender extends LogAppenderBase {
     }
   }
 
-  /**
-   * Reads a backlog of entries, and passes the result to the network thread. Runs on the pool.
-   */
+  /** Reads a backlog of entries, and passes the result to the network thread. Runs on the pool. */
   private void readBacklog(long generation, long next, long end) {
     Runnable result;
     try {

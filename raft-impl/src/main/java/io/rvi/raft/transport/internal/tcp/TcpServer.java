@@ -83,7 +83,8 @@ public final class TcpServer implements RaftServerRpc {
     try {
       peers.values().forEach(Peer::tick);
       handler.releaseClosedReplicas();
-    } catch (RuntimeException | OutOfMemoryError e) { // An uncaught exception would cancel all later ticks.
+    } catch (RuntimeException
+        | OutOfMemoryError e) { // An uncaught exception would cancel all later ticks.
       LOG.warn("{}: can't send heartbeats", server.getId(), e);
     }
   }
@@ -93,9 +94,7 @@ public final class TcpServer implements RaftServerRpc {
     added.forEach(this::peer);
   }
 
-  /**
-   * Returns the connections to a peer. As in Ratis, the first address seen for a peer is kept.
-   */
+  /** Returns the connections to a peer. As in Ratis, the first address seen for a peer is kept. */
   Peer peer(RaftPeer peer) {
     return peers.computeIfAbsent(
         peer.getId(),

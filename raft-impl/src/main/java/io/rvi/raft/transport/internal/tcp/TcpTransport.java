@@ -14,16 +14,12 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/**
- * The TCP transport, as Ratis sees it. Ratis instantiates this class by name.
- */
+/** The TCP transport, as Ratis sees it. Ratis instantiates this class by name. */
 public final class TcpTransport implements RpcType {
   private static final String LISTEN_KEY = "raft.tcp.listen";
   private static final String WINDOW_KEY = "raft.tcp.window";
 
-  /**
-   * Called by Ratis through reflection.
-   */
+  /** Called by Ratis through reflection. */
   public TcpTransport() {}
 
   /**

@@ -124,7 +124,8 @@ final class FrameTest {
   }
 
   /**
-   * Creates random frames. Protobuf preserves unknown fields, so an unknown field holds each message's random content.
+   * Creates random frames. Protobuf preserves unknown fields, so an unknown field holds each
+   * message's random content.
    */
   private static List<Frame> randomFrames(Random random) throws IOException {
     List<Frame> made = new ArrayList<>();

@@ -9,9 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests what a leader may send to a follower after each kind of reply.
- */
+/** Tests what a leader may send to a follower after each kind of reply. */
 final class PipelineTest {
   private static final int WINDOW = 3;
   private static final long PAUSE = 100;
@@ -73,7 +71,8 @@ final class PipelineTest {
   }
 
   /**
-   * After any sequence of events, the full window is available again once the follower has answered every message.
+   * After any sequence of events, the full window is available again once the follower has answered
+   * every message.
    */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})

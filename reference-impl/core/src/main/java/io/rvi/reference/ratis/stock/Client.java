@@ -49,7 +49,8 @@ final class Client implements LogClient {
   static final String CLOSED = "the client is closed";
 
   /**
-   * The pause between retries. By default RaftClient retries without a pause, which would starve an election of CPU time.
+   * The pause between retries. By default RaftClient retries without a pause, which would starve an
+   * election of CPU time.
    */
   private static final int RETRY_MS = 20;
 
@@ -94,7 +95,8 @@ final class Client implements LogClient {
   }
 
   /**
-   * Returns the retry policy. Writes are retried forever, because once RaftClient gives up on one write, it fails all later ones.
+   * Returns the retry policy. Writes are retried forever, because once RaftClient gives up on one
+   * write, it fails all later ones.
    */
   private static RetryPolicy retries() {
     TimeDuration pause = TimeDuration.valueOf(RETRY_MS, MILLISECONDS);

@@ -24,7 +24,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one partition. It hands up to {@code inFlight} batches to RaftClient, each exactly once. A batch that misses the deadline has an unknown outcome, because RaftClient goes on retrying it.
+ * The log of one partition. It hands up to {@code inFlight} batches to RaftClient, each exactly
+ * once. A batch that misses the deadline has an unknown outcome, because RaftClient goes on
+ * retrying it.
  */
 final class Log implements ReplicatedLog {
   /** Bounds the overhead of empty records in an entry. */

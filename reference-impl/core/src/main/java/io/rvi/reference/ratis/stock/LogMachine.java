@@ -80,7 +80,8 @@ final class LogMachine extends BaseStateMachine {
   }
 
   /**
-   * Answers a query at once. The inherited method would wait for a log index, which no query here needs.
+   * Answers a query at once. The inherited method would wait for a log index, which no query here
+   * needs.
    */
   @Override
   public CompletableFuture<Message> queryStale(Message message, long minIndex) {

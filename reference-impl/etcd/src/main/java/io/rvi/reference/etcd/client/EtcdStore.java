@@ -46,9 +46,7 @@ public final class EtcdStore implements Store {
   private final Map<NodeId, ManagedChannel> channels = new HashMap<>();
   private final long deadlineNanos;
 
-  /**
-   * Creates a store that connects on first use.
-   */
+  /** Creates a store that connects on first use. */
   public EtcdStore(ClientSpec spec) {
     GRPC_LOG.setLevel(Level.SEVERE);
     // The caller times out first, so this deadline only frees client and server resources.

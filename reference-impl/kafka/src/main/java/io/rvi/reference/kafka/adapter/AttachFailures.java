@@ -110,7 +110,8 @@ final class AttachFailures {
   }
 
   /**
-   * Makes a call and explains any failure. {@code action} completes the phrase "cannot ...", for example "read a topic".
+   * Makes a call and explains any failure. {@code action} completes the phrase "cannot ...", for
+   * example "read a topic".
    */
   static <T> T guard(String action, Call<T> call) throws StartException, InterruptedException {
     try {

@@ -16,7 +16,8 @@ final class AttachLogin {
   private static final String FILES = "org.apache.kafka.sasl.oauthbearer.allowed.files";
 
   /**
-   * The allow-lists that the user has not set. This class never changes a list that the user has set.
+   * The allow-lists that the user has not set. This class never changes a list that the user has
+   * set.
    */
   private static final List<String> UNSET =
       Stream.of(URLS, FILES).filter(list -> System.getProperty(list) == null).toList();
@@ -109,7 +110,8 @@ final class AttachLogin {
   }
 
   /**
-   * Adds an entry to an allow-list. The lists guard against untrusted settings, but these settings come from the user.
+   * Adds an entry to an allow-list. The lists guard against untrusted settings, but these settings
+   * come from the user.
    */
   private static void allow(String list, @Nullable String entry) {
     if (entry != null && UNSET.contains(list)) {

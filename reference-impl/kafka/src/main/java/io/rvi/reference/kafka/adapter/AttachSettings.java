@@ -37,18 +37,18 @@ final class AttachSettings {
   private static final String BUFFER = "buffer.memory";
   private static final long BUFFER_BYTES_MIN = 128L << 20;
 
-  /**
-   * An upper bound on the header bytes of a batch with one record.
-   */
+  /** An upper bound on the header bytes of a batch with one record. */
   private static final int HEADER_BYTES = 88;
 
   /**
-   * The producer's defaults. Kafka's default linger of 5 ms would hide most differences between clusters.
+   * The producer's defaults. Kafka's default linger of 5 ms would hide most differences between
+   * clusters.
    */
   private static final Map<String, Object> PRODUCER_DEFAULTS = Map.of("linger.ms", "0");
 
   /**
-   * The producer settings that the user cannot override. A send that blocks would delay the appends to every other partition.
+   * The producer settings that the user cannot override. A send that blocks would delay the appends
+   * to every other partition.
    */
   private static final Map<String, Object> PRODUCER_FIXED =
       Map.of(
@@ -70,13 +70,15 @@ final class AttachSettings {
           "auto.offset.reset", "earliest");
 
   /**
-   * The keys that are removed from the user's settings. With them, rvi's clients would join the user's consumer group or fence the user's producer.
+   * The keys that are removed from the user's settings. With them, rvi's clients would join the
+   * user's consumer group or fence the user's producer.
    */
   private static final List<String> REMOVED =
       List.of("group.id", "group.instance.id", "transactional.id");
 
   /**
-   * The keys whose values are recorded. Kafka accepts only numbers or fixed words for them, so they cannot hold a secret.
+   * The keys whose values are recorded. Kafka accepts only numbers or fixed words for them, so they
+   * cannot hold a secret.
    */
   private static final List<String> RECORDED =
       List.of(
@@ -141,7 +143,8 @@ final class AttachSettings {
   }
 
   /**
-   * Keeps only one client's interceptors. The producer and consumer share one file, and each would reject the interceptors of the other.
+   * Keeps only one client's interceptors. The producer and consumer share one file, and each would
+   * reject the interceptors of the other.
    */
   private static void selectInterceptors(Map<String, Object> settings, Class<?> kept)
       throws StartException {
@@ -184,7 +187,8 @@ final class AttachSettings {
   }
 
   /**
-   * Validates values. Errors name only Kafka's own keys, because any other key may be a fragment of a secret.
+   * Validates values. Errors name only Kafka's own keys, because any other key may be a fragment of
+   * a secret.
    */
   private static void checkValues(ConfigDef known, Map<String, Object> settings)
       throws StartException {

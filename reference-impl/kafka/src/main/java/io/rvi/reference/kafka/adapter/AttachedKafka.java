@@ -54,7 +54,8 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accesses any cluster that speaks Kafka's protocol, using only Kafka's official clients. It needs no permission beyond its own topics.
+ * Accesses any cluster that speaks Kafka's protocol, using only Kafka's official clients. It needs
+ * no permission beyond its own topics.
  */
 final class AttachedKafka implements ExistingCluster {
   /** The time limit of one request, including retries. */
@@ -115,7 +116,8 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Runs work with the plug-ins' loader as the context class loader. Kafka finds classes through that loader, and the clients' threads inherit it.
+   * Runs work with the plug-ins' loader as the context class loader. Kafka finds classes through
+   * that loader, and the clients' threads inherit it.
    */
   private static <T> T withPlugIns(ClassLoader loader, Work<T> work)
       throws StartException, InterruptedException {
@@ -160,7 +162,8 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Returns the cluster's feature level, or null if it is unknown. No request returns a broker's release, but KRaft clusters report their feature level.
+   * Returns the cluster's feature level, or null if it is unknown. No request returns a broker's
+   * release, but KRaft clusters report their feature level.
    */
   private static @Nullable String version(Admin admin) throws InterruptedException {
     try {
@@ -335,7 +338,9 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Derives a topic's guarantees from its configuration. Redpanda waits for fsync unless {@code write.caching} is on. It ignores Kafka's keys for the minimum ISR and for flushing, even if it reports them.
+   * Derives a topic's guarantees from its configuration. Redpanda waits for fsync unless {@code
+   * write.caching} is on. It ignores Kafka's keys for the minimum ISR and for flushing, even if it
+   * reports them.
    */
   static Guarantees guarantees(@Nullable Config config) {
     Boolean unclean =
@@ -408,7 +413,8 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Waits until the producer has the topic's metadata. The producer never blocks, so it would otherwise fail the first appends.
+   * Waits until the producer has the topic's metadata. The producer never blocks, so it would
+   * otherwise fail the first appends.
    */
   private static int awaitMetadata(Producer<byte[], byte[]> producer, String topic)
       throws InterruptedException {

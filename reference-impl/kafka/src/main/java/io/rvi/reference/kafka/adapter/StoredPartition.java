@@ -59,7 +59,9 @@ final class StoredPartition implements OfflineLog {
   }
 
   /**
-   * Always returns 0. Kafka fsyncs its checkpoint but not its log. After a power loss the checkpoint can lie beyond the log end, so it does not prove that records later written there are committed.
+   * Always returns 0. Kafka fsyncs its checkpoint but not its log. After a power loss the
+   * checkpoint can lie beyond the log end, so it does not prove that records later written there
+   * are committed.
    */
   @Override
   public long highWatermark() {

@@ -266,7 +266,8 @@ final class Topics implements AutoCloseable {
   }
 
   /**
-   * Merges the brokers' reports on a partition. It takes the newest epoch, and within that epoch prefers the leader's view, because ISR changes do not raise the epoch.
+   * Merges the brokers' reports on a partition. It takes the newest epoch, and within that epoch
+   * prefers the leader's view, because ISR changes do not raise the epoch.
    */
   private static TopicDescription.Partition merge(int index, List<Report> reports) {
     Map<NodeId, MetadataResponsePartition> views = new TreeMap<>();

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks TLS and SASL settings. Nothing connects. */
 final class AttachLoginTest {
   /**
-   * Builds TLS settings from keys that are given without their {@code ssl.} prefix. A key without a value gets a secret value.
+   * Builds TLS settings from keys that are given without their {@code ssl.} prefix. A key without a
+   * value gets a secret value.
    */
   private static Map<String, String> tls(String keys) {
     Map<String, String> settings =

@@ -81,9 +81,7 @@ final class StoredPartitionTest {
     assertThat(read()).isEmpty();
   }
 
-  /**
-   * Encodes a batch of two records, each named after its offset.
-   */
+  /** Encodes a batch of two records, each named after its offset. */
   private static byte[] batch(long offset, Compression compression) {
     return Utils.toArray(
         MemoryRecords.withRecords(offset, compression, EPOCH, record(offset), record(offset + 1))

@@ -22,11 +22,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * A store on MySQL that keeps all keys in one table. JDBC blocks, so each call in flight has a thread.
+ * A store on MySQL that keeps all keys in one table. JDBC blocks, so each call in flight has a
+ * thread.
  */
 public final class MysqlStore implements Store {
   /**
-   * Queries a server's role. A primary counts as the leader only once it has applied its backlog and other servers have joined.
+   * Queries a server's role. A primary counts as the leader only once it has applied its backlog
+   * and other servers have joined.
    */
   private static final String STATUS =
       """
@@ -44,9 +46,7 @@ public final class MysqlStore implements Store {
   private final ExecutorService threads = threads("mysql-client");
   private final GroupAdministrator operator;
 
-  /**
-   * Creates a store that connects on first use.
-   */
+  /** Creates a store that connects on first use. */
   public MysqlStore(ClientSpec spec) throws ClassNotFoundException {
     // DriverManager does not search this class loader by itself.
     Class.forName("com.mysql.cj.jdbc.Driver");
@@ -91,7 +91,8 @@ public final class MysqlStore implements Store {
   }
 
   /**
-   * Reads all keys in one statement. A statement sees one snapshot, so the order of the keys does not matter.
+   * Reads all keys in one statement. A statement sees one snapshot, so the order of the keys does
+   * not matter.
    */
   @Override
   public CompletableFuture<List<Optional<byte[]>>> get(
@@ -110,7 +111,8 @@ public final class MysqlStore implements Store {
   }
 
   /**
-   * Performs the write. A commit does not report its view id, so the returned epoch comes from the node's latest status.
+   * Performs the write. A commit does not report its view id, so the returned epoch comes from the
+   * node's latest status.
    */
   @Override
   public CompletableFuture<OptionalLong> write(NodeId node, Write write) {

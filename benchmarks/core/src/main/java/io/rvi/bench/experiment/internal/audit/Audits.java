@@ -19,7 +19,8 @@ import java.util.function.Consumer;
  */
 public final class Audits {
   /**
-   * Stands for the time of the last fault in a history without faults, so that no record counts as at risk.
+   * Stands for the time of the last fault in a history without faults, so that no record counts as
+   * at risk.
    */
   public static final long NO_FAULT_NS = Long.MIN_VALUE;
 
@@ -53,7 +54,8 @@ public final class Audits {
   }
 
   /**
-   * Counts the records acknowledged before the last fault of a schedule. The schedule's times are relative to the time at which the first append was due.
+   * Counts the records acknowledged before the last fault of a schedule. The schedule's times are
+   * relative to the time at which the first append was due.
    */
   public static long ackedBeforeLast(Path history, List<FaultOutcome.Event> faults)
       throws IOException {

@@ -16,9 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * What a backend cannot do, and why. A plan skips unsupported work, whereas JMH rejects it.
- */
+/** What a backend cannot do, and why. A plan skips unsupported work, whereas JMH rejects it. */
 public record BackendSupport(LogBackend backend) {
   /** The support of a backend on the class path. */
   public static BackendSupport of(String backend) {
@@ -51,15 +49,14 @@ public record BackendSupport(LogBackend backend) {
     };
   }
 
-  /**
-   * Returns why the backend lacks a feature, or empty if it has the feature.
-   */
+  /** Returns why the backend lacks a feature, or empty if it has the feature. */
   public Optional<String> lacks(Feature feature) {
     return Optional.ofNullable(backend.missingFeatures().get(feature));
   }
 
   /**
-   * Returns why the backend cannot use a flush class and which classes it supports, or empty if it can.
+   * Returns why the backend cannot use a flush class and which classes it supports, or empty if it
+   * can.
    */
   public Optional<String> lacks(Flush flush) {
     String others =
@@ -71,9 +68,7 @@ public record BackendSupport(LogBackend backend) {
         .map(why -> why.contains("; use ") ? why : why + "; use flush " + others);
   }
 
-  /**
-   * Returns why the backend cannot run in a topology and which one to use, or empty if it can.
-   */
+  /** Returns why the backend cannot run in a topology and which one to use, or empty if it can. */
   public Optional<String> lacks(Topology topology) {
     if (topology.isRemote()) {
       return lacks(Feature.REMOTE_HOSTS).map(why -> why + "; use topology=processes");
@@ -86,31 +81,26 @@ public record BackendSupport(LogBackend backend) {
         .map(why -> why + "; use topology=processes");
   }
 
-  /**
-   * Returns why the backend cannot run an experiment, or empty if it can.
-   */
+  /** Returns why the backend cannot run an experiment, or empty if it can. */
   public Optional<String> lacksExperiment(String name) {
     return Optional.ofNullable(backend.unsupportedExperiments().get(name));
   }
 
-  /**
-   * Returns why the harness cannot read the log of a stopped node, or empty if it can.
-   */
+  /** Returns why the harness cannot read the log of a stopped node, or empty if it can. */
   public Optional<String> lacksOfflineReading() {
     return backend.capabilities().contains(Capability.OFFLINE_READING)
         ? Optional.empty()
         : Optional.of("rvi cannot read the log of a stopped node");
   }
 
-  /**
-   * Returns the given flush classes that the backend supports.
-   */
+  /** Returns the given flush classes that the backend supports. */
   public List<Flush> among(Collection<Flush> flushes) {
     return flushes.stream().filter(flush -> lacks(flush).isEmpty()).toList();
   }
 
   /**
-   * Returns why the backend's fsyncs cannot be delayed in a topology and what to do, or empty if they can.
+   * Returns why the backend's fsyncs cannot be delayed in a topology and what to do, or empty if
+   * they can.
    */
   public Optional<String> lacksFsyncDelay(Topology topology) {
     if (topology != Topology.PROCESSES) {

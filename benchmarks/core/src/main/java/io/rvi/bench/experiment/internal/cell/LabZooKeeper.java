@@ -7,9 +7,7 @@ import java.util.Optional;
 
 /** The ZooKeeper that the lab starts for a cell. */
 public final class LabZooKeeper {
-  /**
-   * The key of the backend setting that holds ZooKeeper's tickTime.
-   */
+  /** The key of the backend setting that holds ZooKeeper's tickTime. */
   public static final String TICK = "zookeeper.tick";
 
   private LabZooKeeper() {}

@@ -19,13 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains the marks of a group of loads: one warning per mark, with a count and an example. */
 public final class ConditionMarks {
-  /**
-   * If steal time exceeds this share of all CPU time, it affects a median.
-   */
+  /** If steal time exceeds this share of all CPU time, it affects a median. */
   public static final double STOLEN_MAX = 0.05;
 
   /**
-   * The limit on steal time as a share of the time in which the CPUs had work. Unlike {@link #STOLEN_MAX}, this share is not diluted by idle CPUs.
+   * The limit on steal time as a share of the time in which the CPUs had work. Unlike {@link
+   * #STOLEN_MAX}, this share is not diluted by idle CPUs.
    */
   private static final double STOLEN_OF_BUSY_MAX = 0.20;
 
@@ -40,7 +39,8 @@ public final class ConditionMarks {
   private static final double UTILIZATION_MAX = 0.75;
 
   /**
-   * The limit on the mean number of runnable threads waiting per CPU. It also detects CPUs that other programs use.
+   * The limit on the mean number of runnable threads waiting per CPU. It also detects CPUs that
+   * other programs use.
    */
   private static final double WAITING_MAX = 1;
 
@@ -52,7 +52,8 @@ public final class ConditionMarks {
   private ConditionMarks() {}
 
   /**
-   * Returns the marks for figures measured after this warm-up: {@code NOT STEADY} if it did not become steady.
+   * Returns the marks for figures measured after this warm-up: {@code NOT STEADY} if it did not
+   * become steady.
    */
   public static List<Mark> ofWarmUp(@Nullable WarmUpCurve curve) {
     return curve == null || curve.steady() ? List.of() : List.of(Mark.NOT_STEADY);
@@ -69,7 +70,8 @@ public final class ConditionMarks {
   }
 
   /**
-   * Returns the warnings of some loads, and checks for a common trend only if {@code judgesTrend} is set. A trend is meaningful only if the loads are repetitions that kept up with their rate.
+   * Returns the warnings of some loads, and checks for a common trend only if {@code judgesTrend}
+   * is set. A trend is meaningful only if the loads are repetitions that kept up with their rate.
    */
   public static List<Warning> of(
       List<LoadFinding> loads, String what, boolean marksFigures, boolean judgesTrend) {
@@ -116,7 +118,8 @@ public final class ConditionMarks {
   }
 
   /**
-   * Whether a load without slices drifted. In a single sliced load, drift cannot be distinguished from host noise, so {@link SliceMarks} examines all repetitions instead.
+   * Whether a load without slices drifted. In a single sliced load, drift cannot be distinguished
+   * from host noise, so {@link SliceMarks} examines all repetitions instead.
    */
   private static boolean drifted(LoadFinding load) {
     return load.unsteady() && load.slices() == null;
@@ -137,7 +140,8 @@ public final class ConditionMarks {
   }
 
   /**
-   * Returns the warning about a late sender under rules version 1, which compared the p99 of the lateness with the median response time.
+   * Returns the warning about a late sender under rules version 1, which compared the p99 of the
+   * lateness with the median response time.
    */
   private static List<Warning> ofWholeLoad(LoadFinding load) {
     if (!load.senderLate()) {
@@ -334,7 +338,8 @@ public final class ConditionMarks {
   }
 
   /**
-   * Returns the marks for a latency at this quantile that follow from the load's warm-up, audit and conditions.
+   * Returns the marks for a latency at this quantile that follow from the load's warm-up, audit and
+   * conditions.
    */
   public static List<Mark> ofConditions(LoadFinding load, double quantile) {
     return Mark.union(

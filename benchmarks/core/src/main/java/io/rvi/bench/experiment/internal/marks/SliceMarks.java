@@ -23,7 +23,8 @@ public final class SliceMarks {
   public static final int TREND_REPETITIONS_MIN = 3;
 
   /**
-   * The one-sided confidence level of the trend test. Noise alone is mistaken for a trend in at most 2% of the loads.
+   * The one-sided confidence level of the trend test. Noise alone is mistaken for a trend in at
+   * most 2% of the loads.
    */
   private static final double TREND_CONFIDENCE = 0.99;
 
@@ -41,7 +42,8 @@ public final class SliceMarks {
   private static final int SLICES_MIN = 6;
 
   /**
-   * The factor by which a percentile must fall without its worst slices for those slices to count as determining it.
+   * The factor by which a percentile must fall without its worst slices for those slices to count
+   * as determining it.
    */
   private static final double TAIL_FACTOR = 1.5;
 
@@ -84,9 +86,7 @@ public final class SliceMarks {
     return loads.stream().flatMap(load -> Stream.ofNullable(load.slices())).toList();
   }
 
-  /**
-   * Returns the mark {@code NOT STEADY} if these repetitions of one load share a trend.
-   */
+  /** Returns the mark {@code NOT STEADY} if these repetitions of one load share a trend. */
   public static List<Mark> ofTrend(List<LoadFinding> loads) {
     return shareTrend(of(loads)) ? List.of(Mark.NOT_STEADY) : List.of();
   }
@@ -112,7 +112,8 @@ public final class SliceMarks {
   }
 
   /**
-   * Returns the change in the logarithm of latency from the first slice to the last. It uses the Theil-Sen slope, which is robust to stalls.
+   * Returns the change in the logarithm of latency from the first slice to the last. It uses the
+   * Theil-Sen slope, which is robust to stalls.
    */
   private static double logChange(Slices slices) {
     double[] logs =

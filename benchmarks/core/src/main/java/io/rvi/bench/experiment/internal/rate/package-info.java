@@ -1,5 +1,6 @@
 /**
- * Implements the search for the highest sustained rate, on which the public {@code RateFinding} depends.
+ * Implements the search for the highest sustained rate, on which the public {@code RateFinding}
+ * depends.
  */
 @NullMarked
 package io.rvi.bench.experiment.internal.rate;

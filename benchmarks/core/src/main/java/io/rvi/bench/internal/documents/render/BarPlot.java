@@ -21,7 +21,8 @@ public final class BarPlot extends Plot {
   /**
    * One bar.
    *
-   * @param figures the figures that the length and the text show; the first gives the id and the interval
+   * @param figures the figures that the length and the text show; the first gives the id and the
+   *     interval
    */
   public record Bar(
       String group,
@@ -79,7 +80,8 @@ public final class BarPlot extends Plot {
   }
 
   /**
-   * Lays out the name, the value and the bar in separate columns. A value printed at the end of a whisker would be mistaken for the end of the interval.
+   * Lays out the name, the value and the bar in separate columns. A value printed at the end of a
+   * whisker would be mistaken for the end of the interval.
    */
   private final class Layout {
     private final Canvas canvas;

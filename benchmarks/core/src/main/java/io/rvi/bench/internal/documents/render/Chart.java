@@ -13,7 +13,8 @@ import org.jsoup.parser.Parser;
  * A plot with everything needed to read it on its own.
  *
  * @param id the target of links to it, and the name of its files
- * @param finding what the chart shows. It is the heading of the SVG file, whereas a page prints it beside the chart
+ * @param finding what the chart shows. It is the heading of the SVG file, whereas a page prints it
+ *     beside the chart
  * @param title what is plotted; empty if the labels say so
  * @param warning what restricts its use; may be empty
  * @param footer paragraphs with its sample size, conditions and id
@@ -25,9 +26,7 @@ public record Chart(
   static final int PHONE_WIDTH = 360;
   private static final int FILE_WIDTH = 800;
 
-  /**
-   * The path of the chart's files relative to the document, without their extension.
-   */
+  /** The path of the chart's files relative to the document, without their extension. */
   public String path() {
     return "figures/" + id;
   }
@@ -38,7 +37,8 @@ public record Chart(
   }
 
   /**
-   * The chart as a standalone SVG file that adapts to a dark colour scheme, in which a Markdown document may be shown.
+   * The chart as a standalone SVG file that adapts to a dark colour scheme, in which a Markdown
+   * document may be shown.
    */
   public String adaptiveSvg() {
     Element svg = standalone();

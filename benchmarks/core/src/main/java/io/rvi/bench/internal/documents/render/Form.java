@@ -16,7 +16,8 @@ public record Form(List<Fieldset> fieldsets, String data, List<Block> blocks) im
    * One control.
    *
    * @param name its key in the page's address
-   * @param options the choices; empty if the control is an input field for an optional positive number
+   * @param options the choices; empty if the control is an input field for an optional positive
+   *     number
    */
   public record Control(String name, String label, String value, List<Option> options) {}
 

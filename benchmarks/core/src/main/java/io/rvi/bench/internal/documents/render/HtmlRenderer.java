@@ -25,9 +25,7 @@ public final class HtmlRenderer extends Renderer {
     this.parent = parent;
   }
 
-  /**
-   * Returns the HTML text of the page.
-   */
+  /** Returns the HTML text of the page. */
   public static String render(Document document) {
     org.jsoup.nodes.Document page =
         Jsoup.parse(
@@ -44,9 +42,7 @@ public final class HtmlRenderer extends Renderer {
     return page.outerHtml() + "\n";
   }
 
-  /**
-   * Renders a sentence as inline HTML, for a {@link Form}'s data.
-   */
+  /** Renders a sentence as inline HTML, for a {@link Form}'s data. */
   public static String fragment(Sentence sentence) {
     org.jsoup.nodes.Document page = org.jsoup.nodes.Document.createShell("");
     page.outputSettings().prettyPrint(false);

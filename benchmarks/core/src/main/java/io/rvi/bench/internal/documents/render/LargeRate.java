@@ -7,7 +7,8 @@ import java.math.RoundingMode;
 import java.util.Optional;
 
 /**
- * Rounds rates of five or more digits to three significant digits, so that text and charts do not overstate their precision.
+ * Rounds rates of five or more digits to three significant digits, so that text and charts do not
+ * overstate their precision.
  */
 final class LargeRate {
   private static final double LEAST = 10_000;
@@ -15,7 +16,8 @@ final class LargeRate {
   private LargeRate() {}
 
   /**
-   * Returns the rounded rate, or empty if the figure is not a large rate. A lower bound is rounded down.
+   * Returns the rounded rate, or empty if the figure is not a large rate. A lower bound is rounded
+   * down.
    */
   static Optional<Long> of(CitedFigure figure) {
     RoundingMode mode = figure.atLeast() ? RoundingMode.FLOOR : RoundingMode.HALF_UP;

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Curves in panels. Panels with the same axis share its scale. Each panel has a legend with a line sample for each curve.
+ * Curves in panels. Panels with the same axis share its scale. Each panel has a legend with a line
+ * sample for each curve.
  */
 public final class LinePlot extends Plot {
   private static final int PANEL_HEIGHT = 190;
@@ -21,9 +22,7 @@ public final class LinePlot extends Plot {
   private static final int TICK_WIDTH = 34;
   private static final int SAMPLE_WIDTH = 34;
 
-  /**
-   * The most curves in one panel. Further curves go into another panel with the same title.
-   */
+  /** The most curves in one panel. Further curves go into another panel with the same title. */
   private static final int CURVES_MAX = 3;
 
   private final Axis across;
@@ -53,18 +52,14 @@ public final class LinePlot extends Plot {
     curve(panel, owner, name, variant, points);
   }
 
-  /**
-   * Adds a curve with the given line style, unless it has no points. Variant 0 is a solid line.
-   */
+  /** Adds a curve with the given line style, unless it has no points. Variant 0 is a solid line. */
   public void curve(String panel, String owner, String name, int variant, List<Point> points) {
     if (!points.isEmpty()) {
       curves.add(new Curve(panel, owner, name, variant, points));
     }
   }
 
-  /**
-   * Gives a panel its own vertical axis instead of the plot's.
-   */
+  /** Gives a panel its own vertical axis instead of the plot's. */
   public void axis(String panel, Axis own) {
     ownAxes.put(panel, own);
   }

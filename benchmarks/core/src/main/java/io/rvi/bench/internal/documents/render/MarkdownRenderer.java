@@ -36,9 +36,7 @@ public final class MarkdownRenderer extends Renderer {
     this.document = document;
   }
 
-  /**
-   * Returns the text of the Markdown file, which links to each chart at {@link Chart#path}.
-   */
+  /** Returns the text of the Markdown file, which links to each chart at {@link Chart#path}. */
   public static String render(Document document) {
     MarkdownRenderer renderer = new MarkdownRenderer(document);
     renderer.text.add("# " + escape(document.title()));
@@ -117,7 +115,8 @@ public final class MarkdownRenderer extends Renderer {
   }
 
   /**
-   * Adds the result ids of a row or paragraph to the numbered citations, and returns the reference to them. A plain number survives pasting and printing.
+   * Adds the result ids of a row or paragraph to the numbered citations, and returns the reference
+   * to them. A plain number survives pasting and printing.
    */
   private String reference(List<Sentence> sentences) {
     List<String> ids =
@@ -159,7 +158,8 @@ public final class MarkdownRenderer extends Renderer {
   }
 
   /**
-   * Returns the name of the cell that a row's figures belong to. It is empty if the row compares several cells or has no citable ids.
+   * Returns the name of the cell that a row's figures belong to. It is empty if the row compares
+   * several cells or has no citable ids.
    */
   private String cellName(Table.Row row) {
     List<String> names =
@@ -219,7 +219,8 @@ public final class MarkdownRenderer extends Renderer {
   }
 
   /**
-   * Formats text as a code span, or escapes it if it contains a backtick or a less-than sign. A backtick would end the span, and some viewers interpret HTML inside one.
+   * Formats text as a code span, or escapes it if it contains a backtick or a less-than sign. A
+   * backtick would end the span, and some viewers interpret HTML inside one.
    */
   private static String literal(String text) {
     return text.matches("[^`<]*") ? code(printable(text)) : escape(text);

@@ -21,9 +21,7 @@ final class Panel {
   /** Keeps the outermost points, and their labels, away from the edges. */
   private static final int INSET = 24;
 
-  /**
-   * A label must be this many pixels closer to its own curve than to any other curve.
-   */
+  /** A label must be this many pixels closer to its own curve than to any other curve. */
   private static final int CLEARANCE = 4;
 
   /** Candidate label offsets in order of preference: x in label widths, y in pixels. */
@@ -123,9 +121,7 @@ final class Panel {
     return mark;
   }
 
-  /**
-   * Writes a point's value if there is room. The letters of its marks are always written.
-   */
+  /** Writes a point's value if there is room. The letters of its marks are always written. */
   private void place(Label label) {
     String value = Plot.label(label.figure());
     String letters = Mark.letters(label.figure().marks()).strip();

@@ -19,7 +19,8 @@ public abstract sealed class Plot permits LinePlot, BarPlot {
   }
 
   /**
-   * Assigns colours in the given order instead of the order of the series. An empty name skips a colour.
+   * Assigns colours in the given order instead of the order of the series. An empty name skips a
+   * colour.
    */
   public void colourAs(List<String> order) {
     palette = List.copyOf(order);

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Visits the blocks of a document. Blocks that only arrange other blocks have a plain default rendering.
+ * Visits the blocks of a document. Blocks that only arrange other blocks have a plain default
+ * rendering.
  */
 abstract class Renderer {
   private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");

@@ -7,13 +7,12 @@ import java.util.Locale;
  * A heading and its content. Nesting sets the heading's level.
  *
  * @param id the target of links to it
- * @param firstScreen the blocks of this section that a run's first screen shows in addition to the table of metrics
+ * @param firstScreen the blocks of this section that a run's first screen shows in addition to the
+ *     table of metrics
  */
 public record Section(String id, String title, List<Block> blocks, List<Block> firstScreen)
     implements Block {
-  /**
-   * A section that appears only in the full report, not on the first screen.
-   */
+  /** A section that appears only in the full report, not on the first screen. */
   public Section(String id, String title, List<Block> blocks) {
     this(id, title, blocks, List.of());
   }
@@ -28,9 +27,7 @@ public record Section(String id, String title, List<Block> blocks, List<Block> f
     return new Section(title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"), title, blocks);
   }
 
-  /**
-   * Returns a copy of this section whose blocks all appear on the first screen.
-   */
+  /** Returns a copy of this section whose blocks all appear on the first screen. */
   public Section onFirstScreen() {
     return new Section(id, title, blocks, blocks);
   }

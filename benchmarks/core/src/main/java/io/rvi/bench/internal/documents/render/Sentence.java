@@ -8,9 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Inline text in which each number is linked to its figure.
- */
+/** Inline text in which each number is linked to its figure. */
 public final class Sentence {
   private final List<Piece> pieces = new ArrayList<>();
 
@@ -29,7 +27,8 @@ public final class Sentence {
   }
 
   /**
-   * A piece of text. The meaning of {@code target} depends on the kind; see the method that appends that kind.
+   * A piece of text. The meaning of {@code target} depends on the kind; see the method that appends
+   * that kind.
    */
   record Piece(Kind kind, String text, String target) {
     String plain() {
@@ -116,7 +115,8 @@ public final class Sentence {
   }
 
   /**
-   * Appends text that shows a figure. The first number in the text must be the figure's value, and is rounded if it is a large rate.
+   * Appends text that shows a figure. The first number in the text must be the figure's value, and
+   * is rounded if it is a large rate.
    */
   public Sentence show(CitedFigure figure, String text) {
     String shown =

@@ -4,14 +4,10 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.List;
 
-/**
- * A table whose cells carry the ids of their figures. The caption may be empty.
- */
+/** A table whose cells carry the ids of their figures. The caption may be empty. */
 public record Table(String caption, List<Heading> headings, List<Row> rows) implements Block {
 
-  /**
-   * A column heading. Wide columns are omitted in a terminal.
-   */
+  /** A column heading. Wide columns are omitted in a terminal. */
   public record Heading(String title, boolean isNumber, boolean isWide) {}
 
   /**
@@ -28,9 +24,7 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
    * @param detail a second line, which narrow terminals omit, such as an interval; may be empty
    */
   public record Cell(String text, List<FigureId> ids, String detail) {
-    /**
-     * The text and the detail on one line.
-     */
+    /** The text and the detail on one line. */
     String whole() {
       return detail.isEmpty() ? text : text + " (" + detail + ")";
     }

@@ -24,7 +24,8 @@ public final class TextRenderer extends Renderer {
   }
 
   /**
-   * Renders the blocks as lines. Only a long word, a command or a table with many columns exceeds the width.
+   * Renders the blocks as lines. Only a long word, a command or a table with many columns exceeds
+   * the width.
    */
   public static List<String> render(List<? extends Block> blocks, int width) {
     TextRenderer renderer = new TextRenderer(width);
@@ -121,7 +122,8 @@ public final class TextRenderer extends Renderer {
   }
 
   /**
-   * Lays out the given columns of a table. With {@code isStacked}, each row's first cell is printed on its own line above the row.
+   * Lays out the given columns of a table. With {@code isStacked}, each row's first cell is printed
+   * on its own line above the row.
    */
   private List<String> layout(
       Table table, List<Integer> columns, List<List<String>> head, boolean isStacked) {
@@ -146,7 +148,8 @@ public final class TextRenderer extends Renderer {
   }
 
   /**
-   * Lays out a table with its headings and first column wrapped. If it still does not fit, each row's first cell is printed above the row.
+   * Lays out a table with its headings and first column wrapped. If it still does not fit, each
+   * row's first cell is printed above the row.
    */
   private List<String> folded(Table table, List<Integer> columns) {
     List<Integer> rest = columns.subList(1, columns.size());

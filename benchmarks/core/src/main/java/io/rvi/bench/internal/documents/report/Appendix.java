@@ -39,9 +39,7 @@ record Appendix(ReportData data, Summary summary) {
               + " cannot happen.",
           "Each backend is one implementation, so a difference reflects both protocol and code.");
 
-  /**
-   * Returns the complete appendix, for the HTML page.
-   */
+  /** Returns the complete appendix, for the HTML page. */
   Section section() {
     String citing =
         "Cite a figure as "
@@ -75,7 +73,8 @@ record Appendix(ReportData data, Summary summary) {
   }
 
   /**
-   * Returns the appendix for Markdown. Unlike {@link #section}, it omits the table of all figures, because the Markdown report links to them.
+   * Returns the appendix for Markdown. Unlike {@link #section}, it omits the table of all figures,
+   * because the Markdown report links to them.
    */
   Section withoutFigures() {
     return new Section("reference", "Reference", List.<Block>copyOf(sections()));
@@ -125,9 +124,7 @@ record Appendix(ReportData data, Summary summary) {
     return new Section("limits", "Method, limits and marks", Items.of(lines));
   }
 
-  /**
-   * Whether the decision table has rows. It has none in a bundle of existing clusters.
-   */
+  /** Whether the decision table has rows. It has none in a bundle of existing clusters. */
   private boolean hasCells() {
     return !data.table().rows().isEmpty();
   }
@@ -158,9 +155,7 @@ record Appendix(ReportData data, Summary summary) {
     return columns.table("Settings compared across backends", data.parity());
   }
 
-  /**
-   * Returns the section with the verdicts on claims, or empty if the run judged no claim.
-   */
+  /** Returns the section with the verdicts on claims, or empty if the run judged no claim. */
   private Optional<Section> claims() {
     List<Claims.Claim> judged =
         data.claims().stream().filter(one -> one.status() != Claims.Status.NOT_RUN).toList();

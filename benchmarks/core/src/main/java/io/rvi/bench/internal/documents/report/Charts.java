@@ -28,7 +28,8 @@ record Charts(ReportData data, Readings run) {
   }
 
   /**
-   * Whether all values of a chart are equal. Such a chart does not distinguish the designs, so it comes last.
+   * Whether all values of a chart are equal. Such a chart does not distinguish the designs, so it
+   * comes last.
    */
   private static boolean isFlat(Block.Answer answer) {
     List<Double> values = answer.chart().plot().drawn().map(Figures::value).toList();

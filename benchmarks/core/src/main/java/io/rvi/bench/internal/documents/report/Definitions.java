@@ -48,7 +48,8 @@ record Definitions(Summary summary) {
   }
 
   /**
-   * Says which replicas the baseline waits for when it is shown beside these backends, such as {@code for all beside isr and kafka}.
+   * Says which replicas the baseline waits for when it is shown beside these backends, such as
+   * {@code for all beside isr and kafka}.
    */
   private static String rule(List<Reading> alike) {
     Reading first = alike.get(0);

@@ -72,9 +72,7 @@ record Design(
     return minInSync > 0;
   }
 
-  /**
-   * The baseline with the same acknowledgement rule as this design.
-   */
+  /** The baseline with the same acknowledgement rule as this design. */
   FloorSpec baseline() {
     return baseline(waitsForAll() ? Replication.IN_SYNC_SET : Replication.MAJORITY);
   }
@@ -83,16 +81,12 @@ record Design(
     return BaselineSpecs.of(rule, replicas, flush, recordBytes);
   }
 
-  /**
-   * The replica count in words, such as {@code 3 replicas}.
-   */
+  /** The replica count in words, such as {@code 3 replicas}. */
   String size() {
     return replicas == 0 ? "" : Figures.count(replicas, "replica", "replicas");
   }
 
-  /**
-   * The design's full name, such as {@code isr (3 replicas, min ISR 2, without fsync)}.
-   */
+  /** The design's full name, such as {@code isr (3 replicas, min ISR 2, without fsync)}. */
   String fullName(List<Design> all) {
     return replicas == 0
         ? backend
@@ -102,16 +96,12 @@ record Design(
             + ")";
   }
 
-  /**
-   * A name that distinguishes this design from the others, apart from its replica count.
-   */
+  /** A name that distinguishes this design from the others, apart from its replica count. */
   String name(List<Design> all) {
     return ConditionsText.join(backend, minIsr(all), storage(all));
   }
 
-  /**
-   * Describes the flush class and the record size, each only if it varies among the designs.
-   */
+  /** Describes the flush class and the record size, each only if it varies among the designs. */
   String storage(List<Design> all) {
     return ConditionsText.join(varies(all, Design::flush) ? Figures.flush(flush) : "", bytes(all));
   }
@@ -121,7 +111,8 @@ record Design(
   }
 
   /**
-   * Describes the min ISR. If it is a majority at every replica count, it is called "min ISR majority", so that those designs share one column.
+   * Describes the min ISR. If it is a majority at every replica count, it is called "min ISR
+   * majority", so that those designs share one column.
    */
   String minIsr(List<Design> all) {
     List<Design> raised =

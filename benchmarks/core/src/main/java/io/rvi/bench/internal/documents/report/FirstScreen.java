@@ -23,7 +23,8 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   /**
-   * The first screen for an HTML page. A page is read from the top, so problems and losses come before the table, which may be long.
+   * The first screen for an HTML page. A page is read from the top, so problems and losses come
+   * before the table, which may be long.
    */
   List<Block> page() {
     List<Block> blocks = new ArrayList<>(status());
@@ -35,7 +36,8 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   /**
-   * The first screen for a terminal. A terminal keeps its last lines in view, so the losses come after the table.
+   * The first screen for a terminal. A terminal keeps its last lines in view, so the losses come
+   * after the table.
    */
   public List<Block> terminal() {
     List<Block> blocks = new ArrayList<>(results());
@@ -58,7 +60,8 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   /**
-   * The quotation's blocks for a decision record. They omit the definitions of the rows, which the report gives.
+   * The quotation's blocks for a decision record. They omit the definitions of the rows, which the
+   * report gives.
    */
   List<Block> options() {
     return quoted(conditions().differences(), "");
@@ -103,7 +106,8 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   /**
-   * Whether the figures account for every lost record. A failed trial, an unread log or a fault schedule can hide a loss that no figure counts.
+   * Whether the figures account for every lost record. A failed trial, an unread log or a fault
+   * schedule can hide a loss that no figure counts.
    */
   private boolean countsEveryLoss() {
     return !new Caveats(data).isGrave()

@@ -17,18 +17,18 @@ import java.util.stream.Stream;
  */
 final class Metric {
   /**
-   * The id prefix that selects the figure of a design's baseline instead of the design's own figure.
+   * The id prefix that selects the figure of a design's baseline instead of the design's own
+   * figure.
    */
   static final String BASELINE = "baseline:";
 
   /**
-   * The id prefix that selects the figure of the baseline that waits for all replicas, regardless of the design's acknowledgement rule.
+   * The id prefix that selects the figure of the baseline that waits for all replicas, regardless
+   * of the design's acknowledgement rule.
    */
   static final String WAITING_FOR_ALL = "all:";
 
-  /**
-   * What a metric measures. The kind determines which notes and conditions its table needs.
-   */
+  /** What a metric measures. The kind determines which notes and conditions its table needs. */
   enum Kind {
     OTHER,
     LATENCY,
@@ -42,7 +42,8 @@ final class Metric {
   }
 
   /**
-   * Matches the suffix of a JMH figure's id, which holds the parameters and the mode that the command varied, or their digest.
+   * Matches the suffix of a JMH figure's id, which holds the parameters and the mode that the
+   * command varied, or their digest.
    */
   private static final String VARIANT =
       "(?<variant>\\.(?:\\w+=.*|(?:[0-9a-f]{6,}\\.?)?(?:thrpt|avgt|sample|ss)?))?";
@@ -72,7 +73,9 @@ final class Metric {
    * Creates a metric. It is not shown anywhere until a builder method says where.
    *
    * @param name the display name, which may contain {@code #} for the level
-   * @param ids patterns of figure ids, in the form {@code experiment/metric}. One {@code #} may stand for a number, or one {@code *} for a word; that is the figure's level. For each design, the first id with a value counts.
+   * @param ids patterns of figure ids, in the form {@code experiment/metric}. One {@code #} may
+   *     stand for a number, or one {@code *} for a word; that is the figure's level. For each
+   *     design, the first id with a value counts.
    */
   Metric(String name, String... ids) {
     this.name = name;
@@ -92,9 +95,7 @@ final class Metric {
     return this;
   }
 
-  /**
-   * Shows this metric in the summary, with the notes that its kind needs.
-   */
+  /** Shows this metric in the summary, with the notes that its kind needs. */
   Metric summary(Kind measured) {
     kind = measured;
     return summary();
@@ -106,23 +107,23 @@ final class Metric {
   }
 
   /**
-   * Makes this metric a warning. The first screen lists all figures that meet the condition, however many there are.
+   * Makes this metric a warning. The first screen lists all figures that meet the condition,
+   * however many there are.
    */
   Metric warnIf(Predicate<Reading> condition) {
     isWarning = true;
     return onlyIf(condition);
   }
 
-  /**
-   * Makes the warning name only the designs, without their values.
-   */
+  /** Makes the warning name only the designs, without their values. */
   Metric withoutValues() {
     showsValues = false;
     return this;
   }
 
   /**
-   * Makes this metric a warning about lost records. It also determines whether a run can say that nothing was lost.
+   * Makes this metric a warning about lost records. It also determines whether a run can say that
+   * nothing was lost.
    */
   Metric lostRecords() {
     countsLostRecords = true;
@@ -143,17 +144,13 @@ final class Metric {
     return essentialIf(true);
   }
 
-  /**
-   * If the condition holds, keeps this metric even in a decision record, which is short.
-   */
+  /** If the condition holds, keeps this metric even in a decision record, which is short. */
   Metric essentialIf(boolean condition) {
     isEssential = condition;
     return this;
   }
 
-  /**
-   * Adds a description of the load to this metric's name.
-   */
+  /** Adds a description of the load to this metric's name. */
   Metric underLoad() {
     namesLoad = true;
     return this;
@@ -164,15 +161,14 @@ final class Metric {
     return this;
   }
 
-  /**
-   * Omits the unit, because this metric's name says what it counts.
-   */
+  /** Omits the unit, because this metric's name says what it counts. */
   Metric count() {
     return unit("");
   }
 
   /**
-   * Sets a caveat that is also shown in a terminal and in a quotation, because the metric's name alone would mislead.
+   * Sets a caveat that is also shown in a terminal and in a quotation, because the metric's name
+   * alone would mislead.
    */
   Metric definition(String sentence) {
     definition = sentence;
@@ -196,17 +192,13 @@ final class Metric {
     return this;
   }
 
-  /**
-   * Sets the text that explains a missing value for the designs whose row meets the condition.
-   */
+  /** Sets the text that explains a missing value for the designs whose row meets the condition. */
   Metric absentIf(Predicate<Row> condition, String words) {
     absence = row -> condition.test(row) ? words : "";
     return this;
   }
 
-  /**
-   * Appends the event's scenario, which depends on the design, to this metric's name.
-   */
+  /** Appends the event's scenario, which depends on the design, to this metric's name. */
   Metric when(DurabilityEvent event) {
     scenario =
         (design, rules) ->

@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Every figure that a summary, warning or chart shows, in their order. To show another one, add a row. A caveat must be true for any measured result, so no row names a cause.
+ * Every figure that a summary, warning or chart shows, in their order. To show another one, add a
+ * row. A caveat must be true for any measured result, so no row names a cause.
  */
 public final class Metrics {
   /** The definition of a stall in the experiment {@code deployment}. */
@@ -69,9 +70,7 @@ public final class Metrics {
             .count();
   }
 
-  /**
-   * Returns a figure's name in a summary, or an empty string if no summary shows it.
-   */
+  /** Returns a figure's name in a summary, or an empty string if no summary shows it. */
   public static String name(FigureId id) {
     int rank = rank(id);
     return rank < ALL.size() ? ALL.get(rank).name : "";
@@ -315,7 +314,8 @@ public final class Metrics {
   }
 
   /**
-   * Adds a row that compares the baselines of the two acknowledgement rules. It is shown only if all of the table's designs use the same rule.
+   * Adds a row that compares the baselines of the two acknowledgement rules. It is shown only if
+   * all of the table's designs use the same rule.
    */
   private void rules(String words, String id) {
     row(RULES + words, Metric.WAITING_FOR_ALL + id)
@@ -420,7 +420,8 @@ public final class Metrics {
   }
 
   /**
-   * Whether the reading's rate is below every rate that its design missed. Figures at higher rates would reflect only the better clusters.
+   * Whether the reading's rate is below every rate that its design missed. Figures at higher rates
+   * would reflect only the better clusters.
    */
   private static boolean isBelowMissedRates(Reading at) {
     return at.run().all(new Metric("", "rate/#.missed")).stream()

@@ -21,9 +21,7 @@ record Reading(
     return Figures.value(figure);
   }
 
-  /**
-   * Returns another figure of the same design, given its id as {@code experiment/metric}.
-   */
+  /** Returns another figure of the same design, given its id as {@code experiment/metric}. */
   Optional<CitedFigure> sibling(String id) {
     String[] parts = id.replace("#", level).split("/", 2);
     return parts.length < 2
@@ -57,9 +55,7 @@ record Reading(
         + (details.isEmpty() ? "" : " (" + details + ")");
   }
 
-  /**
-   * The value as text without marks, such as {@code at least 700 ms} or {@code 3 of 5}.
-   */
+  /** The value as text without marks, such as {@code at least 700 ms} or {@code 3 of 5}. */
   Sentence text() {
     Sentence text = new Sentence().show(figure, words(figure));
     companion().ifPresent(other -> text.say(metric.conjunction).show(other, words(other)));

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** Matches a run's figures with the rows of {@link Metrics}. */
 final class Readings {
   /**
-   * Orders replica counts by how common they are. Three comes first, as the fewest with which a majority survives a crash, and five comes next.
+   * Orders replica counts by how common they are. Three comes first, as the fewest with which a
+   * majority survives a crash, and five comes next.
    */
   private static final Comparator<Integer> USUAL_FIRST =
       Comparator.comparingInt(replicas -> replicas == 5 ? 1 : 2 * Math.abs(replicas - 3));
@@ -38,13 +39,12 @@ final class Readings {
   private final @Nullable ReportData data;
   private final Function<CitedFigure, Set<Uncitable>> reasons;
 
-  /**
-   * The figure of each design, keyed by {@code experiment/metric}.
-   */
+  /** The figure of each design, keyed by {@code experiment/metric}. */
   private final Map<String, Map<Design, CitedFigure>> measured = new LinkedHashMap<>();
 
   /**
-   * Creates readings of figures that are not in a bundle. {@code reasons} says why a figure must not be cited.
+   * Creates readings of figures that are not in a bundle. {@code reasons} says why a figure must
+   * not be cited.
    */
   Readings(
       List<Design> designs, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
@@ -52,7 +52,8 @@ final class Readings {
   }
 
   /**
-   * Creates the readings. If {@code designs} is empty, the figures belong to existing clusters. {@code data} is null if there is no bundle.
+   * Creates the readings. If {@code designs} is empty, the figures belong to existing clusters.
+   * {@code data} is null if there is no bundle.
    */
   private Readings(
       List<Design> designs,
@@ -201,7 +202,8 @@ final class Readings {
   }
 
   /**
-   * Returns the reasons to doubt a figure, other than those that make it uncitable. The marks of its cell are included, because early bundles mark the cell instead of the figure.
+   * Returns the reasons to doubt a figure, other than those that make it uncitable. The marks of
+   * its cell are included, because early bundles mark the cell instead of the figure.
    */
   List<String> doubts(CitedFigure figure) {
     List<String> stated = against(figure).stream().map(Uncitable::label).toList();

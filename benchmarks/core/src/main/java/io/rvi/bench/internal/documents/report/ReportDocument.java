@@ -74,7 +74,8 @@ public final class ReportDocument {
   }
 
   /**
-   * Returns the Markdown files by name. The reference sections get their own file, because a Markdown report is read and pasted whole.
+   * Returns the Markdown files by name. The reference sections get their own file, because a
+   * Markdown report is read and pasted whole.
    */
   private Map<String, String> texts(String bundle) {
     Appendix appendix = new Appendix(data, first.summary());
@@ -98,7 +99,8 @@ public final class ReportDocument {
   }
 
   /**
-   * The run's name: its experiments if the user chose them, otherwise its preset, or else its JMH benchmarks. It may be empty.
+   * The run's name: its experiments if the user chose them, otherwise its preset, or else its JMH
+   * benchmarks. It may be empty.
    */
   private String name() {
     Conditions conditions = data.conditions();
@@ -108,9 +110,7 @@ public final class ReportDocument {
     return conditions.value(isOwnChoice ? "experiment" : "preset").orElseGet(this::benchmarks);
   }
 
-  /**
-   * Lists the run's JMH benchmarks. Each JMH metric starts with the name of its benchmark.
-   */
+  /** Lists the run's JMH benchmarks. Each JMH metric starts with the name of its benchmark. */
   private String benchmarks() {
     return Sentence.names(
         data.book().all().stream()

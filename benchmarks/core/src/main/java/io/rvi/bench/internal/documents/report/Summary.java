@@ -58,9 +58,7 @@ public final class Summary {
     return new Summary(Readings.of(data), SIZES_MAX);
   }
 
-  /**
-   * The summary of figures that are not in a bundle yet. It does not describe loads or samples.
-   */
+  /** The summary of figures that are not in a bundle yet. It does not describe loads or samples. */
   public static Summary of(List<Cell> cells, List<CitedFigure> figures) {
     Set<String> inOneJvm =
         cells.stream()
@@ -71,7 +69,8 @@ public final class Summary {
   }
 
   /**
-   * The summary of figures that are not in a bundle, for a caller that supplies the reasons why each must not be cited.
+   * The summary of figures that are not in a bundle, for a caller that supplies the reasons why
+   * each must not be cited.
    */
   public static Summary of(
       List<Cell> cells, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
@@ -79,9 +78,7 @@ public final class Summary {
     return new Summary(new Readings(designs, figures, reasons), SIZES_MAX);
   }
 
-  /**
-   * The summary of the rows of a stored decision table.
-   */
+  /** The summary of the rows of a stored decision table. */
   public static Summary of(DecisionTable table, List<CitedFigure> figures) {
     List<Design> designs = table.rows().stream().map(row -> Design.of(row, false)).toList();
     return new Summary(
@@ -100,9 +97,7 @@ public final class Summary {
     return reasons;
   }
 
-  /**
-   * Returns a summary of the same run that shows every replica count.
-   */
+  /** Returns a summary of the same run that shows every replica count. */
   public Summary ofEverySize() {
     return new Summary(run, Integer.MAX_VALUE);
   }
@@ -114,7 +109,8 @@ public final class Summary {
   }
 
   /**
-   * If the run compares replica counts, returns a summary of only the metrics that help to choose a count. Otherwise returns this summary.
+   * If the run compares replica counts, returns a summary of only the metrics that help to choose a
+   * count. Otherwise returns this summary.
    */
   Summary forSizing() {
     Predicate<List<Reading>> comparesSizes =
@@ -186,9 +182,7 @@ public final class Summary {
         : Optional.of(new Paragraph(heading + ": " + text + "."));
   }
 
-  /**
-   * Returns the warning symbols that follow a figure in the table, if any.
-   */
+  /** Returns the warning symbols that follow a figure in the table, if any. */
   private String signs(CitedFigure figure) {
     return (run.doubts(figure).isEmpty() ? "" : CAUTION)
         + (run.against(figure).isEmpty() ? "" : UNCITABLE);

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Describes the conditions under which a table's figures were measured: the machine, the settings and the backends.
+ * Describes the conditions under which a table's figures were measured: the machine, the settings
+ * and the backends.
  */
 record TableConditions(ReportData data, Summary summary) {
   /** What applied to all backends, and then each backend's own settings. */
@@ -49,7 +50,8 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Whether the run recorded JMH settings. The notes of a JMH table list them for each benchmark, because a command can vary them.
+   * Whether the run recorded JMH settings. The notes of a JMH table list them for each benchmark,
+   * because a command can vary them.
    */
   private boolean hasJmhSettings() {
     return data.conditions().value("jmh.settings").filter(text -> !text.isEmpty()).isPresent();
@@ -69,7 +71,8 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Describes the load during failure trials. Their rows do not name it, although it limits the precision of a measured stall.
+   * Describes the load during failure trials. Their rows do not name it, although it limits the
+   * precision of a measured stall.
    */
   private String failureLoad() {
     String loads =
@@ -151,9 +154,7 @@ record TableConditions(ReportData data, Summary summary) {
         || (summary.shows(Kind.LATENCY) && !new ConditionsText(data).linkDelay().isEmpty());
   }
 
-  /**
-   * Describes the limits on messages in flight, which determine latency once requests queue.
-   */
+  /** Describes the limits on messages in flight, which determine latency once requests queue. */
   private String windows() {
     boolean isPipelined =
         stated(ParityItem.IN_FLIGHT, "kafka").filter(limit -> !limit.equals("1")).isPresent();
@@ -226,7 +227,9 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Whether a difference in this item can determine a figure and is not stated elsewhere. The limit on disk stalls is excluded because no table involves a stalled disk, and leader placement matters only with several partitions.
+   * Whether a difference in this item can determine a figure and is not stated elsewhere. The limit
+   * on disk stalls is excluded because no table involves a stalled disk, and leader placement
+   * matters only with several partitions.
    */
   private boolean decides(ParityRow row) {
     Set<ParityItem> others =
@@ -307,9 +310,7 @@ record TableConditions(ReportData data, Summary summary) {
     return names.isEmpty() ? "" : sentence.replace("%s", names);
   }
 
-  /**
-   * Joins the sentences that are not empty into one paragraph.
-   */
+  /** Joins the sentences that are not empty into one paragraph. */
   static String sentences(Stream<String> all) {
     return all.filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
   }

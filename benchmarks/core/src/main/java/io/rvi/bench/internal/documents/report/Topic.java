@@ -7,7 +7,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The charts of a report, in display order. The constants' names determine file names that earlier releases have published.
+ * The charts of a report, in display order. The constants' names determine file names that earlier
+ * releases have published.
  */
 enum Topic {
   TOLERANCE("How many crashes does a cluster survive?", Setup.FAILURES),
@@ -39,9 +40,7 @@ enum Topic {
   final String question;
   final Setup setup;
 
-  /**
-   * The horizontal axis of a line chart; null for a bar chart.
-   */
+  /** The horizontal axis of a line chart; null for a bar chart. */
   final @Nullable Across across;
 
   /** The settings of the run that apply to a chart, and that its footer therefore names. */
@@ -79,9 +78,7 @@ enum Topic {
 
     private final String title;
 
-    /**
-     * The format of a label for a position on this axis, with {@code %s} for the position.
-     */
+    /** The format of a label for a position on this axis, with {@code %s} for the position. */
     final String position;
 
     Across(String title, String position) {

@@ -16,7 +16,8 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the code of this process by the names and checksums of all files on its class path. A jar already lists these checksums, and they do not change when the same sources are built again.
+ * Identifies the code of this process by the names and checksums of all files on its class path. A
+ * jar already lists these checksums, and they do not change when the same sources are built again.
  */
 final class ClassPathDigest {
   private static @Nullable String known;
@@ -54,7 +55,8 @@ final class ClassPathDigest {
   }
 
   /**
-   * Adds the checksums of a directory's class files. Other files are ignored, because a directory such as {@code .} may also hold the run's output.
+   * Adds the checksums of a directory's class files. Other files are ignored, because a directory
+   * such as {@code .} may also hold the run's output.
    */
   private static void addDirectory(Path directory, Map<String, Long> checksums) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {

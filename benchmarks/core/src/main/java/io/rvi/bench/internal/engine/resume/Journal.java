@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Journal implements AutoCloseable {
   /**
-   * The version of the journal's format. Version 2 adds the hashes of the locations that paths resolve to.
+   * The version of the journal's format. Version 2 adds the hashes of the locations that paths
+   * resolve to.
    */
   private static final int VERSION = 2;
 
@@ -44,13 +45,12 @@ public final class Journal implements AutoCloseable {
   private Path bundle;
   private String lastProgress = "";
 
-  /**
-   * The first line of the journal.
-   */
+  /** The first line of the journal. */
   record Start(int version, String started, RunIdentity identity) {}
 
   /**
-   * A later line of the journal. It records a trial's findings, an interruption, or only the files written before the first trial.
+   * A later line of the journal. It records a trial's findings, an interruption, or only the files
+   * written before the first trial.
    */
   record Entry(
       String time,
@@ -185,7 +185,8 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Removes the files of the interrupted trial from the bundle. Some findings are stored as files, and would otherwise count as results.
+   * Removes the files of the interrupted trial from the bundle. Some findings are stored as files,
+   * and would otherwise count as results.
    *
    * @param notes receives a note on the files that are removed from the bundle
    */
@@ -194,7 +195,8 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Checks that the run is unchanged, and returns the plan to continue with. That plan keeps the stored predictions, because they depend on the original calibration.
+   * Checks that the run is unchanged, and returns the plan to continue with. That plan keeps the
+   * stored predictions, because they depend on the original calibration.
    *
    * @param home what {@code ~} stands for
    * @throws StartException if the build, configuration or machine differs
@@ -212,7 +214,9 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Records the interruption, and returns a writer for a bundle with only the finished trials' files. A bundle that was closed after the loss of a host may have been cited, so it is copied and not changed.
+   * Records the interruption, and returns a writer for a bundle with only the finished trials'
+   * files. A bundle that was closed after the loss of a host may have been cited, so it is copied
+   * and not changed.
    *
    * @param notes receives a note on the files that are removed from the bundle
    */

@@ -43,7 +43,8 @@ final class JournalFile implements AutoCloseable {
   }
 
   /**
-   * Returns the complete lines. A partial last line is discarded, so that the next line is appended after the complete ones.
+   * Returns the complete lines. A partial last line is discarded, so that the next line is appended
+   * after the complete ones.
    */
   List<String> read() throws IOException {
     // Read through the same descriptor, because closing a second one would release the lock.

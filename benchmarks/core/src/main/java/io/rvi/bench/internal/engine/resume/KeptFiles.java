@@ -72,7 +72,8 @@ final class KeptFiles {
   }
 
   /**
-   * Removes all files that finished work did not write from the bundle, and reports them to {@code notes}.
+   * Removes all files that finished work did not write from the bundle, and reports them to {@code
+   * notes}.
    */
   void clearOthers(Path bundle, Consumer<String> notes) throws IOException {
     removeUnfinished(bundle, notes);
@@ -91,7 +92,9 @@ final class KeptFiles {
   }
 
   /**
-   * Whether a file certainly belongs to the unfinished trial. A file in the directory of a finished trial does not, because it may be the user's. Trials share directories, so the unfinished trial may have written it, but such a file is only set aside and nothing is lost.
+   * Whether a file certainly belongs to the unfinished trial. A file in the directory of a finished
+   * trial does not, because it may be the user's. Trials share directories, so the unfinished trial
+   * may have written it, but such a file is only set aside and nothing is lost.
    */
   private boolean isOfUnfinishedTrial(String path) {
     Matcher repetition = REPETITION.matcher(path);

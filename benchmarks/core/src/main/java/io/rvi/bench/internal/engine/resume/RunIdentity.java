@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The properties that must be unchanged for a new process to resume a run. It holds no path or host name, because output directories are shared.
+ * The properties that must be unchanged for a new process to resume a run. It holds no path or host
+ * name, because output directories are shared.
  *
  * @param parts the properties, in the order in which differences are reported
  * @param options the keys to set again when resuming, as {@code key=value}
@@ -50,7 +51,8 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   /**
    * One property of a run; a hidden value is stored as its hash.
    *
-   * @param place the hash of the location that a local path resolves to; null for other values, and in journal version 1
+   * @param place the hash of the location that a local path resolves to; null for other values, and
+   *     in journal version 1
    */
   public record Part(
       Kind kind, String name, String value, boolean isHidden, @Nullable String place) {
@@ -63,7 +65,9 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     }
 
     /**
-     * Whether two parts have the same name, and either the same value or the same location. The same value is enough, so that a relative path still matches after its parent directory has moved.
+     * Whether two parts have the same name, and either the same value or the same location. The
+     * same value is enough, so that a relative path still matches after its parent directory has
+     * moved.
      */
     boolean matches(Part other) {
       return name.equals(other.name)
@@ -134,7 +138,8 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   }
 
   /**
-   * Returns the run's assignments without the key {@code output}, which the bundle's directory replaces.
+   * Returns the run's assignments without the key {@code output}, which the bundle's directory
+   * replaces.
    */
   private static Stream<Assignment> assignments(PlannedRun run) {
     return run.config().assignments().stream().filter(given -> !given.key().equals("output"));
@@ -148,7 +153,8 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   }
 
   /**
-   * Whether the user set a key outside the configuration file. The bundle keeps that file, so only the other keys must be given again.
+   * Whether the user set a key outside the configuration file. The bundle keeps that file, so only
+   * the other keys must be given again.
    */
   private static boolean isOption(Assignment given) {
     return given.origin().isUsers() && given.origin().kind() != Origin.Kind.FILE;

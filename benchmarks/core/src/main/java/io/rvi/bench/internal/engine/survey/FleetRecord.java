@@ -35,15 +35,14 @@ public record FleetRecord(
     List<Trip> roundTrips,
     List<List<String>> sharedKernels,
     @Nullable Client client) {
-  /**
-   * The name of the machine on which the harness runs.
-   */
+  /** The name of the machine on which the harness runs. */
   public static final String CLIENT = "client";
 
   private static final int VERSION = 2;
 
   /**
-   * The longest time spent on the round trips of one pair of hosts. It is short because the number of pairs grows with the square of the number of hosts.
+   * The longest time spent on the round trips of one pair of hosts. It is short because the number
+   * of pairs grows with the square of the number of hosts.
    */
   private static final Duration TRIPS_MAX = Duration.ofMillis(600);
 
@@ -164,7 +163,8 @@ public record FleetRecord(
   }
 
   /**
-   * Returns the client's calibration, with its fsync times replaced by those of the median host, and its round trips by those of the median pair of hosts.
+   * Returns the client's calibration, with its fsync times replaced by those of the median host,
+   * and its round trips by those of the median pair of hosts.
    */
   public Calibration calibration(Calibration client) {
     return new Calibration(
@@ -190,7 +190,8 @@ public record FleetRecord(
   }
 
   /**
-   * Whether two hosts that represent different zones have the same real zone. {@code zones} lists each host's real zone, with an empty string if it is unknown.
+   * Whether two hosts that represent different zones have the same real zone. {@code zones} lists
+   * each host's real zone, with an empty string if it is unknown.
    */
   public static boolean sharesZone(List<String> zones) {
     return IntStream.range(0, zones.size())

@@ -19,7 +19,8 @@ import java.time.Duration;
  */
 public record LinkOverhead(int version, double medianUs) {
   /**
-   * The delay to measure with. It is not a whole number of milliseconds, so that a coarse timer becomes visible.
+   * The delay to measure with. It is not a whole number of milliseconds, so that a coarse timer
+   * becomes visible.
    */
   private static final long DELAY_NS = 400_000;
 

@@ -15,9 +15,7 @@ import java.net.Socket;
 import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Measures this machine, and writes its test data to the directory of {@code place}.
- */
+/** Measures this machine, and writes its test data to the directory of {@code place}. */
 public record LocalSurvey(Place place) implements Survey {
   private static final int WAIT_MS = 5_000;
 

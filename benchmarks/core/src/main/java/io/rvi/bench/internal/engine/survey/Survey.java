@@ -9,18 +9,18 @@ import tools.jackson.databind.JsonNode;
 
 /** Measurements of one machine, made on that machine. */
 public interface Survey extends Remote {
-  /**
-   * Describes the machine's hardware, system, JVM and data disk, as in a bundle's environment.
-   */
+  /** Describes the machine's hardware, system, JVM and data disk, as in a bundle's environment. */
   JsonNode describe() throws IOException;
 
   /**
-   * Measures the machine's fsync and scheduling delays. The measurement has three parts, and each lasts for {@code each}.
+   * Measures the machine's fsync and scheduling delays. The measurement has three parts, and each
+   * lasts for {@code each}.
    */
   Calibration calibrate(int recordBytes, Duration each) throws IOException;
 
   /**
-   * Starts an echo server for one connection, and returns its endpoint. The server closes if nobody connects soon.
+   * Starts an echo server for one connection, and returns its endpoint. The server closes if nobody
+   * connects soon.
    */
   Endpoint echo() throws IOException;
 

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Builds the basis of each figure from its experiment's description and the conditions that the run recorded.
+ * Builds the basis of each figure from its experiment's description and the conditions that the run
+ * recorded.
  */
 public final class BasisBuilder {
   /** The units of times, rates and their ratios, as opposed to counts and sizes. */
@@ -197,7 +198,8 @@ public final class BasisBuilder {
   }
 
   /**
-   * Returns the replication conditions without which a figure cannot be interpreted, such as min ISR.
+   * Returns the replication conditions without which a figure cannot be interpreted, such as min
+   * ISR.
    */
   private static List<String> replication(Measurement how, Cell cell) {
     List<String> conditions = new ArrayList<>();

@@ -10,7 +10,8 @@ public record CellName(String cell, String backend, int replicas, int minInSync,
   private static final Pattern FORM = Pattern.compile("(.+?)-n(\\d+)(?:-m(\\d+))?-([a-z]+)-\\d+");
 
   /**
-   * Parses a cell's name. Returns empty for a name of another form, such as that of a theoretical configuration.
+   * Parses a cell's name. Returns empty for a name of another form, such as that of a theoretical
+   * configuration.
    */
   public static Optional<CellName> of(String cell) {
     Matcher name = FORM.matcher(cell);

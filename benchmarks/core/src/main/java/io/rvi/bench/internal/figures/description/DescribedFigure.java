@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A figure together with its meaning and how it was measured. {@link Measurement} creates instances.
+ * A figure together with its meaning and how it was measured. {@link Measurement} creates
+ * instances.
  *
  * @param meaning one sentence that says what it is
  * @param size the number of observations that its value is based on

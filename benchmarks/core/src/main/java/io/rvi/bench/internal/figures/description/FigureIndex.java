@@ -27,7 +27,8 @@ public final class FigureIndex {
   }
 
   /**
-   * Indexes figures, together with the number of operations behind each pooled percentile, by figure id.
+   * Indexes figures, together with the number of operations behind each pooled percentile, by
+   * figure id.
    */
   public FigureIndex(Collection<CitedFigure> figures, Map<String, Long> pooled) {
     this(figures, pooled, Map.of());
@@ -40,9 +41,7 @@ public final class FigureIndex {
     figures.forEach(figure -> byId.put(figure.id(), figure));
   }
 
-  /**
-   * Returns an index of the same figures with the descriptions that {@link #variant} returns.
-   */
+  /** Returns an index of the same figures with the descriptions that {@link #variant} returns. */
   public FigureIndex withVariants(Map<FigureId, String> words) {
     return new FigureIndex(byId.values(), pooled, words);
   }
@@ -70,9 +69,7 @@ public final class FigureIndex {
     return List.copyOf(byId.values());
   }
 
-  /**
-   * The ids of all figures, in the order of the bundle.
-   */
+  /** The ids of all figures, in the order of the bundle. */
   public Set<FigureId> ids() {
     return byId.keySet();
   }
@@ -95,7 +92,8 @@ public final class FigureIndex {
   }
 
   /**
-   * Describes the pooling, such as {@code pooled over 6600 operations}. It is empty if no figure is a pooled percentile.
+   * Describes the pooling, such as {@code pooled over 6600 operations}. It is empty if no figure is
+   * a pooled percentile.
    */
   public Optional<String> pooling(Collection<CitedFigure> figures) {
     return PooledPercentile.inWords(

@@ -41,7 +41,8 @@ public final class Figures {
   }
 
   /**
-   * Formats a figure with its interval, such as {@code 0.412 ms (0.401 to 0.423)}, or the value alone if there is no interval.
+   * Formats a figure with its interval, such as {@code 0.412 ms (0.401 to 0.423)}, or the value
+   * alone if there is no interval.
    */
   public static String withInterval(CitedFigure figure) {
     if (!hasInterval(figure)) {
@@ -52,9 +53,7 @@ public final class Figures {
         : figure.shortText() + " (" + figure.shortInterval() + ")";
   }
 
-  /**
-   * Explains the whiskers in a chart of these figures. Plots draw a range as a dashed whisker.
-   */
+  /** Explains the whiskers in a chart of these figures. Plots draw a range as a dashed whisker. */
   public static String whiskers(List<CitedFigure> figures) {
     Set<IntervalKind> kinds = intervalKinds(figures);
     boolean hasRanges = kinds.remove(IntervalKind.RANGE);
@@ -129,22 +128,19 @@ public final class Figures {
     return (least == most ? "" : least + " to ") + most + " " + noun + (most == 1 ? "" : "s");
   }
 
-  /**
-   * Formats a count with its noun, such as {@code 1 crash} or {@code 2 crashes}.
-   */
+  /** Formats a count with its noun, such as {@code 1 crash} or {@code 2 crashes}. */
   public static String count(int count, String one, String several) {
     return count + " " + (count == 1 ? one : several);
   }
 
-  /**
-   * Formats the numbers of trials and void trials, such as {@code 8 (2 void)}.
-   */
+  /** Formats the numbers of trials and void trials, such as {@code 8 (2 void)}. */
   public static String trials(int trials, int voids) {
     return trials + (voids > 0 ? " (" + voids + " void)" : "");
   }
 
   /**
-   * Returns a note about one cluster of a cell, or no note if {@code reason} is null. The note numbers clusters from 1.
+   * Returns a note about one cluster of a cell, or no note if {@code reason} is null. The note
+   * numbers clusters from 1.
    */
   public static List<String> note(String cell, int fork, String what, @Nullable String reason) {
     return reason == null
@@ -182,7 +178,8 @@ public final class Figures {
   }
 
   /**
-   * Describes a value of {@code fsyncDelay}; empty if fsync was not delayed, or if an older bundle lacks the setting.
+   * Describes a value of {@code fsyncDelay}; empty if fsync was not delayed, or if an older bundle
+   * lacks the setting.
    */
   public static String simulatedDisk(String delay) {
     return !delay.isEmpty() && FsyncDelay.delays(delay)

@@ -22,9 +22,7 @@ public record HostZones(JsonNode hosts) {
     return zones.contains("") ? List.of() : zones.stream().distinct().toList();
   }
 
-  /**
-   * Describes the zones for a citation, such as {@code 3 zones, all clients in one of them}.
-   */
+  /** Describes the zones for a citation, such as {@code 3 zones, all clients in one of them}. */
   String inWords() {
     List<String> zones = names();
     String client = hosts.at("/client/zone").asString("");

@@ -36,32 +36,22 @@ public final class Measurement {
   /** The number of trials or repetitions that were run. A total covers all of them. */
   final long made;
 
-  /**
-   * The number of clusters that the observations shared; null if each had its own cluster.
-   */
+  /** The number of clusters that the observations shared; null if each had its own cluster. */
   @Nullable Long clusters;
 
-  /**
-   * The number of operations that the percentile is pooled over; 0 if it is not pooled.
-   */
+  /** The number of operations that the percentile is pooled over; 0 if it is not pooled. */
   long pooled;
 
   /** Whether a sample says how many of the trials that were run contributed to a figure. */
   boolean showsShare;
 
-  /**
-   * What the figures count, in words; null if their unit already says it.
-   */
+  /** What the figures count, in words; null if their unit already says it. */
   @Nullable String counted;
 
-  /**
-   * The variant of the cell that was measured; null if it was the plan's cell of that name.
-   */
+  /** The variant of the cell that was measured; null if it was the plan's cell of that name. */
   @Nullable Cell cell;
 
-  /**
-   * The existing cluster that was measured, in words; empty if rvi started the cluster.
-   */
+  /** The existing cluster that was measured, in words; empty if rvi started the cluster. */
   String existing = "";
 
   /** Settings of the run that apply to only some measurements. */
@@ -76,9 +66,7 @@ public final class Measurement {
     GRID_LOAD,
     /** A crash trial of the grid, which may halt nodes in the client's JVM. */
     GRID_CRASH,
-    /**
-     * No fault was injected into the separate ZooKeeper or controllers.
-     */
+    /** No fault was injected into the separate ZooKeeper or controllers. */
     SERVICE_KEPT_RUNNING
   }
 
@@ -103,32 +91,30 @@ public final class Measurement {
     return new Measurement(experiment, cell, Sample.Unit.TRIAL, trials);
   }
 
-  /**
-   * Records that the trials shared this many clusters.
-   */
+  /** Records that the trials shared this many clusters. */
   public Measurement onClusters(long count) {
     clusters = count;
     return this;
   }
 
   /**
-   * Records that the measurement ran on one cluster that rvi did not start, and for which the plan has no cell.
+   * Records that the measurement ran on one cluster that rvi did not start, and for which the plan
+   * has no cell.
    */
   public Measurement onExistingCluster(String words) {
     existing = words;
     return onClusters(1);
   }
 
-  /**
-   * Makes a figure that is based on only some of the trials say so.
-   */
+  /** Makes a figure that is based on only some of the trials say so. */
   public Measurement showingShare() {
     showsShare = true;
     return this;
   }
 
   /**
-   * Records that the figure is a percentile pooled over this many operations of all repetitions; 0 means that it is not pooled.
+   * Records that the figure is a percentile pooled over this many operations of all repetitions; 0
+   * means that it is not pooled.
    */
   public Measurement pooledOver(long operations) {
     pooled = operations;
@@ -136,46 +122,40 @@ public final class Measurement {
   }
 
   /**
-   * Records that this is a baseline. It ran on bare sockets, so the cell's problems do not apply to it.
+   * Records that this is a baseline. It ran on bare sockets, so the cell's problems do not apply to
+   * it.
    */
   public Measurement asBaseline() {
     cells.clear();
     return onClusters(0);
   }
 
-  /**
-   * Sets what the figures count. Citations show this text instead of the unit.
-   */
+  /** Sets what the figures count. Citations show this text instead of the unit. */
   public Measurement counting(String things) {
     counted = things;
     return this;
   }
 
-  /**
-   * Sets the description of the load.
-   */
+  /** Sets the description of the load. */
   public Measurement load(Function<RunData, String> words) {
     load = words;
     return this;
   }
 
-  /**
-   * Records that the load was an open loop at this rate.
-   */
+  /** Records that the load was an open loop at this rate. */
   public Measurement atRate(double perSecond) {
     return load(run -> rate(perSecond));
   }
 
   /**
-   * Records that the load was an open loop at the rate of {@code planned}, which is a part of the plan. It does nothing if that part is null, which the released entry points allow.
+   * Records that the load was an open loop at the rate of {@code planned}, which is a part of the
+   * plan. It does nothing if that part is null, which the released entry points allow.
    */
   public <T> Measurement atRate(@Nullable T planned, ToDoubleFunction<T> perSecond) {
     return planned == null ? this : atRate(perSecond.applyAsDouble(planned));
   }
 
-  /**
-   * Records that the load had the plan's rate and arrival pattern.
-   */
+  /** Records that the load had the plan's rate and arrival pattern. */
   public Measurement atPlannedRate() {
     return load(run -> openLoop(run.plan().shape()));
   }
@@ -189,9 +169,7 @@ public final class Measurement {
             : " (" + rhythm.name().toLowerCase(Locale.ROOT) + ")");
   }
 
-  /**
-   * Formats a rate, such as {@code 500 appends/s}.
-   */
+  /** Formats a rate, such as {@code 500 appends/s}. */
   public static String rate(double perSecond) {
     return Figures.plain(perSecond) + " appends/s";
   }
@@ -235,31 +213,29 @@ public final class Measurement {
   }
 
   /**
-   * Sets the event or level that was measured, under the same name that the experiment's problems use.
+   * Sets the event or level that was measured, under the same name that the experiment's problems
+   * use.
    */
   public Measurement part(String name) {
     part = name;
     return this;
   }
 
-  /**
-   * Records that the figures also depend on these cells.
-   */
+  /** Records that the figures also depend on these cells. */
   public Measurement comparing(List<String> others) {
     others.stream().filter(other -> !cells.contains(other)).forEach(cells::add);
     return this;
   }
 
-  /**
-   * Records that the measurement ran on a variant of the plan's cell that has the same name.
-   */
+  /** Records that the measurement ran on a variant of the plan's cell that has the same name. */
   public Measurement on(Cell variant) {
     cell = variant;
     return this;
   }
 
   /**
-   * Describes a statistic whose sample size is the figure's number of forks. With zero forks, the figure does not count as measured.
+   * Describes a statistic whose sample size is the figure's number of forks. With zero forks, the
+   * figure does not count as measured.
    */
   public DescribedFigure statistic(CitedFigure figure, String meaning) {
     return new DescribedFigure(figure, meaning, this, figure.forks());

@@ -54,7 +54,8 @@ public final class Csv<R> {
   }
 
   /**
-   * Formats a text field. It is quoted if necessary, and gets a leading apostrophe if it looks like a formula.
+   * Formats a text field. It is quoted if necessary, and gets a leading apostrophe if it looks like
+   * a formula.
    */
   public static String quoted(String text) {
     String safe = FORMULA.matcher(text).lookingAt() ? "'" + text : text;

@@ -34,9 +34,7 @@ import tools.jackson.databind.JsonNode;
 /** Infers the basis of a figure from its id, unit and note, and from the stored plan. */
 public final class LegacyBases {
 
-  /**
-   * The bundle files that this class reads.
-   */
+  /** The bundle files that this class reads. */
   public static final List<String> FILES =
       List.of(
           "plan.json",
@@ -45,9 +43,7 @@ public final class LegacyBases {
           "env/environment.json",
           "raw/findings.json");
 
-  /**
-   * If a cell has more settings than this, they are counted instead of listed.
-   */
+  /** If a cell has more settings than this, they are counted instead of listed. */
   private static final int SETTINGS_MAX = 2;
 
   private final JsonNode plan;
@@ -144,7 +140,8 @@ public final class LegacyBases {
   }
 
   /**
-   * Returns the number of trials behind a figure. A total is stored with a fork count of 1, so its sample size is read from a separate figure.
+   * Returns the number of trials behind a figure. A total is stored with a fork count of 1, so its
+   * sample size is read from a separate figure.
    */
   private long trials(CitedFigure figure) {
     FigureId id = figure.id();
@@ -223,7 +220,8 @@ public final class LegacyBases {
   }
 
   /**
-   * Returns the replication conditions, such as min ISR, that are needed to interpret a figure. Early plans do not store the backend's declaration.
+   * Returns the replication conditions, such as min ISR, that are needed to interpret a figure.
+   * Early plans do not store the backend's declaration.
    */
   private static List<String> replication(FigureId id, JsonNode cell) {
     boolean isIsr = cell.path("backend").asString("").equals("isr");
@@ -375,7 +373,8 @@ public final class LegacyBases {
   }
 
   /**
-   * Returns the unit of a figure whose basis has none. Counts of disk losses are stored with the unit {@code crashes}, which this method corrects.
+   * Returns the unit of a figure whose basis has none. Counts of disk losses are stored with the
+   * unit {@code crashes}, which this method corrects.
    */
   public static String unit(CitedFigure figure) {
     return figure.unit().equals("crashes") && figure.id().metric().startsWith("permanent-loss")

@@ -26,7 +26,8 @@ final class LegacyIds {
   }
 
   /**
-   * Whether the figure depends on JIT compilation. The length of an outage does not, because timers determine it.
+   * Whether the figure depends on JIT compilation. The length of an outage does not, because timers
+   * determine it.
    */
   static boolean isSpeed(CitedFigure figure) {
     FigureId id = figure.id();
@@ -37,9 +38,7 @@ final class LegacyIds {
         && (id.experiment().matches("rate|slow") || (isOfLoad(id) && !isDeployedFailure(id)));
   }
 
-  /**
-   * Whether the figure belongs to a baseline, which runs on bare sockets without a cluster.
-   */
+  /** Whether the figure belongs to a baseline, which runs on bare sockets without a cluster. */
   static boolean isBaseline(FigureId id) {
     return id.metric().startsWith("floor.") || id.metric().endsWith(".baseline");
   }
@@ -57,7 +56,8 @@ final class LegacyIds {
   }
 
   /**
-   * Whether the figure comes from an outage trial. Outage figures of crash trials, such as {@code leader-kill} and {@code f00.kill1-leader}, do not count.
+   * Whether the figure comes from an outage trial. Outage figures of crash trials, such as {@code
+   * leader-kill} and {@code f00.kill1-leader}, do not count.
    */
   static boolean isOutageTrial(FigureId id) {
     return id.experiment().equals("outage") && id.metric().matches("[a-z-]+\\..+");

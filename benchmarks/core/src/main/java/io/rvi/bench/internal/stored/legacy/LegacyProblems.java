@@ -15,9 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Parses stored reasons such as {@code rate, isr-n3-none-1024: SENDER LATE: in 9 loads}.
- */
+/** Parses stored reasons such as {@code rate, isr-n3-none-1024: SENDER LATE: in 9 loads}. */
 public final class LegacyProblems {
   private static final Pattern FORM =
       Pattern.compile(
@@ -28,7 +26,8 @@ public final class LegacyProblems {
       List.of("outage", "rate", "slow", "detection", "deployment");
 
   /**
-   * Matches a reason that is a mark on a cell, with an optional {@code rate} prefix and an optional explanation.
+   * Matches a reason that is a mark on a cell, with an optional {@code rate} prefix and an optional
+   * explanation.
    */
   private static final Pattern MARK =
       Pattern.compile("(?:rate, )?[a-z0-9-]+: ([A-Z][A-Z ]+[A-Z])(?:: .*)?");
@@ -75,7 +74,8 @@ public final class LegacyProblems {
   }
 
   /**
-   * Builds the text for the released {@code Standing.summary}, which has only the reasons to work from.
+   * Builds the text for the released {@code Standing.summary}, which has only the reasons to work
+   * from.
    */
   public static String summary(Validity validity, List<String> reasons) {
     List<Matcher> marks = reasons.stream().map(MARK::matcher).filter(Matcher::matches).toList();

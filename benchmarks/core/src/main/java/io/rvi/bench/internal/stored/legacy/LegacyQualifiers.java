@@ -15,9 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Parses the stamps, marks and notes of bundles that store no {@link Qualifiers}.
- */
+/** Parses the stamps, marks and notes of bundles that store no {@link Qualifiers}. */
 public final class LegacyQualifiers {
   private static final Pattern POOLED = Pattern.compile("pooled over (\\d+) operations");
 
@@ -30,9 +28,7 @@ public final class LegacyQualifiers {
 
   private LegacyQualifiers() {}
 
-  /**
-   * Infers the qualifiers from the text of a decision table and its figures.
-   */
+  /** Infers the qualifiers from the text of a decision table and its figures. */
   public static Qualifiers of(DecisionTable table, List<CitedFigure> figures, boolean coldJvms) {
     Map<String, List<Mark>> marks = new HashMap<>();
     table.rows().stream()
@@ -55,7 +51,8 @@ public final class LegacyQualifiers {
   }
 
   /**
-   * Parses the marks of a row. Released versions store each mark as its label, which never changes, followed by any evidence.
+   * Parses the marks of a row. Released versions store each mark as its label, which never changes,
+   * followed by any evidence.
    */
   public static List<Mark> marks(List<String> texts) {
     return texts.stream()

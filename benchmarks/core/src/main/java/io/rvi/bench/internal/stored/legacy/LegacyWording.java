@@ -28,7 +28,8 @@ public final class LegacyWording {
   private static final Pattern LENGTH = Pattern.compile("^seconds=(\\d+)$");
 
   /**
-   * Matches the description that rvi's Raft backend gave of itself while gRPC was its only transport.
+   * Matches the description that rvi's Raft backend gave of itself while gRPC was its only
+   * transport.
    */
   private static final Pattern BEFORE_TCP = Pattern.compile("^Ratis [\\d.]+, modified by rvi$");
 
@@ -39,9 +40,7 @@ public final class LegacyWording {
     return BEFORE_TCP.matcher(stored).replaceFirst("$0, on gRPC");
   }
 
-  /**
-   * Returns a copy of a stored basis in the current terminology.
-   */
+  /** Returns a copy of a stored basis in the current terminology. */
   public static Basis of(Basis stored) {
     return new Basis(
         METHOD.matcher(reword(stored.meaning())).replaceFirst(" ($1)."),

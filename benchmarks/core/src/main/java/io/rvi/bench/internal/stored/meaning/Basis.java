@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param meaning one sentence that describes the figure; empty in bundles that store none
  * @param unit the unit as written in a citation; null in bundles that store none
- * @param sample the observations; null if there is no value, or the value is theoretical or a setting
+ * @param sample the observations; null if there is no value, or the value is theoretical or a
+ *     setting
  * @param cell a description of the cell; empty if the plan has no such cell
  * @param load such as {@code 500 appends/s}; empty if none applies
  * @param conditions the load, topology and settings, the most important first
@@ -25,20 +26,15 @@ public record Basis(
     Subject subject) {
   /** Properties that decide which problems and cautions concern a figure. */
   public enum Trait {
-    /**
-     * The figure comes from trials, whether or not they gave a value.
-     */
+    /** The figure comes from trials, whether or not they gave a value. */
     MEASURED,
-    /**
-     * The figure describes a steady load, and not a fault.
-     */
+    /** The figure describes a steady load, and not a fault. */
     UNDER_LOAD,
-    /**
-     * The figure's value depends on JIT compilation.
-     */
+    /** The figure's value depends on JIT compilation. */
     SPEED,
     /**
-     * The figure carries its load's marks itself, so marks on other figures of its cell do not apply to it.
+     * The figure carries its load's marks itself, so marks on other figures of its cell do not
+     * apply to it.
      */
     OWN_MARKS
   }

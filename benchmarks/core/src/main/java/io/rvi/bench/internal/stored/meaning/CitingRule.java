@@ -12,7 +12,8 @@ public final class CitingRule {
   public static final int MEASUREMENTS_MIN = 5;
 
   /**
-   * The fewest clusters behind a citable time. Trials on one cluster share its random conditions, such as the placement of its leader and threads.
+   * The fewest clusters behind a citable time. Trials on one cluster share its random conditions,
+   * such as the placement of its leader and threads.
    */
   private static final int CLUSTERS_MIN = 2;
 
@@ -32,7 +33,8 @@ public final class CitingRule {
   }
 
   /**
-   * Whether a figure is a time with too small a sample. Measurements of an existing cluster are exempt, because they can never cover more than that one cluster.
+   * Whether a figure is a time with too small a sample. Measurements of an existing cluster are
+   * exempt, because they can never cover more than that one cluster.
    */
   public static boolean isPreview(CitedFigure figure, Basis basis) {
     Sample sample = basis.sample();

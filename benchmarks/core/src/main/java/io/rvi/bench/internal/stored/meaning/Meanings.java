@@ -19,7 +19,8 @@ public final class Meanings {
   private final Map<CitedFigure, Basis> known = new ConcurrentHashMap<>();
 
   /**
-   * Creates the meanings. Problems that only report a contradiction of theory are dropped, because they are not caveats.
+   * Creates the meanings. Problems that only report a contradiction of theory are dropped, because
+   * they are not caveats.
    */
   public Meanings(Function<CitedFigure, Basis> bases, List<Problem> problems) {
     this.source = bases;
@@ -45,16 +46,12 @@ public final class Meanings {
         .anyMatch(one -> Problem.onlyPreview(List.of(one)) && one.concerns(basis(figure)));
   }
 
-  /**
-   * Returns a figure's limitations, other than its own marks, as short phrases.
-   */
+  /** Returns a figure's limitations, other than its own marks, as short phrases. */
   public List<String> caveats(CitedFigure figure) {
     return caveats(figure, problem -> true);
   }
 
-  /**
-   * Returns a figure's caveats, considering only the problems that match {@code wanted}.
-   */
+  /** Returns a figure's caveats, considering only the problems that match {@code wanted}. */
   public List<String> caveats(CitedFigure figure, Predicate<Problem> wanted) {
     Basis basis = basis(figure);
     Set<String> caveats = new LinkedHashSet<>(basis.caveats());

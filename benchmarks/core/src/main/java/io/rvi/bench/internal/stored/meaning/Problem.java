@@ -53,9 +53,7 @@ public record Problem(
     }
   }
 
-  /**
-   * Returns the reasons that a manifest lists for these problems.
-   */
+  /** Returns the reasons that a manifest lists for these problems. */
   public static List<String> reasons(List<Problem> problems) {
     return problems.stream()
         .filter(problem -> problem.severity() != Severity.CONTRADICTED)
@@ -65,7 +63,8 @@ public record Problem(
   }
 
   /**
-   * Whether the run's only problem is that it has too few repetitions. Manifests before version 3 store such a run as DEGRADED.
+   * Whether the run's only problem is that it has too few repetitions. Manifests before version 3
+   * store such a run as DEGRADED.
    */
   public static boolean onlyPreview(List<Problem> problems) {
     return !problems.isEmpty()
@@ -79,7 +78,8 @@ public record Problem(
   }
 
   /**
-   * Formats the problems as lines of text. Problems that only mark the quality of a load are grouped into one line per mark.
+   * Formats the problems as lines of text. Problems that only mark the quality of a load are
+   * grouped into one line per mark.
    */
   public static List<String> lines(List<Problem> problems, Function<Mark, String> words) {
     Map<Object, List<Problem>> groups = new LinkedHashMap<>();
@@ -111,9 +111,7 @@ public record Problem(
     return OF_CELLS.contains(mark);
   }
 
-  /**
-   * Whether this problem is a mark on the quality of a load.
-   */
+  /** Whether this problem is a mark on the quality of a load. */
   public boolean marksLoad() {
     return mark != null && !isOfCell(mark);
   }

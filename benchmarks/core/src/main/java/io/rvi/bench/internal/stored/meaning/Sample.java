@@ -16,9 +16,7 @@ public record Sample(Unit unit, long size, long outOf, long clusters) {
     TRIAL
   }
 
-  /**
-   * Describes the sample, for example {@code 30 trials on 5 clusters}.
-   */
+  /** Describes the sample, for example {@code 30 trials on 5 clusters}. */
   public String words() {
     return (size == outOf ? "" : size + " of ")
         + count(outOf, unit.name().toLowerCase(Locale.ROOT))

@@ -4,7 +4,8 @@ import java.util.Map;
 import java.util.OptionalDouble;
 
 /**
- * Converts between the units of figures. In older bundles, JMH's {@code -tu} option determined the units.
+ * Converts between the units of figures. In older bundles, JMH's {@code -tu} option determined the
+ * units.
  */
 public final class UnitScale {
   private static final Map<String, Double> NANOSECONDS =
@@ -14,7 +15,8 @@ public final class UnitScale {
   private UnitScale() {}
 
   /**
-   * Returns the factor that converts a value from one unit to another, or empty if the units measure different things.
+   * Returns the factor that converts a value from one unit to another, or empty if the units
+   * measure different things.
    */
   public static OptionalDouble factor(String from, String to) {
     if (from.equals(to)) {

@@ -16,12 +16,14 @@ import java.util.stream.Stream;
 /** Maps cells to their baselines, and names the baselines' findings. */
 public final class BaselineSpecs {
   /**
-   * The one-way link delay for comparing the two acknowledgement rules under jitter. Waiting for all followers costs more than waiting for a majority only if the followers' delays differ.
+   * The one-way link delay for comparing the two acknowledgement rules under jitter. Waiting for
+   * all followers costs more than waiting for a majority only if the followers' delays differ.
    */
   public static final String JITTER = "lognormal(0.5ms, 0.3)";
 
   /**
-   * The caveat on the ratio between the two acknowledgement rules, if it was measured over delayed links.
+   * The caveat on the ratio between the two acknowledgement rules, if it was measured over delayed
+   * links.
    */
   public static final String CHOSEN_JITTER = "this ratio follows from the chosen jitter";
 
@@ -58,7 +60,8 @@ public final class BaselineSpecs {
   }
 
   /**
-   * Returns a cell's baseline under each acknowledgement rule: waiting for all followers first, then waiting for a majority. Returns a single baseline if the two rules are equivalent.
+   * Returns a cell's baseline under each acknowledgement rule: waiting for all followers first,
+   * then waiting for a majority. Returns a single baseline if the two rules are equivalent.
    */
   public static List<FloorSpec> rules(Cell cell) {
     return Stream.of(Replication.IN_SYNC_SET, Replication.MAJORITY)
@@ -73,7 +76,8 @@ public final class BaselineSpecs {
   }
 
   /**
-   * Whether the baseline ran with the same link delay as the cell. Older bundles never delayed the baseline's links.
+   * Whether the baseline ran with the same link delay as the cell. Older bundles never delayed the
+   * baseline's links.
    */
   public static boolean sameLinks(Cell cell, Shape shape, Findings findings) {
     String name = name(under(cell), shape);

@@ -14,7 +14,8 @@ public final class Layouts {
       "applies only to one partition with one producer and no consumer";
 
   /**
-   * The suffix of the file with a load's end-to-end times, which end when a consumer receives the record.
+   * The suffix of the file with a load's end-to-end times, which end when a consumer receives the
+   * record.
    */
   public static final String END_TO_END_FILE = ".end-to-end.csv.gz";
 
@@ -22,7 +23,8 @@ public final class Layouts {
   public static final int ZONES = 3;
 
   /**
-   * The upper limit on appends in flight. At 1,000 appends a second, this many still drain within the default request deadline.
+   * The upper limit on appends in flight. At 1,000 appends a second, this many still drain within
+   * the default request deadline.
    */
   private static final int IN_FLIGHT_MAX = 8_192;
 
@@ -43,7 +45,8 @@ public final class Layouts {
   }
 
   /**
-   * Describes a layout, for example {@code 12 partitions, 2 producers, 1 consumer}. Returns an empty string for the default layout.
+   * Describes a layout, for example {@code 12 partitions, 2 producers, 1 consumer}. Returns an
+   * empty string for the default layout.
    */
   public static String inWords(Layout layout) {
     if (layout.equals(Layout.SINGLE)) {
@@ -59,7 +62,10 @@ public final class Layouts {
   }
 
   /**
-   * Returns the number of appends that a load at full speed keeps in flight. The number grows with the layout: clients batch per partition, so a fixed total would shrink the batches as partitions are added, and the load would measure that effect. All appends can pile up at the slowest producer, so they must fit into one client's buffer.
+   * Returns the number of appends that a load at full speed keeps in flight. The number grows with
+   * the layout: clients batch per partition, so a fixed total would shrink the batches as
+   * partitions are added, and the load would measure that effect. All appends can pile up at the
+   * slowest producer, so they must fit into one client's buffer.
    *
    * @param depth the appends in flight per producer and partition, and the minimum for the total
    */
@@ -77,7 +83,8 @@ public final class Layouts {
   }
 
   /**
-   * Returns the ZooKeeper ensemble size for this many machines: the largest odd number that fits, and at most five.
+   * Returns the ZooKeeper ensemble size for this many machines: the largest odd number that fits,
+   * and at most five.
    */
   public static int zooKeeperServers(int machines) {
     return Math.min(5, machines % 2 == 1 ? machines : machines - 1);

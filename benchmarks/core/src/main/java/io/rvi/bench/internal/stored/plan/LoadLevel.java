@@ -11,9 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rates at which the latency experiment loads its clusters, in execution order.
- */
+/** The rates at which the latency experiment loads its clusters, in execution order. */
 public enum LoadLevel {
   /** The plan's own rate. */
   BASE,
@@ -30,25 +28,19 @@ public enum LoadLevel {
     return scope == null ? null : scope.highRatePerSecond();
   }
 
-  /**
-   * Returns the shape of this level's load. The plan must have this level.
-   */
+  /** Returns the shape of this level's load. The plan must have this level. */
   public Shape shape(Plan plan) {
     return this == BASE
         ? plan.shape()
         : Loads.withRate(plan.shape(), Objects.requireNonNull(highRate(plan)));
   }
 
-  /**
-   * Returns this level's load in one repetition, or null if the repetition has none.
-   */
+  /** Returns this level's load in one repetition, or null if the repetition has none. */
   public @Nullable LoadFinding load(CellFinding found) {
     return this == BASE ? found.load() : found.highRateLoad();
   }
 
-  /**
-   * Returns this level's loads for a cell, one for each repetition that has one.
-   */
+  /** Returns this level's loads for a cell, one for each repetition that has one. */
   public List<LoadFinding> loads(Findings findings, String cell) {
     return findings.cells().stream()
         .filter(found -> found.cell().equals(cell))
@@ -57,7 +49,8 @@ public enum LoadLevel {
   }
 
   /**
-   * Returns the prefix that distinguishes this level's metrics and files from those of the base rate.
+   * Returns the prefix that distinguishes this level's metrics and files from those of the base
+   * rate.
    */
   public String prefix() {
     return this == BASE ? "" : "high-rate.";

@@ -20,9 +20,7 @@ import java.util.SplittableRandom;
 
 /** Computes what theory predicts for a cell. */
 public final class Predictions {
-  /**
-   * Replaces a leader service time of zero, because the model requires a positive one.
-   */
+  /** Replaces a leader service time of zero, because the model requires a positive one. */
   private static final double NO_TIME_S = 1e-9;
 
   /** Enough samples to keep the sampling error of a p99 within one percent. */
@@ -121,7 +119,8 @@ public final class Predictions {
   }
 
   /**
-   * Returns a cell's predictions for the crashes survived (W), the disk losses survived (L and L_full) and lost records.
+   * Returns a cell's predictions for the crashes survived (W), the disk losses survived (L and
+   * L_full) and lost records.
    */
   public static List<Prediction> of(Cell cell) {
     Tolerance tolerance = tolerance(cell);

@@ -20,7 +20,8 @@ public final class RateGroups {
   private RateGroups() {}
 
   /**
-   * Returns the number of appends per operation. Grouping never leaves too few operations for a p99 if the load had enough appends for one.
+   * Returns the number of appends per operation. Grouping never leaves too few operations for a p99
+   * if the load had enough appends for one.
    */
   public static int size(Plan plan, int rate) {
     RatePlan rates = plan.rate();

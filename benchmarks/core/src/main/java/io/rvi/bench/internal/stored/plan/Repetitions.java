@@ -89,7 +89,8 @@ public record Repetitions(
   }
 
   /**
-   * Returns a copy of the step in which crashes are enabled only if its repetition includes crashes.
+   * Returns a copy of the step in which crashes are enabled only if its repetition includes
+   * crashes.
    */
   public Step.CellStep step(Step.CellStep step) {
     Cell cell = step.cell();
@@ -97,7 +98,8 @@ public record Repetitions(
   }
 
   /**
-   * Returns the shape of a step. The shape has no load if the step's repetition has no load or runs the load in a separate step.
+   * Returns the shape of a step. The shape has no load if the step's repetition has no load or runs
+   * the load in a separate step.
    */
   public Shape shape(Step.CellStep step) {
     return loads(step.cell(), step.fork()) && !sharesClusters()

@@ -74,9 +74,7 @@ public record Rules(int version) {
     return version >= 5;
   }
 
-  /**
-   * Whether outage trials record their detection timer, so that their means can be compared.
-   */
+  /** Whether outage trials record their detection timer, so that their means can be compared. */
   public boolean recordsTimers() {
     return version >= 5;
   }
@@ -87,14 +85,16 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether baselines are measured in only {@code repetitions} of the load repetitions, spread evenly over the run.
+   * Whether baselines are measured in only {@code repetitions} of the load repetitions, spread
+   * evenly over the run.
    */
   public boolean limitsBaselines() {
     return version >= 5;
   }
 
   /**
-   * Whether flush classes run one after another in the same JVMs. Paired loads replaced this method.
+   * Whether flush classes run one after another in the same JVMs. Paired loads replaced this
+   * method.
    */
   public boolean renewsNodes() {
     return version >= 5 && !pairsLoads();
@@ -131,7 +131,8 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether a rate sweep counts as a preview based on its own number of clusters, instead of the run's repetitions.
+   * Whether a rate sweep counts as a preview based on its own number of clusters, instead of the
+   * run's repetitions.
    */
   public boolean judgesSweepsAlone() {
     return version >= 8;
@@ -142,9 +143,7 @@ public record Rules(int version) {
     return version >= 9;
   }
 
-  /**
-   * Whether appends at high rates are timed in groups, and each cluster has its own rate limit.
-   */
+  /** Whether appends at high rates are timed in groups, and each cluster has its own rate limit. */
   public boolean groupsHighRates() {
     return version >= 9;
   }
@@ -170,14 +169,16 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether the deployment experiment injects failures into separate clusters, which run without the C2 compiler.
+   * Whether the deployment experiment injects failures into separate clusters, which run without
+   * the C2 compiler.
    */
   public boolean separatesDeploymentFailures() {
     return version >= 11;
   }
 
   /**
-   * Whether a zone-loss trial with this many replicas lost the largest of three zones. Before version 12, every node had its own zone.
+   * Whether a zone-loss trial with this many replicas lost the largest of three zones. Before
+   * version 12, every node had its own zone.
    */
   public boolean losesWholeZone(int replicas) {
     return version >= 12 || replicas <= Layouts.ZONES;
@@ -193,9 +194,7 @@ public record Rules(int version) {
     return version >= 13;
   }
 
-  /**
-   * Whether the plan itself records that it halts nodes.
-   */
+  /** Whether the plan itself records that it halts nodes. */
   public boolean storesHalting() {
     return version >= 16;
   }
@@ -205,9 +204,7 @@ public record Rules(int version) {
     return version >= 14;
   }
 
-  /**
-   * Whether JMH's operations per second get the same caveats as other speed figures.
-   */
+  /** Whether JMH's operations per second get the same caveats as other speed figures. */
   public boolean treatsJmhThroughputAsSpeed() {
     return version >= 16;
   }

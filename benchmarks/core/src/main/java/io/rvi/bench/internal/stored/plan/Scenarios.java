@@ -9,7 +9,8 @@ public final class Scenarios {
   private Scenarios() {}
 
   /**
-   * Returns how many replicas, including the leader, acknowledge the records that the event puts at risk. The other replicas are down at that time.
+   * Returns how many replicas, including the leader, acknowledge the records that the event puts at
+   * risk. The other replicas are down at that time.
    */
   public static int acknowledging(DurabilityEvent event, Cell cell) {
     return acknowledging(event, cell.replicas(), cell.minInSync());
@@ -30,9 +31,7 @@ public final class Scenarios {
     return event == DurabilityEvent.ACKER_WITH_LAGGARDS || event == DurabilityEvent.ACKER_LAST;
   }
 
-  /**
-   * Describes the whole scenario in a phrase that starts in lower case.
-   */
+  /** Describes the whole scenario in a phrase that starts in lower case. */
   public static String describe(DurabilityEvent event, int replicas, int minInSync, Rules rules) {
     return switch (event) {
       case FOLLOWER -> "a follower loses power";

@@ -22,9 +22,7 @@ public final class OperationTimes {
   private final Map<String, Long> byOutcome = new HashMap<>();
   private long ackedWithin;
 
-  /**
-   * The response times in order of intended start. The other arrays are sorted by value.
-   */
+  /** The response times in order of intended start. The other arrays are sorted by value. */
   private final long[] responsesNs;
 
   private final long[] committedNs;
@@ -38,7 +36,8 @@ public final class OperationTimes {
   }
 
   /**
-   * Collects the operations whose intended start lies between {@code fromNs} (inclusive) and {@code untilNs} (exclusive).
+   * Collects the operations whose intended start lies between {@code fromNs} (inclusive) and {@code
+   * untilNs} (exclusive).
    */
   public OperationTimes(Source source, long fromNs, long untilNs) throws IOException {
     LongStream.Builder responses = LongStream.builder();
@@ -122,7 +121,8 @@ public final class OperationTimes {
   }
 
   /**
-   * Returns a quantile of the service time, which excludes the sender's lateness, or null if the quantile falls among the failed operations.
+   * Returns a quantile of the service time, which excludes the sender's lateness, or null if the
+   * quantile falls among the failed operations.
    */
   public @Nullable Long serviceNs(double quantile) {
     return isAmongFailed(quantile) ? null : (Long) serviceNs[(int) rank(quantile) - 1];
@@ -157,9 +157,7 @@ public final class OperationTimes {
     return Math.max(1, (long) Math.ceil(quantile * intended()));
   }
 
-  /**
-   * Whether these operations, taken in order, reproduce the given stored slices.
-   */
+  /** Whether these operations, taken in order, reproduce the given stored slices. */
   public boolean matches(Slices slices) {
     int from = 0;
     for (Slices.Slice stored : slices.each()) {

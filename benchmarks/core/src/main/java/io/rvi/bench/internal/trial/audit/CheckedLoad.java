@@ -42,9 +42,7 @@ import org.jspecify.annotations.Nullable;
  * partition and checks it at the end.
  */
 public final class CheckedLoad implements AutoCloseable {
-  /**
-   * The timeout for reading one partition back.
-   */
+  /** The timeout for reading one partition back. */
   public static final Duration READ_BACK_MAX = Duration.ofSeconds(60);
 
   private static final int IN_FLIGHT_MAX = 100_000;
@@ -66,7 +64,8 @@ public final class CheckedLoad implements AutoCloseable {
   /**
    * The load's rate and maximum length.
    *
-   * @param max the longest that the load runs, which bounds its memory use. A trial that takes longer fails, unless it uses {@link #continueUntil}.
+   * @param max the longest that the load runs, which bounds its memory use. A trial that takes
+   *     longer fails, unless it uses {@link #continueUntil}.
    */
   public record Schedule(double ratePerSecond, Duration max) {}
 
@@ -170,9 +169,7 @@ public final class CheckedLoad implements AutoCloseable {
     }
   }
 
-  /**
-   * Stops the schedule from repeating, and returns the load that is currently running.
-   */
+  /** Stops the schedule from repeating, and returns the load that is currently running. */
   private synchronized RunningLoad end() {
     isEnding = true;
     return running;
@@ -186,14 +183,16 @@ public final class CheckedLoad implements AutoCloseable {
   }
 
   /**
-   * Returns the first append failure that was not a {@code LogException}. The API forbids such failures, because they do not state the append's outcome.
+   * Returns the first append failure that was not a {@code LogException}. The API forbids such
+   * failures, because they do not state the append's outcome.
    */
   public Optional<Throwable> untypedFailure() {
     return Optional.ofNullable(untyped.get());
   }
 
   /**
-   * Adds a reader that tails the first partition until the load stops. Its reads are recorded in that partition's history.
+   * Adds a reader that tails the first partition until the load stops. Its reads are recorded in
+   * that partition's history.
    */
   public void follow(ReplicatedLog log) {
     follower =
@@ -241,7 +240,8 @@ public final class CheckedLoad implements AutoCloseable {
   }
 
   /**
-   * Returns an additional producer that records into the first partition's history. Close it before {@link #audit}.
+   * Returns an additional producer that records into the first partition's history. Close it before
+   * {@link #audit}.
    */
   public RecordedProducer probe(ReplicatedLog log, int recordBytes) {
     Recorded first = partitions.get(0);
@@ -261,7 +261,8 @@ public final class CheckedLoad implements AutoCloseable {
   }
 
   /**
-   * Reads a partition back after the load has stopped, and records the result in its history. Returns the scanner, so that the caller can add further scans.
+   * Reads a partition back after the load has stopped, and records the result in its history.
+   * Returns the scanner, so that the caller can add further scans.
    */
   public LogScan readBack(int index, ReplicatedLog reader, String name)
       throws InterruptedException {
@@ -304,15 +305,14 @@ public final class CheckedLoad implements AutoCloseable {
   }
 
   /**
-   * Returns a scanner that records into a cluster's history. No record may be larger than {@code recordBytes}.
+   * Returns a scanner that records into a cluster's history. No record may be larger than {@code
+   * recordBytes}.
    */
   public static LogScan scan(Cluster cluster, HistoryWriter history, int recordBytes) {
     return new LogScan(history, HistoryClock::nowNs, retention(cluster), List.of(recordBytes));
   }
 
-  /**
-   * Returns the cluster's retention policy, or empty if its backend does not state one.
-   */
+  /** Returns the cluster's retention policy, or empty if its backend does not state one. */
   public static Optional<RetentionPolicy> retention(Cluster cluster) {
     return RetentionPolicy.of(cluster.backend(), cluster.spec().settings());
   }

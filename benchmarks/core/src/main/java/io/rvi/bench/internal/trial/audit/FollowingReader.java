@@ -6,7 +6,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A thread that tails a log's committed records. It has one read in flight at a time, and records each read in the history.
+ * A thread that tails a log's committed records. It has one read in flight at a time, and records
+ * each read in the history.
  */
 final class FollowingReader {
   private static final int READ_BYTES = 64 << 10;
@@ -48,7 +49,8 @@ final class FollowingReader {
   }
 
   /**
-   * Stops the reader, and waits until its last read is in the history. The client's deadline bounds the wait.
+   * Stops the reader, and waits until its last read is in the history. The client's deadline bounds
+   * the wait.
    */
   void stop() throws InterruptedException {
     abort();

@@ -11,16 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/**
- * Waits for one cluster to recover from each of its faults. Not thread-safe.
- */
+/** Waits for one cluster to recover from each of its faults. Not thread-safe. */
 public final class RecoveryWatch {
   /** Why a wait ended as {@link Recovery#UNDECIDED}. */
   public static final String TOO_SLOW =
       "the survivors did not recover, but responded too slowly to show that they cannot";
 
   /**
-   * The minimum window, in failure detection times. It allows for detection, an election, a split vote, and the client's search for the new leader.
+   * The minimum window, in failure detection times. It allows for detection, an election, a split
+   * vote, and the client's search for the new leader.
    */
   private static final int DETECTIONS_PER_WINDOW = 5;
 
@@ -34,7 +33,8 @@ public final class RecoveryWatch {
   private Duration window;
 
   /**
-   * Creates a watch whose initial window is {@code resumeMax}, or longer if the failure detection time requires it.
+   * Creates a watch whose initial window is {@code resumeMax}, or longer if the failure detection
+   * time requires it.
    */
   public RecoveryWatch(Cluster cluster, String topic, Duration resumeMax) {
     this.cluster = cluster;
@@ -75,7 +75,8 @@ public final class RecoveryWatch {
   }
 
   /**
-   * Widens the window after a slow recovery. The cluster may be this slow again, even after a fault for which theory predicts a stop.
+   * Widens the window after a slow recovery. The cluster may be this slow again, even after a fault
+   * for which theory predicts a stop.
    */
   private void allowFor(Duration recovery) {
     Duration twice = Collections.min(List.of(recovery.multipliedBy(2), LEARNT_WINDOW_MAX));

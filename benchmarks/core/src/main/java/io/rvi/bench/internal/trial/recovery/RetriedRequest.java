@@ -6,9 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request that is sent again whenever a poll finds that it has failed. Not thread-safe.
- */
+/** A request that is sent again whenever a poll finds that it has failed. Not thread-safe. */
 public final class RetriedRequest {
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(50);
 
@@ -16,16 +14,12 @@ public final class RetriedRequest {
   private @Nullable CompletableFuture<Long> attempt;
   private long sentNs;
 
-  /**
-   * Creates the request, which is first sent by the first poll.
-   */
+  /** Creates the request, which is first sent by the first poll. */
   public RetriedRequest(Supplier<CompletableFuture<?>> request) {
     this.request = request;
   }
 
-  /**
-   * Polls the request without blocking, and returns whether it has succeeded.
-   */
+  /** Polls the request without blocking, and returns whether it has succeeded. */
   public boolean hasSucceeded() {
     boolean mayRetry = System.nanoTime() - sentNs >= BETWEEN_ATTEMPTS.toNanos();
     if (attempt == null || (attempt.isCompletedExceptionally() && mayRetry)) {
@@ -35,9 +29,7 @@ public final class RetriedRequest {
     return attempt.isDone() && !attempt.isCompletedExceptionally();
   }
 
-  /**
-   * Returns the {@link System#nanoTime} at which the request succeeded.
-   */
+  /** Returns the {@link System#nanoTime} at which the request succeeded. */
   public long succeededNs() {
     return Objects.requireNonNull(attempt).join();
   }

@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides from probes whether a cluster that does not serve has stopped for good. The class is pure: times are passed in, measured from the fault.
+ * Decides from probes whether a cluster that does not serve has stopped for good. The class is
+ * pure: times are passed in, measured from the fault.
  *
- * <p>Only the time between two promptly answered probes counts as evidence. A stop needs enough evidence in total, ending with one unbroken window, so that survivors that have only just become responsive have time to resume.
+ * <p>Only the time between two promptly answered probes counts as evidence. A stop needs enough
+ * evidence in total, ending with one unbroken window, so that survivors that have only just become
+ * responsive have time to resume.
  */
 final class StopEvidence {
   /** A stop that theory does not predict needs this many windows of evidence. */
@@ -14,9 +17,7 @@ final class StopEvidence {
 
   private static final Duration UNPREDICTED_MAX = Duration.ofMinutes(1);
 
-  /**
-   * How long to wait for slow survivors, beyond the time that the evidence requires.
-   */
+  /** How long to wait for slow survivors, beyond the time that the evidence requires. */
   private static final Duration SLOW_MAX = Duration.ofMinutes(1);
 
   private final long windowNs;

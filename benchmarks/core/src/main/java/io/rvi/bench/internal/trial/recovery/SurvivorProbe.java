@@ -17,7 +17,8 @@ import java.util.Set;
  * Probes the nodes that a fault left running, with requests that need no quorum.
  *
  * @param victims nodes that the fault paused or cut off; stopped nodes need not be listed
- * @param mayLackQuorum whether theory allows a stop. Some backends then refuse or delay even a request to describe the topic, so only the processes have to respond.
+ * @param mayLackQuorum whether theory allows a stop. Some backends then refuse or delay even a
+ *     request to describe the topic, so only the processes have to respond.
  */
 record SurvivorProbe(Cluster cluster, String topic, Set<NodeId> victims, boolean mayLackQuorum) {
 
@@ -45,7 +46,9 @@ record SurvivorProbe(Cluster cluster, String topic, Set<NodeId> victims, boolean
   }
 
   /**
-   * Whether the topic's description includes the state of every running node. Unlike a status request, this request goes through the backend's own threads. Clients omit a replica that does not respond within a fraction of a second.
+   * Whether the topic's description includes the state of every running node. Unlike a status
+   * request, this request goes through the backend's own threads. Clients omit a replica that does
+   * not respond within a fraction of a second.
    */
   private boolean describeThemselves(List<NodeId> running) {
     return cluster.describe(topic).stream()
@@ -57,7 +60,8 @@ record SurvivorProbe(Cluster cluster, String topic, Set<NodeId> victims, boolean
   }
 
   /**
-   * Whether ZooKeeper responds promptly. It is probed separately, because replicas still respond promptly while they wait for a slow ZooKeeper.
+   * Whether ZooKeeper responds promptly. It is probed separately, because replicas still respond
+   * promptly while they wait for a slow ZooKeeper.
    */
   private boolean isZooKeeperPrompt() {
     Optional<ZooKeeperEnsemble> ensemble = cluster.zooKeeper();

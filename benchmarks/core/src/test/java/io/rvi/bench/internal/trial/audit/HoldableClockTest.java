@@ -22,7 +22,8 @@ final class HoldableClockTest {
   }
 
   /**
-   * A clock that advances with each reading. It can run an action just before a reading, to simulate another thread.
+   * A clock that advances with each reading. It can run an action just before a reading, to
+   * simulate another thread.
    */
   private static final class TickingClock implements LoadClock {
     private Runnable beforeNextReading = () -> {};

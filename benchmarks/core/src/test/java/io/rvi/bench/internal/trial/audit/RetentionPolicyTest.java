@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the minimum age that a deleted record must have, for the checker and for a load's read-back.
+ * Tests the minimum age that a deleted record must have, for the checker and for a load's
+ * read-back.
  */
 final class RetentionPolicyTest {
   @ParameterizedTest

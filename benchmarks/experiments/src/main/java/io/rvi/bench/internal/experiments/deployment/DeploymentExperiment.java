@@ -43,7 +43,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Measures latency, traffic, pauses and failures for a topic whose leaders are spread over three zones.
+ * Measures latency, traffic, pauses and failures for a topic whose leaders are spread over three
+ * zones.
  */
 public final class DeploymentExperiment implements Experiment {
   private static final Setting<Duration> PAUSE =
@@ -67,21 +68,18 @@ public final class DeploymentExperiment implements Experiment {
           "The number of zone losses in each repetition of the deployment experiment. There are"
               + " equally many node kills.");
 
-  /**
-   * The appends per slice, enough to give each partition of a typical deployment several.
-   */
+  /** The appends per slice, enough to give each partition of a typical deployment several. */
   private static final int SLICE_APPENDS = 60;
 
   private static final int SLICES_MAX = 30;
 
   /**
-   * The fraction by which a warm-up with several partitions is longer than one with a single leader.
+   * The fraction by which a warm-up with several partitions is longer than one with a single
+   * leader.
    */
   private static final double SPREAD_WARM_UP = 0.5;
 
-  /**
-   * The estimated time to create a partition, place its leader and read it back.
-   */
+  /** The estimated time to create a partition, place its leader and read it back. */
   private static final double PARTITION_S = 0.75;
 
   @Override
@@ -133,7 +131,8 @@ public final class DeploymentExperiment implements Experiment {
   }
 
   /**
-   * Rejects a rate that is too low to detect stalls. A stall is observed only if an append is due soon after it begins.
+   * Rejects a rate that is too low to detect stalls. A stall is observed only if an append is due
+   * soon after it begins.
    */
   private static void checkResolution(RunConfig config, String backend) {
     Duration detection = config.settingsOf(backend).get(CommonSettings.FAILURE_DETECTION);
@@ -244,7 +243,8 @@ public final class DeploymentExperiment implements Experiment {
   }
 
   /**
-   * Estimates the duration of one repetition of a cell, covering both the warm cluster and the cluster into which failures are injected.
+   * Estimates the duration of one repetition of a cell, covering both the warm cluster and the
+   * cluster into which failures are injected.
    */
   private static double seconds(Cell cell, Shape shape, DeploymentPlan plan) {
     double watched =
@@ -280,7 +280,8 @@ public final class DeploymentExperiment implements Experiment {
   }
 
   /**
-   * Runs one repetition. The warm clusters are closed before the first failure, so that only one cluster runs during the failure trials.
+   * Runs one repetition. The warm clusters are closed before the first failure, so that only one
+   * cluster runs during the failure trials.
    */
   private static String run(
       TrialContext trial, List<Plan.Extra> places, Shape shape, DeploymentPlan plan)

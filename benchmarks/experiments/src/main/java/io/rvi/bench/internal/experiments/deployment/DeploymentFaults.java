@@ -29,7 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Injects pauses and failures into one node or zone at a time. Each starts with evenly spread leaders and full ISRs.
+ * Injects pauses and failures into one node or zone at a time. Each starts with evenly spread
+ * leaders and full ISRs.
  */
 record DeploymentFaults(
     ZonedCluster zoned,
@@ -41,19 +42,22 @@ record DeploymentFaults(
   private static final String REMEDY = "lower ratePerSecond or deploymentTrials";
 
   /**
-   * How long to watch a failure, in failure detection times. A stall may not begin until the failure is detected.
+   * How long to watch a failure, in failure detection times. A stall may not begin until the
+   * failure is detected.
    */
   static final int DETECTIONS_WATCHED = 2;
 
   /**
-   * How long to wait for the preferred leaders. Some backends never return to them, so each trial records the actual leaders.
+   * How long to wait for the preferred leaders. Some backends never return to them, so each trial
+   * records the actual leaders.
    */
   private static final Duration PREFERRED_LEADERS_MAX = Duration.ofSeconds(20);
 
   private static final long PAUSE_EVERY_NS = 1_000_000_000L;
 
   /**
-   * Pauses a node once in every second, at a random time so that the pauses do not synchronize with any timer.
+   * Pauses a node once in every second, at a random time so that the pauses do not synchronize with
+   * any timer.
    */
   Pauses pauses(NodeId node, Duration pause, Duration length)
       throws StartException, TrialException, InterruptedException {
@@ -110,7 +114,9 @@ record DeploymentFaults(
   }
 
   /**
-   * Waits until the cluster has settled after its start or the previous fault: no leader or epoch has changed for as long as a failure is watched, every partition serves, and the cluster keeps up with its load.
+   * Waits until the cluster has settled after its start or the previous fault: no leader or epoch
+   * has changed for as long as a failure is watched, every partition serves, and the cluster keeps
+   * up with its load.
    */
   private TopicDescription settle(String when)
       throws StartException, TrialException, InterruptedException {
@@ -149,7 +155,8 @@ record DeploymentFaults(
   }
 
   /**
-   * Waits for the ZooKeeper ensemble. It would lose its quorum if another zone failed before the previous zone's server had rejoined.
+   * Waits for the ZooKeeper ensemble. It would lose its quorum if another zone failed before the
+   * previous zone's server had rejoined.
    */
   private void awaitZooKeeper() throws StartException {
     Optional<ZooKeeperEnsemble> ensemble = zoned.cluster().zooKeeper();

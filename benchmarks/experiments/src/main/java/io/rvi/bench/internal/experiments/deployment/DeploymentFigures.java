@@ -127,14 +127,16 @@ public final class DeploymentFigures {
   }
 
   /**
-   * Whether failures were injected into separate clusters, and not into those whose latency was measured.
+   * Whether failures were injected into separate clusters, and not into those whose latency was
+   * measured.
    */
   boolean failsOwnClusters() {
     return rules.separatesDeploymentFailures();
   }
 
   /**
-   * Whether failures were injected into separate clusters of node processes, which run without the optimizing compiler.
+   * Whether failures were injected into separate clusters of node processes, which run without the
+   * optimizing compiler.
    */
   boolean failsWithoutC2() {
     return failsOwnClusters() && cell.topology() != Topology.EMBEDDED;
@@ -148,9 +150,7 @@ public final class DeploymentFigures {
     return found().stream().map(DeploymentFinding::load).filter(Objects::nonNull).toList();
   }
 
-  /**
-   * Describes where an acknowledged record is stored in the worst case.
-   */
+  /** Describes where an acknowledged record is stored in the worst case. */
   String durability() {
     String state = cell.flush() == Flush.NONE ? "in memory" : "fsynced";
     return switch (cell.declaration().protocol()) {
@@ -275,7 +275,8 @@ public final class DeploymentFigures {
   }
 
   /**
-   * Whether the other deployment is comparable but, in some repetition, did not run at the same time as this one.
+   * Whether the other deployment is comparable but, in some repetition, did not run at the same
+   * time as this one.
    */
   public boolean wasApartFrom(DeploymentFigures other) {
     return isComparableTo(other) && PairedRatio.wereApart(medians(), other.medians());

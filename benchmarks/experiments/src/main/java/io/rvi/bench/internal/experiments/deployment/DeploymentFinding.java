@@ -7,9 +7,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one repetition of a cell recorded. Parts that the repetition did not reach are null or empty. Stalls and latencies under pauses are derived from the operations of a {@link Disturbance}. All times in this record are on that load's clock.
+ * What one repetition of a cell recorded. Parts that the repetition did not reach are null or
+ * empty. Stalls and latencies under pauses are derived from the operations of a {@link
+ * Disturbance}. All times in this record are on that load's clock.
  *
- * @param pauseAudits the audits of the load under pauses, by partition; empty if the pauses and failures shared one load
+ * @param pauseAudits the audits of the load under pauses, by partition; empty if the pauses and
+ *     failures shared one load
  * @param audits the audits of the load under failures, by partition
  */
 public record DeploymentFinding(
@@ -22,9 +25,7 @@ public record DeploymentFinding(
     List<Trial> trials,
     List<AckAudit> audits,
     @Nullable String failure) {
-  /**
-   * The base name of the operation files of the steady load, which has no fault.
-   */
+  /** The base name of the operation files of the steady load, which has no fault. */
   public static final String STEADY = "deployment-steady";
 
   public DeploymentFinding {
@@ -50,9 +51,7 @@ public record DeploymentFinding(
       this.historyPrefix = historyPrefix;
     }
 
-    /**
-     * The name of this load's operation file, without the extension.
-     */
+    /** The name of this load's operation file, without the extension. */
     public String load() {
       return load;
     }
@@ -81,7 +80,8 @@ public record DeploymentFinding(
   public record Pauses(Victim victim, long fromNs, long untilNs, boolean leaderMoved) {}
 
   /**
-   * One failure trial. The failure took effect at {@code injectedNs} and lasted until {@code healedNs}.
+   * One failure trial. The failure took effect at {@code injectedNs} and lasted until {@code
+   * healedNs}.
    */
   public record Trial(
       DeploymentPlan.Event event,

@@ -18,15 +18,14 @@ public record DeploymentPlan(
   /** Failures in the order of injection. Kills come last, because a restarted JVM is cold. */
   public enum Event {
     /**
-     * The nodes and ZooKeeper servers of a zone with the most nodes stop responding. No connection is reset.
+     * The nodes and ZooKeeper servers of a zone with the most nodes stop responding. No connection
+     * is reset.
      */
     ZONE_LOSS,
     /** A node's process is killed, which resets its connections. */
     NODE_KILL;
 
-    /**
-     * The event's name in result ids.
-     */
+    /** The event's name in result ids. */
     public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -36,9 +35,7 @@ public record DeploymentPlan(
     events = List.copyOf(events);
   }
 
-  /**
-   * The total number of failure trials in one repetition.
-   */
+  /** The total number of failure trials in one repetition. */
   public int failures() {
     return events.size() * trials;
   }

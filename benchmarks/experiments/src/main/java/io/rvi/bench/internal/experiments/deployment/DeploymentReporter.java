@@ -155,7 +155,8 @@ public final class DeploymentReporter implements ExperimentReport {
   }
 
   /**
-   * Whether the backend was told to rebalance its own leaders, because the harness cannot move another product's leaders back between failures.
+   * Whether the backend was told to rebalance its own leaders, because the harness cannot move
+   * another product's leaders back between failures.
    */
   private static boolean balancesItself(DeploymentFigures row) {
     return row.failsOwnClusters()

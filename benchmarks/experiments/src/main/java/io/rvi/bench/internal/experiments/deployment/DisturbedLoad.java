@@ -29,12 +29,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/**
- * Keeps a cluster under load while its nodes are paused or failed, and checks every append.
- */
+/** Keeps a cluster under load while its nodes are paused or failed, and checks every append. */
 record DisturbedLoad(TrialContext context, Plan.Extra place, Shape shape, DeploymentPlan plan) {
   /**
-   * The zone crossings of one append, two for each of three round trips: the append's own, a fetch that it just missed, and the fetch that carries it.
+   * The zone crossings of one append, two for each of three round trips: the append's own, a fetch
+   * that it just missed, and the fetch that carries it.
    */
   private static final int CROSSINGS_PER_APPEND = 6;
 
@@ -46,7 +45,8 @@ record DisturbedLoad(TrialContext context, Plan.Extra place, Shape shape, Deploy
   }
 
   /**
-   * Runs the script under load, and returns the audit of each partition. The operations are stored even if the script fails.
+   * Runs the script under load, and returns the audit of each partition. The operations are stored
+   * even if the script fails.
    */
   List<AckAudit> run(ZonedCluster zoned, Disturbance kind, Script script)
       throws StartException, TrialException, IOException, InterruptedException {
@@ -91,7 +91,8 @@ record DisturbedLoad(TrialContext context, Plan.Extra place, Shape shape, Deploy
   }
 
   /**
-   * Returns a view of each partition that starts at its current log end. No append may be in flight.
+   * Returns a view of each partition that starts at its current log end. No append may be in
+   * flight.
    */
   private List<CheckedLoad.Partition> suffixes(TopicClients clients, Disturbance kind)
       throws TrialException, InterruptedException {
@@ -113,7 +114,8 @@ record DisturbedLoad(TrialContext context, Plan.Extra place, Shape shape, Deploy
   }
 
   /**
-   * Returns an upper limit on the load's length, which only serves to bound its memory use. The load is stopped after the last trial.
+   * Returns an upper limit on the load's length, which only serves to bound its memory use. The
+   * load is stopped after the last trial.
    */
   private Duration lengthMax() {
     Duration each = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(shape.resumeMax());

@@ -76,7 +76,8 @@ final class FailureRun {
   }
 
   /**
-   * The cluster to start. Leaders must be evenly spread before every failure, so a backend whose leaders the harness cannot move is told to move them back itself.
+   * The cluster to start. Leaders must be evenly spread before every failure, so a backend whose
+   * leaders the harness cannot move is told to move them back itself.
    */
   static ClusterSpec spec(ClusterSpec own) {
     return Topics.withOwnBalancing(own, Duration.ofSeconds(1)).startingOften();

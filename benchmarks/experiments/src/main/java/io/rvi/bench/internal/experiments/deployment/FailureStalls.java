@@ -16,9 +16,7 @@ record FailureStalls(
     DeploymentFigures deployed, Event event, List<List<Stalls>> clusters, long seed) {
   private static final double NS_PER_MS = 1e6;
 
-  /**
-   * The stall of each partition in one trial.
-   */
+  /** The stall of each partition in one trial. */
   record Stalls(Victim victim, List<Stall> partitions) {
     private Optional<Stall> longest(Function<Victim, List<Integer>> which) {
       return which.apply(victim).stream().map(partitions::get).reduce(Stall::or);

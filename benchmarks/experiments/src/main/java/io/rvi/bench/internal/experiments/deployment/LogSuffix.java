@@ -9,7 +9,8 @@ import io.rvi.bench.internal.trial.TopicClients;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A view of a partition from a given offset, renumbered from 0. The checker needs the history of a whole log, and no history contains the warm-up's records.
+ * A view of a partition from a given offset, renumbered from 0. The checker needs the history of a
+ * whole log, and no history contains the warm-up's records.
  */
 record LogSuffix(TopicClients clients, int producer, int partition, long start)
     implements ReplicatedLog {

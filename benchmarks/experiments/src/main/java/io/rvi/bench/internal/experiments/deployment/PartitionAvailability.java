@@ -7,9 +7,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * Tells from a running load's operations whether all partitions are served. Not thread-safe.
- */
+/** Tells from a running load's operations whether all partitions are served. Not thread-safe. */
 final class PartitionAvailability {
   private final OpenLoop loop;
   private final DeploymentPlan plan;
@@ -25,7 +23,9 @@ final class PartitionAvailability {
   }
 
   /**
-   * Whether every partition has acknowledged an append that was due after {@code timeNs}, and no append has been waiting for longer than {@code longWait}. The second condition is needed because one producer can still be stuck after another has found the new leader.
+   * Whether every partition has acknowledged an append that was due after {@code timeNs}, and no
+   * append has been waiting for longer than {@code longWait}. The second condition is needed
+   * because one producer can still be stuck after another has found the new leader.
    */
   boolean allServedSince(long timeNs, Duration longWait) {
     OperationLog operations = loop.operations();

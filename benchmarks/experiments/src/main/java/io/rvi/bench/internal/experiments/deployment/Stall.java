@@ -4,7 +4,8 @@ import io.rvi.bench.internal.stored.samples.OperationLines.Line;
 import java.util.List;
 
 /**
- * How long a partition did not serve after a failure. For a partition that kept serving, the length is the longest wait of an append.
+ * How long a partition did not serve after a failure. For a partition that kept serving, the length
+ * is the longest wait of an append.
  *
  * @param ended false if the failure was healed first, so that the length is a lower bound
  */
@@ -12,7 +13,9 @@ record Stall(long lengthNs, boolean stalled, boolean ended) {
   static final Stall NONE = new Stall(0, false, true);
 
   /**
-   * The longest stall of one partition in a trial. If the first append after the failure stalls, the stall counts from the failure, so its length does not depend on when that append was due. Any later append counts only its own wait, because the partition may have served until then.
+   * The longest stall of one partition in a trial. If the first append after the failure stalls,
+   * the stall counts from the failure, so its length does not depend on when that append was due.
+   * Any later append counts only its own wait, because the partition may have served until then.
    *
    * @param appends the partition's appends, in order
    * @param thresholdNs a longer wait is a stall
@@ -40,9 +43,7 @@ record Stall(long lengthNs, boolean stalled, boolean ended) {
     return longest;
   }
 
-  /**
-   * Returns the longer of the two stalls.
-   */
+  /** Returns the longer of the two stalls. */
   Stall or(Stall other) {
     return other.lengthNs > lengthNs ? other : this;
   }

@@ -23,7 +23,8 @@ import java.util.Map;
 record ZonedCluster(Cluster cluster, TopicClients clients, Zones zones) {
 
   /**
-   * Adapts a cell's cluster specification to this experiment. Links between remote hosts get no proxies unless a delay is injected.
+   * Adapts a cell's cluster specification to this experiment. Links between remote hosts get no
+   * proxies unless a delay is injected.
    */
   static ClusterSpec spec(ClusterSpec own, Shape shape) {
     boolean isReal = own.topology().isRemote() && Loads.delay(shape).isEmpty();

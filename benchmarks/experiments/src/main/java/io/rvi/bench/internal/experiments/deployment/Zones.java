@@ -23,7 +23,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Places the servers and clients of a cluster in three zones. Nodes, ZooKeeper servers, producers and consumers are each assigned to the zones round robin. Without proxies, no traffic is delayed or counted.
+ * Places the servers and clients of a cluster in three zones. Nodes, ZooKeeper servers, producers
+ * and consumers are each assigned to the zones round robin. Without proxies, no traffic is delayed
+ * or counted.
  */
 final class Zones {
   private final Cluster cluster;
@@ -85,7 +87,8 @@ final class Zones {
   }
 
   /**
-   * Returns the zones with the most nodes, each as a list of its nodes, in the order of the given nodes.
+   * Returns the zones with the most nodes, each as a list of its nodes, in the order of the given
+   * nodes.
    */
   static List<List<NodeId>> fullest(List<NodeId> nodes) {
     List<List<NodeId>> all = Groups.by(nodes, node -> Layouts.zone(node.value()));
@@ -94,7 +97,8 @@ final class Zones {
   }
 
   /**
-   * Silences the nodes and ZooKeeper servers of a zone. They are paused rather than cut off, because ZooKeeper's servers reach each other without proxies.
+   * Silences the nodes and ZooKeeper servers of a zone. They are paused rather than cut off,
+   * because ZooKeeper's servers reach each other without proxies.
    */
   Injected lose(List<NodeId> zone) {
     Injected silent = Harm.pause(cluster, zone);

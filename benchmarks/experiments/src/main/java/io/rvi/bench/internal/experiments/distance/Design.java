@@ -8,12 +8,11 @@ import io.rvi.spi.CommonSettings;
 import java.util.Comparator;
 
 /**
- * A cell with either its configured or its matched in-flight windows. It also builds the ids of its figures.
+ * A cell with either its configured or its matched in-flight windows. It also builds the ids of its
+ * figures.
  */
 public record Design(String cell, String backend, Flush flush, Windows windows) {
-  /**
-   * The order of designs. In a ratio of two designs, the later one is the numerator.
-   */
+  /** The order of designs. In a ratio of two designs, the later one is the numerator. */
   static final Comparator<Design> ORDER =
       Comparator.comparing(Design::cell).thenComparing(Design::windows);
 
@@ -22,36 +21,29 @@ public record Design(String cell, String backend, Flush flush, Windows windows) 
     return new Design(cell.name(), cell.backend(), cell.flush(), windows);
   }
 
-  /**
-   * Returns the design with the same cell and the given windows.
-   */
+  /** Returns the design with the same cell and the given windows. */
   public Design with(Windows others) {
     return new Design(cell, backend, flush, others);
   }
 
-  /**
-   * Returns the display name, such as {@code isr-n3-none-1024, matched windows}.
-   */
+  /** Returns the display name, such as {@code isr-n3-none-1024, matched windows}. */
   public String name() {
     return ConditionsText.join(cell, windows.words());
   }
 
-  /**
-   * Returns the name that figure ids and problems use for this design's load at a distance.
-   */
+  /** Returns the name that figure ids and problems use for this design's load at a distance. */
   String part(Distance distance) {
     return distance.label() + windows.suffix();
   }
 
-  /**
-   * Returns the id of the paired ratio of this design's median to the median of {@code under}.
-   */
+  /** Returns the id of the paired ratio of this design's median to the median of {@code under}. */
   FigureId ratio(Distance distance, Design under) {
     return id(distance, "p50." + against(under));
   }
 
   /**
-   * Returns the id of the figure that says how much of a faster design's lead disappears when this design gets matched windows.
+   * Returns the id of the figure that says how much of a faster design's lead disappears when this
+   * design gets matched windows.
    */
   FigureId windowShare(Distance distance, Design ahead) {
     return id(distance, "p50.window-share." + against(ahead));

@@ -34,9 +34,7 @@ public record Distance(long roundTripMicros, Links links) {
     ONE_FOLLOWER
   }
 
-  /**
-   * Older findings do not store {@code links}, because they always delayed all links.
-   */
+  /** Older findings do not store {@code links}, because they always delayed all links. */
   public Distance {
     links = links == null ? Links.ALL : links;
   }
@@ -52,7 +50,8 @@ public record Distance(long roundTripMicros, Links links) {
   }
 
   /**
-   * Returns the distances that the two configuration keys select. Distances between all nodes come first, shortest first.
+   * Returns the distances that the two configuration keys select. Distances between all nodes come
+   * first, shortest first.
    */
   public static List<Distance> selected(List<Duration> roundTrips, Duration follower) {
     return Stream.concat(
@@ -72,23 +71,17 @@ public record Distance(long roundTripMicros, Links links) {
     return roundTripMicros / 1e3;
   }
 
-  /**
-   * The distance's name in ids, such as {@code 0.5ms} or {@code follower-40ms}.
-   */
+  /** The distance's name in ids, such as {@code 0.5ms} or {@code follower-40ms}. */
   public String label() {
     return prefix() + Figures.plain(millis()) + "ms";
   }
 
-  /**
-   * Describes the added delay, for example {@code 20 ms} or {@code 40 ms to one follower}.
-   */
+  /** Describes the added delay, for example {@code 20 ms} or {@code 40 ms to one follower}. */
   public String added() {
     return Figures.plain(millis()) + (delaysAll() ? " ms" : " ms to one follower");
   }
 
-  /**
-   * Describes the distance in full, for example {@code 20 ms added to a round trip}.
-   */
+  /** Describes the distance in full, for example {@code 20 ms added to a round trip}. */
   public String words() {
     return Figures.plain(millis())
         + (delaysAll() ? " ms added to a round trip" : " ms added to one follower's round trip");

@@ -51,7 +51,8 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Whether two rows should have been measured together. A row is paired with another flush class only if the other backend does not run the row's own flush class.
+   * Whether two rows should have been measured together. A row is paired with another flush class
+   * only if the other backend does not run the row's own flush class.
    */
   private static boolean needsPairing(
       DistanceFigures row, DistanceFigures other, List<DistanceFigures> rows) {

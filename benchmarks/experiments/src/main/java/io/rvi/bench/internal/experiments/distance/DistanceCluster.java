@@ -50,7 +50,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fresh cluster with one topic per distance. All topics have the same leader. The links are given a topic's delay only during that topic's slices.
+ * One fresh cluster with one topic per distance. All topics have the same leader. The links are
+ * given a topic's delay only during that topic's slices.
  */
 final class DistanceCluster implements LoadTarget {
   private final TrialContext context;
@@ -83,9 +84,7 @@ final class DistanceCluster implements LoadTarget {
     this.followers = new Random(context.seed());
   }
 
-  /**
-   * Adapts a cell's cluster specification to this experiment, which needs proxied links.
-   */
+  /** Adapts a cell's cluster specification to this experiment, which needs proxied links. */
   static ClusterSpec spec(ClusterSpec own) {
     return own.withWiring(Wiring.PROXIED);
   }
@@ -162,7 +161,8 @@ final class DistanceCluster implements LoadTarget {
   }
 
   /**
-   * Warms up at the shortest distance, because a longer delay would hide more of an unfinished warm-up.
+   * Warms up at the shortest distance, because a longer delay would hide more of an unfinished
+   * warm-up.
    */
   @Override
   public void settle() throws StartException, TrialException, IOException, InterruptedException {
@@ -198,7 +198,8 @@ final class DistanceCluster implements LoadTarget {
   }
 
   /**
-   * Delays the links for one slice. If only one follower is delayed, it is chosen at random for each slice from that topic's followers.
+   * Delays the links for one slice. If only one follower is delayed, it is chosen at random for
+   * each slice from that topic's followers.
    */
   private Injected delayLinks(Topic topic) {
     Distance distance = topic.distance();
@@ -258,9 +259,7 @@ final class DistanceCluster implements LoadTarget {
     }
   }
 
-  /**
-   * Returns this cluster's part of the progress line.
-   */
+  /** Returns this cluster's part of the progress line. */
   String progress(@Nullable String failure) {
     return name()
         + (failure != null

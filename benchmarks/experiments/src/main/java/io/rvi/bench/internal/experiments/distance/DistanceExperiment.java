@@ -100,9 +100,7 @@ public final class DistanceExperiment implements Experiment {
     return true;
   }
 
-  /**
-   * Returns false, because this experiment simulates a network and real hosts already have one.
-   */
+  /** Returns false, because this experiment simulates a network and real hosts already have one. */
   @Override
   public boolean runsOnHosts() {
     return false;
@@ -188,7 +186,8 @@ public final class DistanceExperiment implements Experiment {
   }
 
   /**
-   * Returns the cell with matched windows. Returns empty and adds a note to the plan if the windows cannot be set or are already as wide.
+   * Returns the cell with matched windows. Returns empty and adds a note to the plan if the windows
+   * cannot be set or are already as wide.
    */
   private static Optional<Cell> matched(PlanDraft draft, Cell cell, List<Distance> distances) {
     if (!MatchedWindows.statesWindow(cell)) {
@@ -226,7 +225,8 @@ public final class DistanceExperiment implements Experiment {
   }
 
   /**
-   * A task's work that exposes its run to {@link #pairedSets}, because the plan does not store the distances.
+   * A task's work that exposes its run to {@link #pairedSets}, because the plan does not store the
+   * distances.
    */
   private record Measurement(DistanceRun run) implements Task.Work {
     @Override
@@ -236,7 +236,8 @@ public final class DistanceExperiment implements Experiment {
   }
 
   /**
-   * Returns the single-producer load for each distance. All loads have the number of rounds that the longest distance allows.
+   * Returns the single-producer load for each distance. All loads have the number of rounds that
+   * the longest distance allows.
    */
   private static Map<Distance, Shape> shapes(
       List<Distance> distances, List<Cell> cells, Shape run) {

@@ -104,18 +104,14 @@ public record DistanceFigures(
     return new LoadFigures(run.plan()).p99(loads());
   }
 
-  /**
-   * The median latency of each slice, by repetition.
-   */
+  /** The median latency of each slice, by repetition. */
   List<Series> medians() {
     return byFork.entrySet().stream()
         .flatMap(one -> Series.of(one.getKey(), one.getValue().slices()))
         .toList();
   }
 
-  /**
-   * Returns the repetitions of a baseline at this row's distance, including failed ones.
-   */
+  /** Returns the repetitions of a baseline at this row's distance, including failed ones. */
   public List<FloorFinding> baseline(FloorSpec rule) {
     return run.findings().floors().stream()
         .filter(found -> found.floor().equals(distance.baseline(rule)))
@@ -123,7 +119,8 @@ public record DistanceFigures(
   }
 
   /**
-   * Whether {@code other} is a different design that was measured in the same trials and at the same distance.
+   * Whether {@code other} is a different design that was measured in the same trials and at the
+   * same distance.
    */
   boolean isCounterpart(DistanceFigures other) {
     return distance.equals(other.distance)
@@ -134,7 +131,8 @@ public record DistanceFigures(
   }
 
   /**
-   * Whether {@code other} is a counterpart that, in some repetition, did not run at the same time as this design.
+   * Whether {@code other} is a counterpart that, in some repetition, did not run at the same time
+   * as this design.
    */
   public boolean wasApartFrom(DistanceFigures other) {
     return isCounterpart(other) && PairedRatio.wereApart(medians(), other.medians());

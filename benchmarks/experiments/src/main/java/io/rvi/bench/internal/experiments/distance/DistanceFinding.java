@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * What one cluster recorded.
  *
  * @param loads the load at each distance; after a failure, only the loads that lost records
- * @param flushes the flush classes that took turns in its trial; empty in older bundles, in which each class had trials of its own
+ * @param flushes the flush classes that took turns in its trial; empty in older bundles, in which
+ *     each class had trials of its own
  * @param matched the settings that matched its windows; empty if it ran as its cell is configured
  */
 public record DistanceFinding(
@@ -29,9 +30,7 @@ public record DistanceFinding(
   /** The load at one distance. */
   public record Load(Distance distance, LoadFinding found) {}
 
-  /**
-   * Copies the collections. Older bundles lack {@code flushes} and {@code matched}.
-   */
+  /** Copies the collections. Older bundles lack {@code flushes} and {@code matched}. */
   public DistanceFinding {
     loads = List.copyOf(loads);
     flushes = flushes == null ? List.of() : List.copyOf(flushes);
@@ -49,15 +48,14 @@ public record DistanceFinding(
   }
 
   /**
-   * Returns the finding's file name. The name includes the kind of windows, because both kinds share the directory of the cell's repetition.
+   * Returns the finding's file name. The name includes the kind of windows, because both kinds
+   * share the directory of the cell's repetition.
    */
   public static String file(Windows windows) {
     return Distance.NAME + windows.suffix() + ".json";
   }
 
-  /**
-   * Returns the display name, such as {@code isr-n3-none-1024, matched windows}.
-   */
+  /** Returns the display name, such as {@code isr-n3-none-1024, matched windows}. */
   public String name() {
     return ConditionsText.join(cell, windows().words());
   }

@@ -128,7 +128,8 @@ public final class DistanceReporter implements ExperimentReport {
   }
 
   /**
-   * Returns the baselines for each replica count, flush class and distance. Each list has one or two acknowledgement rules, and the rule that waits for all followers comes first.
+   * Returns the baselines for each replica count, flush class and distance. Each list has one or
+   * two acknowledgement rules, and the rule that waits for all followers comes first.
    */
   private static List<List<Rule>> rules(RunData run) {
     return Groups.by(

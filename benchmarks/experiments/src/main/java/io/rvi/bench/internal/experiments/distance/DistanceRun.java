@@ -18,7 +18,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * One repetition of the designs with the same replica count. Their fresh clusters and the baselines are up at the same time, and take turns running slices at every distance, in random order.
+ * One repetition of the designs with the same replica count. Their fresh clusters and the baselines
+ * are up at the same time, and take turns running slices at every distance, in random order.
  *
  * @param shapes the load at each distance; all have the same rounds
  */
@@ -26,9 +27,7 @@ record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
   /** A slice lasts until its last append is acknowledged and every follower has it. */
   private static final int ROUND_TRIPS_AFTER_SLICE = 2;
 
-  /**
-   * Returns one baseline for each flush class and each distance between all nodes.
-   */
+  /** Returns one baseline for each flush class and each distance between all nodes. */
   List<SlicedBaseline> baselines(long seed) {
     return contenders.stream()
         .map(one -> BaselineSpecs.rules(one.cell()))
@@ -44,9 +43,7 @@ record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
         .toList();
   }
 
-  /**
-   * Runs the repetition, and returns a progress line.
-   */
+  /** Runs the repetition, and returns a progress line. */
   String run(TrialContext context, MemoryBudget memory) throws InterruptedException {
     List<Flush> flushes =
         contenders.stream().map(one -> one.cell().flush()).distinct().sorted().toList();

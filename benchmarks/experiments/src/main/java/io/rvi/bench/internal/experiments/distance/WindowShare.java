@@ -13,18 +13,22 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * The share of a faster backend's lead that disappears when the slower design gets matched windows. Nothing else differs between that design's two clusters, so the windows alone cause this share. The rest of the lead may come from any other difference between the backends.
+ * The share of a faster backend's lead that disappears when the slower design gets matched windows.
+ * Nothing else differs between that design's two clusters, so the windows alone cause this share.
+ * The rest of the lead may come from any other difference between the backends.
  *
  * @param figure in percent; above 100 if the design overtakes the faster one
  */
 record WindowShare(DistanceFigures behind, DistanceFigures ahead, Figure figure) {
   /**
-   * The smallest relative lead for which a share is reported. For a smaller lead, the share would mostly be noise.
+   * The smallest relative lead for which a share is reported. For a smaller lead, the share would
+   * mostly be noise.
    */
   private static final double LEAD_MIN = 0.1;
 
   /**
-   * Returns one share for each pair of a design with matched windows and a backend that was faster in every repetition.
+   * Returns one share for each pair of a design with matched windows and a backend that was faster
+   * in every repetition.
    */
   static List<WindowShare> of(List<DistanceFigures> rows) {
     List<DistanceFigures> measured =

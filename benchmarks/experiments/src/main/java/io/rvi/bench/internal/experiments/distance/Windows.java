@@ -16,14 +16,16 @@ public enum Windows {
   }
 
   /**
-   * The suffix that distinguishes the ids and files of these windows from those of the configured windows.
+   * The suffix that distinguishes the ids and files of these windows from those of the configured
+   * windows.
    */
   String suffix() {
     return suffix;
   }
 
   /**
-   * Describes the windows for display. Returns an empty string for the configured windows, which are the default.
+   * Describes the windows for display. Returns an empty string for the configured windows, which
+   * are the default.
    */
   public String words() {
     return words;

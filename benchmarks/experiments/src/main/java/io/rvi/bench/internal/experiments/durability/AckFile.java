@@ -29,7 +29,8 @@ public final class AckFile {
   }
 
   /**
-   * Returns the seconds of lost writes, from the sending of the first lost record to the acknowledgement of the last.
+   * Returns the seconds of lost writes, from the sending of the first lost record to the
+   * acknowledgement of the last.
    *
    * @param file the file that {@code AckLedger} wrote
    * @param history the history of the same trial

@@ -70,9 +70,7 @@ public final class AckLedger {
     }
   }
 
-  /**
-   * Reads one batch, and returns the offset at which to continue.
-   */
+  /** Reads one batch, and returns the offset at which to continue. */
   private long readBatch(ReplicatedLog log, long next, Duration patience)
       throws TrialException, InterruptedException {
     try {

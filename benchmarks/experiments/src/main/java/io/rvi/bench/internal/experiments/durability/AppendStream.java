@@ -44,7 +44,8 @@ final class AppendStream implements AutoCloseable {
   }
 
   /**
-   * Stops the stream, and returns once no further append can start. Appends in flight are not cancelled.
+   * Stops the stream, and returns once no further append can start. Appends in flight are not
+   * cancelled.
    */
   @Override
   public void close() {

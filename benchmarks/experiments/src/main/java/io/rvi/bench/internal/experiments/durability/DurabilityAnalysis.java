@@ -23,9 +23,7 @@ import java.util.Optional;
 
 /** Orders the durability trials, and judges what they lost. */
 public final class DurabilityAnalysis implements ExperimentAnalysis {
-  /**
-   * The experiment's name in the configuration key {@code experiment}.
-   */
+  /** The experiment's name in the configuration key {@code experiment}. */
   public static final String NAME = "durability";
 
   @Override

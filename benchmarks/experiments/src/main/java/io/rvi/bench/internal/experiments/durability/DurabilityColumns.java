@@ -32,9 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class DurabilityColumns {
   private DurabilityColumns() {}
 
-  /**
-   * The columns of the table with one row per cell and event.
-   */
+  /** The columns of the table with one row per cell and event. */
   static Columns<Row> events(RunData run) {
     Columns<Row> c =
         new Columns<>(row -> "durability/" + row.cell() + "/" + row.event().label() + ".");
@@ -88,9 +86,7 @@ final class DurabilityColumns {
     return c;
   }
 
-  /**
-   * Adds the columns that show whether the log could be read and written again after the fault.
-   */
+  /** Adds the columns that show whether the log could be read and written again after the fault. */
   private static void addRecovery(Columns<Row> c) {
     c.show("unavailable", Row::unavailable)
         .csv("unavailable")
@@ -119,9 +115,7 @@ final class DurabilityColumns {
         .wide();
   }
 
-  /**
-   * Adds the columns that show that a power loss took effect on the victims' disks.
-   */
+  /** Adds the columns that show that a power loss took effect on the victims' disks. */
   private static void addErasure(Columns<Row> c, RunData run) {
     c.show("erased", row -> overErased(run, row, LongStream::sum))
         .csv("erased")
@@ -143,7 +137,8 @@ final class DurabilityColumns {
   }
 
   /**
-   * Returns the number of records that the power loss erased from the victims' disks, or null if no victim's log is known both before and after it.
+   * Returns the number of records that the power loss erased from the victims' disks, or null if no
+   * victim's log is known both before and after it.
    */
   private static @Nullable Long erased(Trial trial) {
     return trial.heldBefore().entrySet().stream()
@@ -156,9 +151,7 @@ final class DurabilityColumns {
         .orElse(null);
   }
 
-  /**
-   * Adds the columns that show which restart let writes resume, and how soon.
-   */
+  /** Adds the columns that show which restart let writes resume, and how soon. */
   private static void addResumption(Columns<Row> c, RunData run) {
     c.show("without intact", row -> ifTried(row, row.servedWithoutRest()))
         .cite("resumed.without-intact", "trials")
@@ -200,9 +193,7 @@ final class DurabilityColumns {
         .flatMap(found -> Stream.ofNullable(found.trial()));
   }
 
-  /**
-   * Adds a column with a statistic, over a row's trials, of the seconds of lost writes.
-   */
+  /** Adds a column with a statistic, over a row's trials, of the seconds of lost writes. */
   private static Column<Row> seconds(
       Columns<Row> c,
       RunData run,
@@ -242,9 +233,7 @@ final class DurabilityColumns {
     };
   }
 
-  /**
-   * The columns of the CSV file with one row per trial.
-   */
+  /** The columns of the CSV file with one row per trial. */
   static Csv<DurabilityFinding> trials() {
     return new Csv<DurabilityFinding>()
         .column("cell", DurabilityFinding::cell)

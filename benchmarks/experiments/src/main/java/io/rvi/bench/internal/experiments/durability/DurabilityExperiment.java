@@ -95,7 +95,8 @@ public final class DurabilityExperiment implements Experiment {
                   : "");
 
   /**
-   * The number of records that all replicas acknowledge first. The same number is then written to the acknowledging set.
+   * The number of records that all replicas acknowledge first. The same number is then written to
+   * the acknowledging set.
    */
   private static final int DURABILITY_RECORDS = 100;
 
@@ -112,9 +113,7 @@ public final class DurabilityExperiment implements Experiment {
     return "power loss; needs root";
   }
 
-  /**
-   * Returns false, because power losses need loop devices on the harness's machine.
-   */
+  /** Returns false, because power losses need loop devices on the harness's machine. */
   @Override
   public boolean runsOnHosts() {
     return false;
@@ -181,7 +180,8 @@ public final class DurabilityExperiment implements Experiment {
   }
 
   /**
-   * Returns the events to run. If power loss cannot be simulated here, a preset skips those events. Events that the user requested explicitly are kept, and fail the preflight check.
+   * Returns the events to run. If power loss cannot be simulated here, a preset skips those events.
+   * Events that the user requested explicitly are kept, and fail the preflight check.
    */
   private static List<DurabilityEvent> events(PlanDraft draft) {
     RunConfig config = draft.config();

@@ -110,7 +110,8 @@ public final class DurabilityReporter implements ExperimentReport {
   }
 
   /**
-   * Adds a note if rvi's ISR stayed offline because of its own policy. A reader would otherwise attribute the outage to ISR in general, and so to Kafka.
+   * Adds a note if rvi's ISR stayed offline because of its own policy. A reader would otherwise
+   * attribute the outage to ISR in general, and so to Kafka.
    */
   @Override
   public List<Block> summary(ReportData data) {
@@ -122,7 +123,8 @@ public final class DurabilityReporter implements ExperimentReport {
   }
 
   /**
-   * Whether an ISR cell stayed offline because every in-sync replica lost acknowledged records. Only the three events below can cause that.
+   * Whether an ISR cell stayed offline because every in-sync replica lost acknowledged records.
+   * Only the three events below can cause that.
    */
   private static boolean stayedOfflineByPolicy(Cell cell, FigureIndex book) {
     Function<String, Double> count =

@@ -55,7 +55,8 @@ public final class DurabilityTables {
   }
 
   /**
-   * Whether a trial violated its guarantee. A log that lost its tail reuses those offsets, so divergence is allowed wherever loss is.
+   * Whether a trial violated its guarantee. A log that lost its tail reuses those offsets, so
+   * divergence is allowed wherever loss is.
    */
   private static boolean isBroken(Promise promise, DurabilityFinding.Trial trial) {
     Set<String> allowed = promise == Promise.KEPT ? Set.of() : Set.of("LOST", "DIVERGED");
@@ -117,9 +118,7 @@ public final class DurabilityTables {
     return count == 0 ? null : (sorted[(count - 1) / 2] + sorted[count / 2]) / 2;
   }
 
-  /**
-   * Describes the write-back, for example {@code kernel write-back within 35 s}.
-   */
+  /** Describes the write-back, for example {@code kernel write-back within 35 s}. */
   public static String writeBackInWords(WriteBack writeBack) {
     String seconds = Figures.plain(writeBack.period().toMillis() / 1e3) + " s";
     return writeBack.simulated()

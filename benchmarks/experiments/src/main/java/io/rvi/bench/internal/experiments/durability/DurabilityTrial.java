@@ -337,7 +337,8 @@ final class DurabilityTrial {
   }
 
   /**
-   * Returns the log end that each victim reports. No append is in flight, so every record up to that end has been acknowledged.
+   * Returns the log end that each victim reports. No append is in flight, so every record up to
+   * that end has been acknowledged.
    */
   private Map<String, Long> reportedLogEnds(List<NodeId> victims) {
     Map<String, Long> ends = new TreeMap<>();
@@ -396,7 +397,8 @@ final class DurabilityTrial {
       throws StartException, TrialException, InterruptedException {
     boolean linearizable =
         cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
-            && event != DurabilityEvent.UNCLEAN_ELECTION; // This event rules out linearizable reads.
+            && event
+                != DurabilityEvent.UNCLEAN_ELECTION; // This event rules out linearizable reads.
     Consistency level = linearizable ? Consistency.LINEARIZABLE : Consistency.COMMITTED;
     String deadline = Recovery.RESUMED.patienceForReading().toMillis() + "ms";
     try (LogClient reader =

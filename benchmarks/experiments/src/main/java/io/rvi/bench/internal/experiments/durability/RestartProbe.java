@@ -21,7 +21,9 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   private static final int APPENDS = 10;
 
   /**
-   * Returns what theory says about a stop once all replicas have restarted. Settings that may lose records permit a stop but do not predict one, because the replicas usually serve the remaining records, however long they take to start.
+   * Returns what theory says about a stop once all replicas have restarted. Settings that may lose
+   * records permit a stop but do not predict one, because the replicas usually serve the remaining
+   * records, however long they take to start.
    */
   static StopTheory withAllBack(DurabilityEvent event, Cell cell) {
     return event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
@@ -30,7 +32,8 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /**
-   * Returns what theory says about a stop after the first restart, while replicas that acknowledged records may still be down.
+   * Returns what theory says about a stop after the first restart, while replicas that acknowledged
+   * records may still be down.
    */
   static StopTheory withFirstBack(DurabilityEvent event, Cell cell) {
     return Scenarios.mixesFailures(event) && needsIntactReplica(event, cell)
@@ -59,7 +62,8 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /**
-   * Returns what theory says about a stop of reads. If appends have already shown a permitted stop, reads need not prove it again.
+   * Returns what theory says about a stop of reads. If appends have already shown a permitted stop,
+   * reads need not prove it again.
    */
   static StopTheory forReads(DurabilityEvent event, Cell cell, boolean haveAppendsStopped) {
     StopTheory theory = withAllBack(event, cell);
@@ -67,7 +71,8 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /**
-   * Sends several appends. Returns the time at which the first was acknowledged, or null if writes have stopped.
+   * Sends several appends. Returns the time at which the first was acknowledged, or null if writes
+   * have stopped.
    */
   @Nullable Long awaitAppends(Supplier<CompletableFuture<?>> append, StopTheory theory)
       throws TrialException, InterruptedException {
@@ -81,7 +86,8 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /**
-   * Waits until a request succeeds or the cluster has provably stopped. Throws instead of returning {@link Recovery#UNDECIDED}.
+   * Waits until a request succeeds or the cluster has provably stopped. Throws instead of returning
+   * {@link Recovery#UNDECIDED}.
    */
   Recovery await(RetriedRequest request, StopTheory theory)
       throws TrialException, InterruptedException {

@@ -39,7 +39,10 @@ public final class WriteBacks {
   private WriteBacks() {}
 
   /**
-   * Whether the outcome depends on write-back. If nothing may be lost, an early power loss is the harder test, because it destroys everything that was not synced. The two events that mix power loss and crashes distinguish the protocols, so without fsync they must hit every design at the same points of the write-back period.
+   * Whether the outcome depends on write-back. If nothing may be lost, an early power loss is the
+   * harder test, because it destroys everything that was not synced. The two events that mix power
+   * loss and crashes distinguish the protocols, so without fsync they must hit every design at the
+   * same points of the write-back period.
    */
   public static boolean matter(Cell cell, DurabilityEvent event) {
     return Scenarios.mixesFailures(event)
@@ -48,7 +51,8 @@ public final class WriteBacks {
   }
 
   /**
-   * Whether one trial is timed relative to write-back. If no loss is allowed, the first trial is not: it always loses power early, which is the harder test.
+   * Whether one trial is timed relative to write-back. If no loss is allowed, the first trial is
+   * not: it always loses power early, which is the harder test.
    */
   static boolean matter(Cell cell, DurabilityEvent event, int trial) {
     return matter(cell, event)
@@ -61,7 +65,8 @@ public final class WriteBacks {
   }
 
   /**
-   * Computes the period from the sysctl files in a directory. Dirty data is written when the flusher first wakes up after the data has expired.
+   * Computes the period from the sysctl files in a directory. Dirty data is written when the
+   * flusher first wakes up after the data has expired.
    */
   static Optional<Duration> ofKernel(Path settings) {
     try {
@@ -81,14 +86,17 @@ public final class WriteBacks {
   }
 
   /**
-   * How long to keep writing after the first period. The trials are spread evenly over a second period, so that on average they behave like a power loss at a random moment, and every design gets the same moments.
+   * How long to keep writing after the first period. The trials are spread evenly over a second
+   * period, so that on average they behave like a power loss at a random moment, and every design
+   * gets the same moments.
    */
   static Duration phase(Duration period, int trial, int trials) {
     return period.multipliedBy(2L * trial + 1).dividedBy(2L * trials);
   }
 
   /**
-   * Returns how long a trial writes before the first write-back. Only later writes can be lost, so the harness need not wait for a full period if it triggers the write-back itself.
+   * Returns how long a trial writes before the first write-back. Only later writes can be lost, so
+   * the harness need not wait for a full period if it triggers the write-back itself.
    */
   static Duration untilFirst(WriteBack writeBack) {
     return writeBack.simulated()
@@ -96,9 +104,7 @@ public final class WriteBacks {
         : writeBack.period();
   }
 
-  /**
-   * Keeps appending until the first write-back, and then for the duration of {@code phase}.
-   */
+  /** Keeps appending until the first write-back, and then for the duration of {@code phase}. */
   static void outlast(
       WriteBack writeBack, Duration phase, Cluster cluster, int recordBytes, StepWork append)
       throws StartException, TrialException, IOException, InterruptedException {
@@ -120,7 +126,8 @@ public final class WriteBacks {
   }
 
   /**
-   * Returns the time between appends. It is lengthened if two periods of appends could otherwise fill the disk.
+   * Returns the time between appends. It is lengthened if two periods of appends could otherwise
+   * fill the disk.
    */
   static Duration appendInterval(Duration period, int recordBytes) {
     Duration fitting = period.multipliedBy(2L * recordBytes).dividedBy(BYTES_MAX);

@@ -11,9 +11,7 @@ import io.rvi.bench.stats.Mark;
 
 /** Judges the histories that were recorded under a fault schedule. */
 public final class FaultsAnalysis implements ExperimentAnalysis {
-  /**
-   * The experiment's name in the configuration key {@code experiment}.
-   */
+  /** The experiment's name in the configuration key {@code experiment}. */
   public static final String NAME = "faults";
 
   @Override

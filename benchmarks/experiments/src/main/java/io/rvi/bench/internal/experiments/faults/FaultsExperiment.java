@@ -50,9 +50,7 @@ public final class FaultsExperiment implements Experiment {
     return "a fault schedule";
   }
 
-  /**
-   * Returns false, because disk faults need loop devices on the harness's machine.
-   */
+  /** Returns false, because disk faults need loop devices on the harness's machine. */
   @Override
   public boolean runsOnHosts() {
     return false;

@@ -21,7 +21,8 @@ public final class FaultsKey {
   private FaultsKey() {}
 
   /**
-   * Parses the schedule, which is not yet seeded. If the text is invalid, reports the problem and returns an empty schedule.
+   * Parses the schedule, which is not yet seeded. If the text is invalid, reports the problem and
+   * returns an empty schedule.
    */
   public static FaultSchedule read(String text, Origin origin, Problems problems) {
     String key = FaultsExperiment.FAULTS.key();
@@ -42,9 +43,7 @@ public final class FaultsKey {
     return new FaultSchedule(List.of(), 0);
   }
 
-  /**
-   * Converts a YAML node to lists, maps and strings, with keys and names in lower case.
-   */
+  /** Converts a YAML node to lists, maps and strings, with keys and names in lower case. */
   private static @Nullable Object plain(YamlNode node, String key) {
     if (node instanceof YamlNode.Sequence sequence) {
       List<@Nullable Object> items = new ArrayList<>();

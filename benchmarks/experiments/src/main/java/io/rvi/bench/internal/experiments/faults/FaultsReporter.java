@@ -31,7 +31,8 @@ public final class FaultsReporter implements ExperimentReport {
   public record Judged(List<FaultFinding> trials) {}
 
   /**
-   * A table row for one fault. A trial without faults gets one row with a null event, to show its verdict.
+   * A table row for one fault. A trial without faults gets one row with a null event, to show its
+   * verdict.
    */
   private record Row(FaultFinding finding, FaultOutcome.@Nullable Event event) {}
 
@@ -70,9 +71,7 @@ public final class FaultsReporter implements ExperimentReport {
     return columns().csvText(findings.stream().flatMap(one -> rows(one).stream()).toList());
   }
 
-  /**
-   * Returns the table of the trials, or an empty list if there are no trials.
-   */
+  /** Returns the table of the trials, or an empty list if there are no trials. */
   public static List<Section> sections(List<FaultFinding> findings) {
     List<Row> rows = new ArrayList<>();
     List<String> notes = new ArrayList<>();

@@ -14,7 +14,8 @@ import tools.jackson.databind.JsonNode;
  * One benchmark with one value for each of its parameters.
  *
  * @param benchmark JMH's name: package, class and method
- * @param params the parameter values, which include a {@link #LOCATIONS location} only if the command varies it
+ * @param params the parameter values, which include a {@link #LOCATIONS location} only if the
+ *     command varies it
  * @param cells the measured cells; exactly one unless the combination {@link #isPaired}
  * @param forks the number of fresh clusters that each cell is measured on
  */
@@ -26,9 +27,7 @@ public record Combination(
 
   public static final String REPLICA_COUNTS = "replicaCounts";
 
-  /**
-   * The parameter for the flush class. A paired benchmark also accepts a list of classes.
-   */
+  /** The parameter for the flush class. A paired benchmark also accepts a list of classes. */
   public static final String FLUSH = "flush";
 
   /** Parameters that say where files are, and not what is measured. */
@@ -44,9 +43,7 @@ public record Combination(
     return name(benchmark);
   }
 
-  /**
-   * Extracts the simple class name from JMH's name of a benchmark.
-   */
+  /** Extracts the simple class name from JMH's name of a benchmark. */
   public static String name(String benchmark) {
     return benchmark.replaceFirst(".*\\.(\\w+)\\.\\w+$", "$1");
   }

@@ -15,7 +15,8 @@ import java.util.stream.DoubleStream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Extracts each fork's latency. Comparisons resample these values in the same way as a run's repetitions.
+ * Extracts each fork's latency. Comparisons resample these values in the same way as a run's
+ * repetitions.
  */
 public final class ForkTimes {
   private ForkTimes() {}
@@ -40,7 +41,8 @@ public final class ForkTimes {
   }
 
   /**
-   * Returns a score's value in each fork. A sampling benchmark's p99 is pooled over the forks, so it has only one value and, like a pooled p99 in a run, gets no verdict.
+   * Returns a score's value in each fork. A sampling benchmark's p99 is pooled over the forks, so
+   * it has only one value and, like a pooled p99 in a run, gets no verdict.
    */
   private static DoubleStream forks(Score score) {
     JsonNode histograms = score.entry().json().at("/primaryMetric/rawDataHistogram");
@@ -52,7 +54,8 @@ public final class ForkTimes {
   }
 
   /**
-   * Returns the median of a sampling fork. Each of its iterations is a list of (value, count) pairs.
+   * Returns the median of a sampling fork. Each of its iterations is a list of (value, count)
+   * pairs.
    */
   private static double median(JsonNode fork) {
     List<JsonNode> pairs =

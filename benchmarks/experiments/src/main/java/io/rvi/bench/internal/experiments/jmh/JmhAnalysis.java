@@ -24,7 +24,8 @@ import java.util.Set;
 /** Judges the scores of JMH benchmarks. */
 public final class JmhAnalysis implements ExperimentAnalysis {
   /**
-   * The experiment's name. It cannot be {@code jmh}, which is already a command and a configuration key.
+   * The experiment's name. It cannot be {@code jmh}, which is already a command and a configuration
+   * key.
    */
   public static final String NAME = "jmh-results";
 
@@ -141,7 +142,8 @@ public final class JmhAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Returns the verdict for one cell. {@code title} is the display name of the benchmark and its variant, and {@code part} is their name in ids.
+   * Returns the verdict for one cell. {@code title} is the display name of the benchmark and its
+   * variant, and {@code part} is their name in ids.
    */
   private static CellVerdict of(RunVerdict verdict, Cell cell, String title, String part) {
     return verdict.cell(NAME, cell.name(), cell.name() + " under " + title).part(part);

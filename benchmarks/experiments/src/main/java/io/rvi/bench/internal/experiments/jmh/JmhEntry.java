@@ -20,18 +20,18 @@ import tools.jackson.databind.JsonNode;
 /**
  * One entry of JMH's JSON: the result of a combination in one mode.
  *
- * @param variant the suffix of the entry's ids, which distinguishes it from the benchmark's other entries for the same cell; may be empty
+ * @param variant the suffix of the entry's ids, which distinguishes it from the benchmark's other
+ *     entries for the same cell; may be empty
  */
 record JmhEntry(Combination combination, JsonNode json, String variant) {
 
   /**
-   * The fewest forks for a confidence interval. With two forks, Student's interval is too wide to be useful.
+   * The fewest forks for a confidence interval. With two forks, Student's interval is too wide to
+   * be useful.
    */
   static final int FORKS_FOR_INTERVAL = 3;
 
-  /**
-   * Returns a name that identifies this entry among a bundle's entries for one cell.
-   */
+  /** Returns a name that identifies this entry among a bundle's entries for one cell. */
   String name() {
     return combination.name() + variant;
   }
@@ -43,7 +43,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
   }
 
   /**
-   * Returns the number of forks that completed all iterations. With {@code -foe false}, JMH also keeps the earlier iterations of a fork that failed.
+   * Returns the number of forks that completed all iterations. With {@code -foe false}, JMH also
+   * keeps the earlier iterations of a fork that failed.
    */
   int completeForks() {
     JsonNode primary = json.path("primaryMetric");
@@ -57,7 +58,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
   }
 
   /**
-   * Describes the iterations, for example {@code measured in 5 iterations of 2 s}. Returns an empty string if they have no fixed length.
+   * Describes the iterations, for example {@code measured in 5 iterations of 2 s}. Returns an empty
+   * string if they have no fixed length.
    */
   String iterations() {
     if (json.path("mode").asString("").equals("ss")) {
@@ -245,7 +247,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
   }
 
   /**
-   * Returns the mean over the forks. Its interval uses only the spread across forks, because the iterations of one fork share a cluster.
+   * Returns the mean over the forks. Its interval uses only the spread across forks, because the
+   * iterations of one fork share a cluster.
    */
   private static Figure mean(List<List<Double>> values, String unit, int sample) {
     double[] forks =

@@ -7,7 +7,8 @@ import io.rvi.spi.Setting;
 import java.util.List;
 
 /**
- * Judges and reports the bundles of {@code rvi jmh}. JMH runs the trials, so this experiment plans none.
+ * Judges and reports the bundles of {@code rvi jmh}. JMH runs the trials, so this experiment plans
+ * none.
  */
 public final class JmhExperiment implements Experiment {
 

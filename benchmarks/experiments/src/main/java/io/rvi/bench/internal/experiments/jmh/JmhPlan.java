@@ -27,9 +27,7 @@ public record JmhPlan(
   /** The name of this record's file in {@code config/}, and of JMH's results in {@code raw/}. */
   public static final String FILE = "jmh.json";
 
-  /**
-   * Copies the lists, and rejects a format version that this release does not know.
-   */
+  /** Copies the lists, and rejects a format version that this release does not know. */
   public JmhPlan {
     if (version < 1 || version > VERSION) {
       throw new IllegalArgumentException(
@@ -42,7 +40,8 @@ public record JmhPlan(
   }
 
   /**
-   * Returns the settings that apply to every combination, although no benchmark declares them as parameters.
+   * Returns the settings that apply to every combination, although no benchmark declares them as
+   * parameters.
    */
   Map<String, String> sharedParameters() {
     return fsyncDelay.isEmpty() ? Map.of() : Map.of("fsyncDelay", fsyncDelay);
@@ -65,14 +64,16 @@ public record JmhPlan(
   }
 
   /**
-   * Whether forks that are too short for their own p99 get a pooled p99, as they do from version 4 on.
+   * Whether forks that are too short for their own p99 get a pooled p99, as they do from version 4
+   * on.
    */
   boolean poolsTails() {
     return version > 3;
   }
 
   /**
-   * Whether each trial stores its findings, and JMH's results include every value derived from them. This holds from version 3 on.
+   * Whether each trial stores its findings, and JMH's results include every value derived from
+   * them. This holds from version 3 on.
    */
   boolean storesFindings() {
     return version > 2;

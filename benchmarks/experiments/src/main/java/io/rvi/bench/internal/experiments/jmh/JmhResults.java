@@ -37,14 +37,16 @@ public final class JmhResults {
           Combination.REPLICA_COUNTS);
 
   /**
-   * The parameters that change what a figure means. Ids include them even if the command gives only one value.
+   * The parameters that change what a figure means. Ids include them even if the command gives only
+   * one value.
    */
   private static final Set<String> ALWAYS_IN_IDS = Set.of("consistency", "event", "operation");
 
   private static final String SETTINGS = "settings";
 
   /**
-   * The length limit for a variant. It leaves room for the benchmark and figure names within a metric's 100 characters.
+   * The length limit for a variant. It leaves room for the benchmark and figure names within a
+   * metric's 100 characters.
    */
   private static final int VARIANT_LENGTH_MAX = 50;
 
@@ -64,7 +66,8 @@ public final class JmhResults {
   }
 
   /**
-   * Returns the results from which figures are derived. They are empty for a run that JMH did not drive.
+   * Returns the results from which figures are derived. They are empty for a run that JMH did not
+   * drive.
    */
   static JmhResults of(RunData run) {
     JmhPlan asked = JmhPlan.of(run);
@@ -105,7 +108,8 @@ public final class JmhResults {
   }
 
   /**
-   * Describes a combination's {@link #variant} with every value written out. The result may be empty.
+   * Describes a combination's {@link #variant} with every value written out. The result may be
+   * empty.
    */
   String variantInWords(Combination combination) {
     return combination.params().entrySet().stream()
@@ -216,7 +220,8 @@ public final class JmhResults {
   }
 
   /**
-   * Returns notes on what the table cannot show: the parameters behind its rows, and why a value is missing.
+   * Returns notes on what the table cannot show: the parameters behind its rows, and why a value is
+   * missing.
    */
   List<Block> notes(List<String> changed, List<Score> pooled) {
     Set<String> notes = new LinkedHashSet<>();

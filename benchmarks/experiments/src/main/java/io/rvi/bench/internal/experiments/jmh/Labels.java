@@ -9,7 +9,8 @@ import java.util.Locale;
 public final class Labels {
 
   /**
-   * This label and the next three name counts that are above 0 only if something went wrong in a trial.
+   * This label and the next three name counts that are above 0 only if something went wrong in a
+   * trial.
    */
   public static final String VIOLATIONS = "violations";
 
@@ -20,7 +21,8 @@ public final class Labels {
   private Labels() {}
 
   /**
-   * Returns the label of a figure for one cell of a paired benchmark, such as {@code isr.n3.p50}, or {@code isr.n3.group.p50} if the cells differ in their flush class.
+   * Returns the label of a figure for one cell of a paired benchmark, such as {@code isr.n3.p50},
+   * or {@code isr.n3.group.p50} if the cells differ in their flush class.
    */
   public static String of(Cell cell, List<Cell> all, String figure) {
     boolean hasOneClass = all.stream().allMatch(other -> other.flush() == cell.flush());
@@ -33,7 +35,8 @@ public final class Labels {
   }
 
   /**
-   * Returns the name of the ratio of a cell's median to another backend's median. Runs use the same name.
+   * Returns the name of the ratio of a cell's median to another backend's median. Runs use the same
+   * name.
    */
   public static String against(Cell cell, Cell other) {
     return "p50.against-"
@@ -62,16 +65,12 @@ public final class Labels {
     return cell.flush().name().toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * Returns the label of a mark on one figure.
-   */
+  /** Returns the label of a mark on one figure. */
   public static String mark(String figure, Mark mark) {
     return "mark." + figure + "." + word(mark);
   }
 
-  /**
-   * Returns the label of a mark that applies to every figure.
-   */
+  /** Returns the label of a mark that applies to every figure. */
   static String mark(Mark mark) {
     return "mark." + word(mark);
   }

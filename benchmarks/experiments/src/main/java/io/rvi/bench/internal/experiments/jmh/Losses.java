@@ -3,7 +3,8 @@ package io.rvi.bench.internal.experiments.jmh;
 import java.util.List;
 
 /**
- * Lists the cells in which forks lost acknowledged records. JMH's results cannot always show a loss, because they omit warm-ups and the iteration that failed.
+ * Lists the cells in which forks lost acknowledged records. JMH's results cannot always show a
+ * loss, because they omit warm-ups and the iteration that failed.
  *
  * @param cells the affected cells, named by {@link #name}
  */
@@ -16,9 +17,7 @@ public record Losses(int version, List<String> cells) {
 
   static final Losses NONE = new Losses(VERSION, List.of());
 
-  /**
-   * Copies the list, and rejects a format version that this release does not know.
-   */
+  /** Copies the list, and rejects a format version that this release does not know. */
   public Losses {
     if (version != VERSION) {
       throw new IllegalArgumentException(

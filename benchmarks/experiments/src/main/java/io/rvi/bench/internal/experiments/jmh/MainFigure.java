@@ -16,14 +16,13 @@ record MainFigure(String name, Kind kind, String meaning) {
   enum Kind {
     LATENCY,
     /**
-     * A tail percentile. A few slow operations decide its value, so its warning marks do not degrade a bundle.
+     * A tail percentile. A few slow operations decide its value, so its warning marks do not
+     * degrade a bundle.
      */
     TAIL,
     RATE,
     OUTAGE,
-    /**
-     * A count of tolerated failures, which is valid only if every trial reached it.
-     */
+    /** A count of tolerated failures, which is valid only if every trial reached it. */
     TOLERANCE,
     TOTAL;
 
@@ -53,9 +52,7 @@ record MainFigure(String name, Kind kind, String meaning) {
   static final MainFigure DISK_LOSSES_IN_SYNC =
       of("permanentLossFull", Kind.TOLERANCE, "Disk losses survived by a record on all replicas");
 
-  /**
-   * The main figures that single-shot benchmarks report as JMH secondary results.
-   */
+  /** The main figures that single-shot benchmarks report as JMH secondary results. */
   static final List<MainFigure> SECONDARY =
       List.of(
           P50,

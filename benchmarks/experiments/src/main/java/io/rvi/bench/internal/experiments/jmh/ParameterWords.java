@@ -6,12 +6,11 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Describes a benchmark's parameters in words, for citations. It omits the parameters that the figure's cell already states.
+ * Describes a benchmark's parameters in words, for citations. It omits the parameters that the
+ * figure's cell already states.
  */
 final class ParameterWords {
-  /**
-   * The parameters that define what was measured. They are stated even at their defaults.
-   */
+  /** The parameters that define what was measured. They are stated even at their defaults. */
   private static final Set<String> ALWAYS =
       Set.of("seconds", "depth", "event", "consistency", "readBytes");
 

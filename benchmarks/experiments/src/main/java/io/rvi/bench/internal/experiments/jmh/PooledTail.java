@@ -22,7 +22,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A p99 computed from the appends of all forks of a paired benchmark. As in an ordinary run, it is reported when a single repetition has too few appends for a p99. JMH's results cannot contain it, because a fork does not see the other forks.
+ * A p99 computed from the appends of all forks of a paired benchmark. As in an ordinary run, it is
+ * reported when a single repetition has too few appends for a p99. JMH's results cannot contain it,
+ * because a fork does not see the other forks.
  *
  * @param operations the number of appends from which the p99 is computed
  */
@@ -33,9 +35,7 @@ record PooledTail(Score score, long operations) {
 
   private record All(List<PooledTail> tails) {}
 
-  /**
-   * Returns the pooled p99 figures of a bundle's backends and baselines.
-   */
+  /** Returns the pooled p99 figures of a bundle's backends and baselines. */
   static List<PooledTail> of(RunData run) {
     // Get the entries first: calls to run.derived share one map, so they must not be nested.
     List<JmhEntry> entries =
@@ -61,7 +61,9 @@ record PooledTail(Score score, long operations) {
   }
 
   /**
-   * Returns the plan and findings of each fork, or an empty list unless each fork stored exactly one trial. Otherwise the stored trials would include warm-ups or failures, or would not be independent.
+   * Returns the plan and findings of each fork, or an empty list unless each fork stored exactly
+   * one trial. Otherwise the stored trials would include warm-ups or failures, or would not be
+   * independent.
    */
   private static List<Fork> forks(RunData run, JmhEntry entry) {
     Combination combination = entry.combination();

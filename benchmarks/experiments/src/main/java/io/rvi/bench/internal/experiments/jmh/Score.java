@@ -25,21 +25,18 @@ record Score(
     List<List<Double>> values,
     String method) {
 
-  /**
-   * The first segment of each score's figure id.
-   */
+  /** The first segment of each score's figure id. */
   static final String JMH = "jmh";
 
-  /**
-   * Returns the figure with its id, such as {@code jmh/isr-n3-none-1024/AppendLatency.p50}.
-   */
+  /** Returns the figure with its id, such as {@code jmh/isr-n3-none-1024/AppendLatency.p50}. */
   CitedFigure cited() {
     String metric = entry.combination().name() + "." + main.name() + entry.variant();
     return Figures.cite(JMH + "/" + cell.name() + "/" + metric, figure);
   }
 
   /**
-   * Returns the reasons why this score must not be cited. The rules are the same that {@code Caveats} applies to a bundle.
+   * Returns the reasons why this score must not be cited. The rules are the same that {@code
+   * Caveats} applies to a bundle.
    */
   Set<Uncitable> against(boolean isInvalid, boolean isCold) {
     Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);

@@ -12,7 +12,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes JMH's JSON format with one entry for each main figure, for tools that read only primary scores. Such tools identify a series by its benchmark name and parameters, so neither may depend on where the command ran.
+ * Writes JMH's JSON format with one entry for each main figure, for tools that read only primary
+ * scores. Such tools identify a series by its benchmark name and parameters, so neither may depend
+ * on where the command ran.
  */
 final class ScoresFile {
 
@@ -21,9 +23,7 @@ final class ScoresFile {
   /** The parameter that tells apart two modes of one benchmark, which can give the same figure. */
   static final String MODE = "jmhMode";
 
-  /**
-   * The value that JMH writes when a score has no confidence interval.
-   */
+  /** The value that JMH writes when a score has no confidence interval. */
   private static final String NONE = "NaN";
 
   private static final List<String> PERCENTILES =
@@ -64,7 +64,8 @@ final class ScoresFile {
   }
 
   /**
-   * Returns the benchmark's name with the figure's name appended to the class name. The visualizer draws all methods of a class on one axis, even if their units differ.
+   * Returns the benchmark's name with the figure's name appended to the class name. The visualizer
+   * draws all methods of a class on one axis, even if their units differ.
    */
   private static String name(Score score) {
     String benchmark = score.entry().combination().benchmark();

@@ -53,7 +53,8 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
   }
 
   /**
-   * Checks a trial as if it were a run with one repetition, and returns the results derived from it.
+   * Checks a trial as if it were a run with one repetition, and returns the results derived from
+   * it.
    */
   private Map<String, TrialScores.Value> derive(String directory) throws IOException {
     boolean isPaired = entry.combination().isPaired();
@@ -83,7 +84,8 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
   }
 
   /**
-   * Recomputes a trial's results from its histories. An unreadable history is tolerated if a fork failed, because a failed trial may leave an unfinished history and reports no result to JMH.
+   * Recomputes a trial's results from its histories. An unreadable history is tolerated if a fork
+   * failed, because a failed trial may leave an unfinished history and reports no result to JMH.
    */
   private Map<String, TrialScores.Value> recount(String directory) throws IOException {
     try {
@@ -97,7 +99,8 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
   }
 
   /**
-   * Returns whether JMH's values for a label match those of the trials, in order. Warm-ups and failed trials store samples too, so JMH may have fewer values if there were such trials.
+   * Returns whether JMH's values for a label match those of the trials, in order. Warm-ups and
+   * failed trials store samples too, so JMH may have fewer values if there were such trials.
    */
   private boolean follows(String label, List<Map<String, TrialScores.Value>> trials) {
     Deque<Double> reported = new ArrayDeque<>(entry.reported(label));

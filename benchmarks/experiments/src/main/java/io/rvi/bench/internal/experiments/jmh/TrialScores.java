@@ -40,7 +40,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes JMH secondary results from a trial's plan and findings. A fork reports these results to JMH, and {@code verify} recomputes them.
+ * Computes JMH secondary results from a trial's plan and findings. A fork reports these results to
+ * JMH, and {@code verify} recomputes them.
  */
 public final class TrialScores {
   /** The files that a trial stores beside its samples. */
@@ -52,9 +53,7 @@ public final class TrialScores {
 
   private final Map<String, Value> values = new LinkedHashMap<>();
 
-  /**
-   * A result and its unit. The number is null if the trial produced no value.
-   */
+  /** A result and its unit. The number is null if the trial produced no value. */
   public record Value(@Nullable Double number, String unit) {}
 
   private TrialScores() {}
@@ -119,7 +118,8 @@ public final class TrialScores {
   }
 
   /**
-   * Derives results from the histories alone, for a trial that stored no findings. Histories lack the times of the kills, so the results include neither the crashes survived nor the stalls.
+   * Derives results from the histories alone, for a trial that stored no findings. Histories lack
+   * the times of the kills, so the results include neither the crashes survived nor the stalls.
    */
   static Map<String, Value> ofHistories(RunData run, String directory) throws IOException {
     TrialScores scores = new TrialScores();

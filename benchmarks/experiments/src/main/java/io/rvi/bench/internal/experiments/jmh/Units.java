@@ -31,7 +31,9 @@ final class Units {
   private Units() {}
 
   /**
-   * Returns a copy of JMH's results in fixed units: microseconds for the times that JMH measured, and operations per second for its rates. Figures that a trial reports itself do not depend on {@code -tu}.
+   * Returns a copy of JMH's results in fixed units: microseconds for the times that JMH measured,
+   * and operations per second for its rates. Figures that a trial reports itself do not depend on
+   * {@code -tu}.
    */
   static JsonNode fixed(JsonNode results) {
     JsonNode copy = results.deepCopy();

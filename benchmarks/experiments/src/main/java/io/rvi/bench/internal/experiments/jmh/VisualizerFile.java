@@ -8,7 +8,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The entries of {@link ScoresFile}, adapted to the JMH visualizer. The visualizer rounds a chart to whole numbers once a score exceeds 5, and labels each bar with the values of all parameters.
+ * The entries of {@link ScoresFile}, adapted to the JMH visualizer. The visualizer rounds a chart
+ * to whole numbers once a score exceeds 5, and labels each bar with the values of all parameters.
  */
 final class VisualizerFile {
 
@@ -41,7 +42,8 @@ final class VisualizerFile {
   }
 
   /**
-   * Returns the parameters that label a score's bar. All bars of a chart must have the same parameter names, so a parameter that varies is included even where it has its default value.
+   * Returns the parameters that label a score's bar. All bars of a chart must have the same
+   * parameter names, so a parameter that varies is included even where it has its default value.
    */
   private static ObjectNode params(JmhResults results, Score score, List<String> changed) {
     // If these are the only two parameters, the visualizer groups the bars by replica count and

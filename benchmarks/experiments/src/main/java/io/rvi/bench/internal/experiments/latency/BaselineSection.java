@@ -88,7 +88,8 @@ final class BaselineSection {
   }
 
   /**
-   * Returns the p99 of a cell's baseline, or empty if there is too little data. Like a backend's p99, it is pooled over the repetitions unless each one has enough appends for a p99.
+   * Returns the p99 of a cell's baseline, or empty if there is too little data. Like a backend's
+   * p99, it is pooled over the repetitions unless each one has enough appends for a p99.
    */
   private static Optional<DescribedFigure> tail(RunData run, Cell cell) {
     List<FloorFinding> runs = BaselineSpecs.measured(cell, run.plan().shape(), run.findings());

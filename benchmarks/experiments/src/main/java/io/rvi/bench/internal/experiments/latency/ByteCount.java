@@ -61,7 +61,8 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
   }
 
   /**
-   * Returns this count plus the growth between two snapshots, or this count unchanged if either snapshot is null.
+   * Returns this count plus the growth between two snapshots, or this count unchanged if either
+   * snapshot is null.
    */
   ByteCount plusGrowth(@Nullable ByteCount before, @Nullable ByteCount after) {
     if (before == null || after == null) {
@@ -76,7 +77,8 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
   }
 
   /**
-   * Converts this count to a finding. Returns null if no record was appended or no bytes were stored.
+   * Converts this count to a finding. Returns null if no record was appended or no bytes were
+   * stored.
    */
   @Nullable LoadBytes asLoadBytes(int recordBytes) {
     return records <= 0 || storedBytes <= 0

@@ -16,16 +16,19 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The topic of one cell. It takes turns under load with the other cells' topics, and counts the bytes that its own turns add.
+ * The topic of one cell. It takes turns under load with the other cells' topics, and counts the
+ * bytes that its own turns add.
  */
 final class CellTopic {
   /**
-   * The number of slices per topic in which bytes are counted. It is small because counting lists every file.
+   * The number of slices per topic in which bytes are counted. It is small because counting lists
+   * every file.
    */
   private static final int COUNTED_SLICES = 3;
 
   /**
-   * Dirty pages are written back once they exceed this size. A smaller amount does not make the kernel throttle a later slice.
+   * Dirty pages are written back once they exceed this size. A smaller amount does not make the
+   * kernel throttle a later slice.
    */
   private static final long UNWRITTEN_BYTES_MAX = 1 << 20;
 
@@ -37,9 +40,7 @@ final class CellTopic {
   private ByteCount bytes = ByteCount.ZERO;
   private int slices;
 
-  /**
-   * The number of appends that had been sent at the last write-back.
-   */
+  /** The number of appends that had been sent at the last write-back. */
   private long written;
 
   CellTopic(

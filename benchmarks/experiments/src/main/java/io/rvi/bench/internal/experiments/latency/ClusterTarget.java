@@ -61,13 +61,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of fresh JVMs that runs one cluster for each flush class and one topic for each cell. The cells differ only in flush class and replica count. One JVM leads all topics, so that the JVMs keep their roles and one warm-up serves every topic.
+ * A set of fresh JVMs that runs one cluster for each flush class and one topic for each cell. The
+ * cells differ only in flush class and replica count. One JVM leads all topics, so that the JVMs
+ * keep their roles and one warm-up serves every topic.
  */
 final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
-  /**
-   * The length of a warm-up burst, which is enough to refill a full pipeline several times.
-   */
+  /** The length of a warm-up burst, which is enough to refill a full pipeline several times. */
   private static final Duration PRIMING_BURST = Duration.ofMillis(100);
 
   private final TrialContext context;
@@ -88,9 +88,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
   private record Load(Cell cell, LoadLevel level) {}
 
-  /**
-   * Creates a target. The cell with the most replicas must come first in {@code cells}.
-   */
+  /** Creates a target. The cell with the most replicas must come first in {@code cells}. */
   ClusterTarget(TrialContext context, Plan plan, List<Cell> cells, int fork) {
     this.context = context;
     this.plan = plan;
@@ -101,7 +99,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Adapts the cluster spec of the cell with the most replicas to the topology and wiring that the plan's loads need.
+   * Adapts the cluster spec of the cell with the most replicas to the topology and wiring that the
+   * plan's loads need.
    */
   static ClusterSpec spec(Plan plan, Cell widest, ClusterSpec own) {
     return (Pairing.isInOneJvm(plan) ? own.embedded() : own)
@@ -109,7 +108,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Returns the memory that the cells need. Their flush classes share the node JVMs, but each class has its own services or embedded nodes.
+   * Returns the memory that the cells need. Their flush classes share the node JVMs, but each class
+   * has its own services or embedded nodes.
    */
   static MemoryBudget.Need need(ClusterSpec spec, List<Cell> cells) {
     MemoryBudget.Need one = MemoryBudget.Need.of(spec, cells.get(0));
@@ -190,7 +190,10 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Returns the loads that priming mixes in, so that the JIT's profiles cover them. Code that was compiled without bursts is discarded at the first burst, and recompiled while the bursts fill the CPUs. Third-party products normally get no bursts here, because some keep their log in the heap.
+   * Returns the loads that priming mixes in, so that the JIT's profiles cover them. Code that was
+   * compiled without bursts is discarded at the first burst, and recompiled while the bursts fill
+   * the CPUs. Third-party products normally get no bursts here, because some keep their log in the
+   * heap.
    */
   private WarmUpLoad shapes(List<LoadTrial> primed) {
     WarmUpLoad paced = WarmUpLoad.inTurn(LoadLevel.of(plan).stream().map(this::paced).toList());
@@ -258,21 +261,21 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Whether the nodes are embedded. They then all run in one JVM, so the flush classes need not have the same size or leader.
+   * Whether the nodes are embedded. They then all run in one JVM, so the flush classes need not
+   * have the same size or leader.
    */
   private boolean isEmbedded() {
     return spec.topology() == Topology.EMBEDDED;
   }
 
-  /**
-   * Returns this target's cell with the most replicas.
-   */
+  /** Returns this target's cell with the most replicas. */
   Cell widest() {
     return cells.get(0);
   }
 
   /**
-   * Returns a warm topic for a cell. A cell that has already been under load reuses its topic and clients, because new ones would deoptimize the compiled code.
+   * Returns a warm topic for a cell. A cell that has already been under load reuses its topic and
+   * clients, because new ones would deoptimize the compiled code.
    */
   @Override
   public FollowUp.WarmTopic topic(Cell cell)
@@ -325,7 +328,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Returns the warm-up curve to put in the findings. If several cells share the curve, it is stored once, with the cell that has the most replicas, and only its stages are returned.
+   * Returns the warm-up curve to put in the findings. If several cells share the curve, it is
+   * stored once, with the cell that has the most replicas, and only its stages are returned.
    */
   private WarmUpCurve store(WarmUpCurve curve, String file) throws IOException {
     if (topics.size() == 1) {
@@ -401,7 +405,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Wraps a load so that each window's data is written back to disk, as in measured bursts. Otherwise the kernel writes half a minute of data at once, and during that stall the nodes take rare branches that deoptimize their code.
+   * Wraps a load so that each window's data is written back to disk, as in measured bursts.
+   * Otherwise the kernel writes half a minute of data at once, and during that stall the nodes take
+   * rare branches that deoptimize their code.
    */
   private WarmUpLoad writtenBack(WarmUpLoad load) {
     return new WarmUpLoad(
@@ -465,7 +471,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Records the finding of each cell. The cells share their JVMs, so a failure applies to all of them.
+   * Records the finding of each cell. The cells share their JVMs, so a failure applies to all of
+   * them.
    */
   @Override
   public void record(FindingsLog found, @Nullable String failure) {
@@ -477,7 +484,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Returns a load's finding, or null if there is none to keep. After a failure, only a finding that shows lost records is kept, because the failure must not hide a violated guarantee.
+   * Returns a load's finding, or null if there is none to keep. After a failure, only a finding
+   * that shows lost records is kept, because the failure must not hide a violated guarantee.
    */
   private @Nullable LoadFinding kept(Load which, @Nullable String failure) {
     LoadFinding load = loads.get(which);

@@ -18,7 +18,8 @@ public final class ForkLatencies {
   private ForkLatencies() {}
 
   /**
-   * Returns each figure's value in every repetition, in nanoseconds. A figure is left out if it has too few repetitions for an interval, or if any repetition has no exact value.
+   * Returns each figure's value in every repetition, in nanoseconds. A figure is left out if it has
+   * too few repetitions for an interval, or if any repetition has no exact value.
    */
   public static Map<FigureId, double[]> of(Plan plan, Findings findings) {
     LoadFigures rules = new LoadFigures(plan);

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports how much fsync adds to the median latency, both in milliseconds and as a factor. A factor alone would make the same disk look more costly on a faster backend.
+ * Reports how much fsync adds to the median latency, both in milliseconds and as a factor. A factor
+ * alone would make the same disk look more costly on a faster backend.
  */
 final class FsyncCosts {
   private static final String MEANING =
@@ -64,7 +65,8 @@ final class FsyncCosts {
   }
 
   /**
-   * Adds the cost for two cells that differ only in fsync, if any repetition measured them as a pair.
+   * Adds the cost for two cells that differ only in fsync, if any repetition measured them as a
+   * pair.
    */
   void add(LoadLevel level, DecisionTable.Row with, DecisionTable.Row without, List<Mark> marks) {
     List<Series> over = Pairing.medians(run.findings(), with.cell(), level);
@@ -90,9 +92,7 @@ final class FsyncCosts {
         .toList();
   }
 
-  /**
-   * Returns the report section, or an empty list if no cells were paired.
-   */
+  /** Returns the report section, or an empty list if no cells were paired. */
   List<Section> sections() {
     Columns<Cost> c = new Columns<>();
     c.show("cell", cost -> cost.with().cell());

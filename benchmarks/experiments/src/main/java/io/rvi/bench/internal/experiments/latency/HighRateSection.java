@@ -43,9 +43,7 @@ final class HighRateSection {
             .toList();
   }
 
-  /**
-   * Returns the table's figures. {@link PercentileFigures} provides the other percentiles.
-   */
+  /** Returns the table's figures. {@link PercentileFigures} provides the other percentiles. */
   List<DescribedFigure> figures() {
     return columns()
         .described(rows, row -> LatencyReporter.loads(row.cell(), row.loads().size(), LEVEL));
@@ -90,9 +88,7 @@ final class HighRateSection {
                     .map(ranNs -> ranNs / seen.measuredNs()));
   }
 
-  /**
-   * Returns the report section, or an empty list if no load ran at the high rate.
-   */
+  /** Returns the report section, or an empty list if no load ran at the high rate. */
   List<Section> sections() {
     if (rows.isEmpty()) {
       return List.of();
@@ -109,7 +105,8 @@ final class HighRateSection {
   }
 
   /**
-   * Adds the column of the tail percentile. Returns a note on the method if that percentile is pooled over the repetitions.
+   * Adds the column of the tail percentile. Returns a note on the method if that percentile is
+   * pooled over the repetitions.
    */
   private Optional<String> addTail(Columns<Row> c) {
     Map<String, PercentileFigures.Value> tails = new HashMap<>();

@@ -24,25 +24,17 @@ import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Judges the latency loads of the cells in the grid.
- */
+/** Judges the latency loads of the cells in the grid. */
 public final class LatencyAnalysis implements ExperimentAnalysis {
-  /**
-   * The experiment's name in the {@code experiment} setting.
-   */
+  /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "latency";
 
-  /**
-   * Returns the base name, without extension, of the files that hold a load level's operations.
-   */
+  /** Returns the base name, without extension, of the files that hold a load level's operations. */
   public static String file(LoadLevel level) {
     return level == LoadLevel.BASE ? NAME : NAME + "." + LatencyReporter.HIGH_RATE;
   }
 
-  /**
-   * Returns the file name prefix of a load level's pause logs.
-   */
+  /** Returns the file name prefix of a load level's pause logs. */
   public static String pauseLogs(LoadLevel level) {
     return level == LoadLevel.BASE ? "" : file(level) + ".";
   }
@@ -85,7 +77,9 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Judges a cell's loads at the high rate. Warning marks on the median degrade the bundle, as at the base rate. The exception is a design that uses up the CPUs by itself: at this rate that is a valid result, so only its figures are marked.
+   * Judges a cell's loads at the high rate. Warning marks on the median degrade the bundle, as at
+   * the base rate. The exception is a design that uses up the CPUs by itself: at this rate that is
+   * a valid result, so only its figures are marked.
    */
   private void judgeHighRate(RunData run, Cell cell, RunVerdict verdict) {
     List<LoadFinding> loads = LoadLevel.HIGH.loads(run.findings(), cell.name());
@@ -115,7 +109,10 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Whether a design without fsync ran at the high rate. A hypervisor may emulate the disk on the guest's own cores, so thousands of fsyncs per second appear as steal time. Designs without fsync take turns with the others, so their steal time shows whether another guest took the CPUs, which degrades the bundle.
+   * Whether a design without fsync ran at the high rate. A hypervisor may emulate the disk on the
+   * guest's own cores, so thousands of fsyncs per second appear as steal time. Designs without
+   * fsync take turns with the others, so their steal time shows whether another guest took the
+   * CPUs, which degrades the bundle.
    */
   private static boolean hasHighRateWithoutFsync(RunData run) {
     return run.plan().cells().stream()

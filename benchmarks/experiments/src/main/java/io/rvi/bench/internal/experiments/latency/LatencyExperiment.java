@@ -234,7 +234,8 @@ public final class LatencyExperiment implements Experiment {
   }
 
   /**
-   * Rejects a link delay close to the failure detection time, because it would shrink the ISR and trigger elections.
+   * Rejects a link delay close to the failure detection time, because it would shrink the ISR and
+   * trigger elections.
    */
   private static void checkDelay(RunConfig config, String name) {
     Duration most =

@@ -7,32 +7,30 @@ import io.rvi.bench.result.FigureId;
 import java.util.StringJoiner;
 
 /**
- * Builds the ids of the latency experiment's figures at one rate. The code that writes the figures and the code that reads them both use it.
+ * Builds the ids of the latency experiment's figures at one rate. The code that writes the figures
+ * and the code that reads them both use it.
  */
 public record LatencyIds(LoadLevel level) {
-  /**
-   * Returns a percentile's metric name, such as {@code high-rate.append.response.p99.9}.
-   */
+  /** Returns a percentile's metric name, such as {@code high-rate.append.response.p99.9}. */
   public String metric(double quantile) {
     return level.prefix() + "append.response.p" + Figures.percent(quantile);
   }
 
-  /**
-   * Returns the id of a percentile of a cell's response times.
-   */
+  /** Returns the id of a percentile of a cell's response times. */
   public FigureId percentile(String cell, double quantile) {
     return new FigureId(LatencyReporter.NAME, cell, metric(quantile));
   }
 
-  /**
-   * Returns the id of the time, in milliseconds, that fsync adds to a cell's median.
-   */
+  /** Returns the id of the time, in milliseconds, that fsync adds to a cell's median. */
   public FigureId fsyncCost(String cell) {
     return new FigureId(LatencyReporter.NAME, cell, level.prefix() + "p50.added-by-fsync");
   }
 
   /**
-   * Returns the id of the ratio of two cells' medians. Each pair is reported in one direction only: the stronger flush class divided by the weaker, or else the alphabetically later backend divided by the earlier. If several cells of a backend differ only in min ISR, the first of them is the divisor for all other backends.
+   * Returns the id of the ratio of two cells' medians. Each pair is reported in one direction only:
+   * the stronger flush class divided by the weaker, or else the alphabetically later backend
+   * divided by the earlier. If several cells of a backend differ only in min ISR, the first of them
+   * is the divisor for all other backends.
    */
   public FigureId ratio(Row over, Row under) {
     StringJoiner name = new StringJoiner("-", level.prefix() + LatencyRatios.P50_AGAINST, "");

@@ -32,12 +32,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Computes ratios between the loads of a repetition. They compare backends, acknowledgement rules, replica counts, flush classes, and designs that differ in both backend and flush class.
+ * Computes ratios between the loads of a repetition. They compare backends, acknowledgement rules,
+ * replica counts, flush classes, and designs that differ in both backend and flush class.
  */
 final class LatencyRatios {
-  /**
-   * The first segment of each ratio's figure id.
-   */
+  /** The first segment of each ratio's figure id. */
   static final String RATIO = "ratio";
 
   static final String P50_AGAINST = "p50.against-";
@@ -94,9 +93,7 @@ final class LatencyRatios {
     return loads;
   }
 
-  /**
-   * Compares a load with the first matching cell of each alphabetically earlier backend.
-   */
+  /** Compares a load with the first matching cell of each alphabetically earlier backend. */
   private void addBackends(Load load, List<Load> all) {
     Set<String> seen = new HashSet<>();
     for (Load other : all) {

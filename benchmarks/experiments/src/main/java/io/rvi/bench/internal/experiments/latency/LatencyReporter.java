@@ -32,9 +32,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Reports append latency, throughput and the resources that appends use.
- */
+/** Reports append latency, throughput and the resources that appends use. */
 public final class LatencyReporter implements ExperimentReport {
   static final String NAME = "latency";
   static final String P50 = "append.response.p50";
@@ -90,7 +88,8 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   /**
-   * Describes how a cell's loads at the base rate were measured. Their figures carry their own warning marks.
+   * Describes how a cell's loads at the base rate were measured. Their figures carry their own
+   * warning marks.
    */
   static Measurement loads(String cell, int repetitions) {
     return Measurement.ofLoads(NAME, cell, repetitions)
@@ -99,7 +98,8 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   /**
-   * Describes how a cell's loads at the given level were measured. Problems at the high rate apply only to the {@link #HIGH_RATE} part.
+   * Describes how a cell's loads at the given level were measured. Problems at the high rate apply
+   * only to the {@link #HIGH_RATE} part.
    */
   static Measurement loads(String cell, int repetitions, LoadLevel level) {
     Measurement base = loads(cell, repetitions);
@@ -219,7 +219,8 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   /**
-   * Whether a finding's high-rate load matches the plan. This is checked because a repetition that is missing only at the high rate could have been the worst one.
+   * Whether a finding's high-rate load matches the plan. This is checked because a repetition that
+   * is missing only at the high rate could have been the worst one.
    */
   private static boolean hasPlannedHighRate(Plan plan, CellFinding finding) {
     boolean isPlanned = LoadLevel.of(plan).contains(LoadLevel.HIGH);

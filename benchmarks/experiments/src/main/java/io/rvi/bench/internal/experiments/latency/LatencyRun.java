@@ -37,16 +37,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs one repetition. Fresh clusters and baselines are up at the same time, and are measured in short slices in random order. The base rate comes first, then the high rate, and the bursts last, because writing back a heavier load's data would disturb the latencies of a lighter one.
+ * Runs one repetition. Fresh clusters and baselines are up at the same time, and are measured in
+ * short slices in random order. The base rate comes first, then the high rate, and the bursts last,
+ * because writing back a heavier load's data would disturb the latencies of a lighter one.
  */
 record LatencyRun(Plan plan, Step.LoadStep step) {
-  /**
-   * The longest idle period that is measured. It covers several heartbeats of every topic.
-   */
+  /** The longest idle period that is measured. It covers several heartbeats of every topic. */
   private static final Duration IDLE_MAX = Duration.ofSeconds(2);
 
   /**
-   * Runs the repetition, adds its findings to the context, and returns the follow-ups' progress lines.
+   * Runs the repetition, adds its findings to the context, and returns the follow-ups' progress
+   * lines.
    */
   List<String> run(TrialContext context, MemoryBudget memory) throws InterruptedException {
     List<LoadTarget> all = new ArrayList<>();
@@ -71,15 +72,15 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return followUps.finish();
   }
 
-  /**
-   * Returns the work of other experiments that runs afterwards in this repetition's JVMs.
-   */
+  /** Returns the work of other experiments that runs afterwards in this repetition's JVMs. */
   List<FollowUp> followUps() {
     return Experiments.collect(experiment -> experiment.followUps(plan, step));
   }
 
   /**
-   * Groups the cells by the JVMs that they share, each group starting with the cell that has the most replicas. The order rotates between repetitions, so that the same group is not always warmed up first.
+   * Groups the cells by the JVMs that they share, each group starting with the cell that has the
+   * most replicas. The order rotates between repetitions, so that the same group is not always
+   * warmed up first.
    */
   List<List<Cell>> clusters() {
     SharedClusters sharing = new SharedClusters(plan);
@@ -90,7 +91,8 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   /**
-   * Returns the baselines to measure. There are none if the load has several partitions or clients, because a baseline replicates one log for one sender.
+   * Returns the baselines to measure. There are none if the load has several partitions or clients,
+   * because a baseline replicates one log for one sender.
    */
   private List<SlicedBaseline> baselines(long seed) {
     List<SlicedBaseline> baselines =
@@ -104,14 +106,16 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   /**
-   * Returns the baselines' load shape. A preview reports only their medians, so it needs far fewer appends.
+   * Returns the baselines' load shape. A preview reports only their medians, so it needs far fewer
+   * appends.
    */
   private Shape baselineShape() {
     return Pairing.isShortened(plan) ? Slicing.forMedians(plan.shape()) : plan.shape();
   }
 
   /**
-   * Returns the memory needs of each set of clusters and baselines that {@link #run} tries to keep running at the same time.
+   * Returns the memory needs of each set of clusters and baselines that {@link #run} tries to keep
+   * running at the same time.
    */
   List<List<MemoryBudget.Need>> needs(Function<Cell, ClusterSpec> specs) {
     List<List<MemoryBudget.Need>> sets = new ArrayList<>();
@@ -136,7 +140,9 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   /**
-   * Groups the targets that should run at the same time. Record sizes run one after another, because each has its own clusters and no ratio compares them. Idle partitions take CPU time, so with several partitions the targets of a group differ only in their backend.
+   * Groups the targets that should run at the same time. Record sizes run one after another,
+   * because each has its own clusters and no ratio compares them. Idle partitions take CPU time, so
+   * with several partitions the targets of a group differ only in their backend.
    */
   private <T> List<List<T>> wanted(
       List<T> all, Function<T, ?> recordBytes, Function<T, ?> replicasAndFlush) {
@@ -193,15 +199,14 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return LoadLevel.of(plan).contains(LoadLevel.HIGH);
   }
 
-  /**
-   * Formats a level's rate, such as {@code 2000/s}.
-   */
+  /** Formats a level's rate, such as {@code 2000/s}. */
   String rate(LoadLevel level) {
     return Math.round(level.shape(plan).ratePerSecond()) + "/s";
   }
 
   /**
-   * Returns how long to measure the nodes' idle CPU time. It is zero if the nodes are embedded or the loads are not paired.
+   * Returns how long to measure the nodes' idle CPU time. It is zero if the nodes are embedded or
+   * the loads are not paired.
    */
   private Duration idle() {
     return !Pairing.applies(plan) || isEmbedded()
@@ -214,14 +219,16 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   /**
-   * Returns the load that each set of JVMs receives at both rates, or an empty list if no high rate is planned.
+   * Returns the load that each set of JVMs receives at both rates, or an empty list if no high rate
+   * is planned.
    */
   List<PlannedLoad> loadsWithHighRate() {
     return hasHighRate() ? clusters().stream().map(this::atBothRates).toList() : List.of();
   }
 
   /**
-   * Returns the planned load of cells that share JVMs. Their topics take turns during the warm-ups, so each receives only a share of the warm-up load.
+   * Returns the planned load of cells that share JVMs. Their topics take turns during the warm-ups,
+   * so each receives only a share of the warm-up load.
    */
   private PlannedLoad atBothRates(List<Cell> cells) {
     Shape high = LoadLevel.HIGH.shape(plan);
@@ -238,9 +245,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
         "highRatePerSecond, duration or warmup");
   }
 
-  /**
-   * Describes this repetition's rates and follow-ups for {@code rvi plan}.
-   */
+  /** Describes this repetition's rates and follow-ups for {@code rvi plan}. */
   String size() {
     Stream<String> rates =
         hasHighRate()
@@ -278,9 +283,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return seconds;
   }
 
-  /**
-   * Returns the part of {@link #seconds} that can be shortened by lowering the JIT thresholds.
-   */
+  /** Returns the part of {@link #seconds} that can be shortened by lowering the JIT thresholds. */
   double scalableSeconds() {
     return step.fork() == 0 || isEmbedded()
         ? 0

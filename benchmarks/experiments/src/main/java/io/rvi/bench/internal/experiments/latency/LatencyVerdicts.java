@@ -32,7 +32,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Compares the latency of cells that differ only in their backend. Each cell is also compared with itself, half of its repetitions against the other half. If the halves differ at a percentile, the cell's unpaired comparisons at that percentile get no verdict. Paired comparisons keep theirs.
+ * Compares the latency of cells that differ only in their backend. Each cell is also compared with
+ * itself, half of its repetitions against the other half. If the halves differ at a percentile, the
+ * cell's unpaired comparisons at that percentile get no verdict. Paired comparisons keep theirs.
  */
 public final class LatencyVerdicts {
   private static final List<String> LEGEND =
@@ -55,7 +57,8 @@ public final class LatencyVerdicts {
   private final List<Ratio> ratios = new ArrayList<>();
 
   /**
-   * The ratio of a cell's percentile to the same percentile of another backend, or the ratio between the two halves of the cell's repetitions.
+   * The ratio of a cell's percentile to the same percentile of another backend, or the ratio
+   * between the two halves of the cell's repetitions.
    */
   private record Ratio(
       String cell,
@@ -166,7 +169,8 @@ public final class LatencyVerdicts {
   }
 
   /**
-   * Whether the backends were measured in alternating slices. The host's drift between repetitions then cancels out in {@link LatencyRatios}, so it is not reported as a problem of the run.
+   * Whether the backends were measured in alternating slices. The host's drift between repetitions
+   * then cancels out in {@link LatencyRatios}, so it is not reported as a problem of the run.
    */
   private boolean isSuperseded() {
     return findings.cells().stream()
@@ -201,7 +205,8 @@ public final class LatencyVerdicts {
   }
 
   /**
-   * Returns the ratios as figures. Each inherits the marks that its numerator and denominator have in the decision table.
+   * Returns the ratios as figures. Each inherits the marks that its numerator and denominator have
+   * in the decision table.
    */
   public List<DescribedFigure> figures(DecisionTable table) {
     List<DescribedFigure> figures =

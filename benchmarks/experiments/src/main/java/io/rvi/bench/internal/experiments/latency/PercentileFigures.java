@@ -64,9 +64,7 @@ final class PercentileFigures {
 
   private record Known(Map<Load, Map<Double, Value>> byLoad) {}
 
-  /**
-   * Returns a cell's percentiles by quantile, or an empty map if it has no load at this level.
-   */
+  /** Returns a cell's percentiles by quantile, or an empty map if it has no load at this level. */
   static Map<Double, Value> values(RunData run, LoadLevel level, String cell) throws IOException {
     Known known = run.derived(Known.class, (plan, findings) -> new Known(new HashMap<>()));
     Map<Double, Value> values = known.byLoad().get(new Load(level, cell));

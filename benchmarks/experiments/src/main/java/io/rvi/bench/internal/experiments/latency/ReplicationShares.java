@@ -22,7 +22,8 @@ final class ReplicationShares {
   private ReplicationShares() {}
 
   /**
-   * Returns a share for each cell that was measured alongside the same design with a single replica.
+   * Returns a share for each cell that was measured alongside the same design with a single
+   * replica.
    */
   static List<Share> of(RunData run) {
     List<Cell> cells = Share.cells(run).toList();
@@ -60,7 +61,8 @@ final class ReplicationShares {
   }
 
   /**
-   * Returns the percentage of the median that replication adds. It has no value unless enough repetitions paired the two loads to give an interval.
+   * Returns the percentage of the median that replication adds. It has no value unless enough
+   * repetitions paired the two loads to give an interval.
    */
   static Figure added(List<Series> single, List<Series> replicated) {
     return PairedRatio.of(single, replicated)

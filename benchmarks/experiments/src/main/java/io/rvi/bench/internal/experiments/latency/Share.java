@@ -32,9 +32,7 @@ record Share(Cell cell, Figure own, Figure baseline) {
   static final String UNIT = "%";
   static final Figure NONE = Figure.missing(UNIT, "not measured");
 
-  /**
-   * A kind of share: its metric name in figure ids, and its title and explanation in reports.
-   */
+  /** A kind of share: its metric name in figure ids, and its title and explanation in reports. */
   record Kind(String metric, String title, String meaning) {
     private CitedFigure own(Share share) {
       return Figures.cite(LatencyReporter.NAME + "/" + share.cell.name() + "/" + metric, share.own);
@@ -59,9 +57,7 @@ record Share(Cell cell, Figure own, Figure baseline) {
       return figures;
     }
 
-    /**
-     * Returns the report section, or an empty list if there are no shares.
-     */
+    /** Returns the report section, or an empty list if there are no shares. */
     List<Section> sections(List<Share> shares) {
       Columns<Share> c = new Columns<>();
       c.show("cell", share -> share.cell.name());
@@ -77,7 +73,8 @@ record Share(Cell cell, Figure own, Figure baseline) {
   }
 
   /**
-   * Returns the cells for which shares are reported. The dagger that marks a figure as not citable is never put on a percentage, so shares are reported only for runs whose times may be cited.
+   * Returns the cells for which shares are reported. The dagger that marks a figure as not citable
+   * is never put on a percentage, so shares are reported only for runs whose times may be cited.
    */
   static Stream<Cell> cells(RunData run) {
     Repetitions repetitions = Repetitions.of(run.plan());
@@ -100,7 +97,8 @@ record Share(Cell cell, Figure own, Figure baseline) {
   }
 
   /**
-   * Returns the repetitions of a cell's baseline, or an empty list if the baseline's links differed from the cell's.
+   * Returns the repetitions of a cell's baseline, or an empty list if the baseline's links differed
+   * from the cell's.
    */
   static List<FloorFinding> baselines(RunData run, Cell cell) {
     return BaselineSpecs.sameLinks(cell, run.plan().shape(), run.findings())

@@ -15,7 +15,8 @@ import org.apache.commons.math3.stat.StatUtils;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Computes the share of appends that were delayed by a simulated disk's stalls. If that share is near 1%, chance decides whether the p99 is a stalled append, whereas the share itself is stable.
+ * Computes the share of appends that were delayed by a simulated disk's stalls. If that share is
+ * near 1%, chance decides whether the p99 is a stalled append, whereas the share itself is stable.
  */
 final class StallShares {
   static final Share.Kind KIND =
@@ -26,9 +27,7 @@ final class StallShares {
 
   private StallShares() {}
 
-  /**
-   * Returns a share for each cell, or an empty list if the run's disk had no stalls.
-   */
+  /** Returns a share for each cell, or an empty list if the run's disk had no stalls. */
   static List<Share> of(RunData run) {
     String delay =
         run.read(Conditions.CONFIG_PATH, JsonNode.class)
@@ -59,7 +58,8 @@ final class StallShares {
   }
 
   /**
-   * Returns the percentage of appends that were slower than the limit or failed, averaged over the repetitions. It is a lower bound if a repetition had more slow appends than its finding stores.
+   * Returns the percentage of appends that were slower than the limit or failed, averaged over the
+   * repetitions. It is a lower bound if a repetition had more slow appends than its finding stores.
    */
   static Figure above(double limitNs, List<SlowestTimes> repetitions) {
     int count = repetitions.size();

@@ -91,7 +91,8 @@ final class WorkSection {
   }
 
   /**
-   * Describes how CPU time was measured. It is counted per process, and one process may run a node of each flush class.
+   * Describes how CPU time was measured. It is counted per process, and one process may run a node
+   * of each flush class.
    */
   static Measurement ofProcesses(RunData run, String cell, int forks) {
     Measurement how = Measurement.ofLoads(LatencyReporter.NAME, cell, forks);

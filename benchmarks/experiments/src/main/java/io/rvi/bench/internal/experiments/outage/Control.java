@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Decides whether an event stalled writes at all. Even a healthy cluster has gaps between acknowledgements, so the event's gaps are compared with those of the control trials, which have no fault. The margins are fixed, because a significance test would find no stall whenever trials are few or noisy.
+ * Decides whether an event stalled writes at all. Even a healthy cluster has gaps between
+ * acknowledgements, so the event's gaps are compared with those of the control trials, which have
+ * no fault. The margins are fixed, because a significance test would find no stall whenever trials
+ * are few or noisy.
  */
 record Control(List<OutageFinding> clusters) {
 
@@ -16,15 +19,14 @@ record Control(List<OutageFinding> clusters) {
   private static final double MEDIAN_FACTOR = 1.25;
 
   /**
-   * How much the event's longest gap may exceed the longest control gap, as a factor. The median alone would hide a minority of trials that did stall.
+   * How much the event's longest gap may exceed the longest control gap, as a factor. The median
+   * alone would hide a minority of trials that did stall.
    */
   private static final double LONGEST_FACTOR = 2;
 
   private static final double NS_PER_MS = 1e6;
 
-  /**
-   * Whether a row's gaps are within the margins of the gaps in the same cell's control trials.
-   */
+  /** Whether a row's gaps are within the margins of the gaps in the same cell's control trials. */
   boolean explains(OutageTable.Row row) {
     double[] controlMs =
         clusters.stream()

@@ -4,9 +4,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.stored.plan.Predictions;
 
-/**
- * Predicts from a cell's declared protocol which events stop writes until they are healed.
- */
+/** Predicts from a cell's declared protocol which events stop writes until they are healed. */
 final class ExpectedStops {
   private ExpectedStops() {}
 

@@ -36,7 +36,8 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   public static final String NAME = "outage";
 
   /**
-   * The maximum number of trials of a fault that blocks writes until it is healed. It is low because each such trial runs until its timeout.
+   * The maximum number of trials of a fault that blocks writes until it is healed. It is low
+   * because each such trial runs until its timeout.
    */
   private static final int OF_WHAT_DOES_NOT_RESUME = 3;
 
@@ -177,7 +178,8 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Whether an event is skipped because the cell's failure detection time cannot be set. Such trials would be long, and their results could not be compared with those of other cells.
+   * Whether an event is skipped because the cell's failure detection time cannot be set. Such
+   * trials would be long, and their results could not be compared with those of other cells.
    */
   private static boolean isUntimed(OutageEvent event, Cell cell) {
     return cell.has(Cell.Trait.FIXED_DETECTION) && BESIDES_KILLS.contains(event);

@@ -87,9 +87,7 @@ public final class OutageReporter implements ExperimentReport {
         .toList();
   }
 
-  /**
-   * Describes how an event was measured, counting only the trials that recorded a gap.
-   */
+  /** Describes how an event was measured, counting only the trials that recorded a gap. */
   private static Measurement trials(RunData run, String cell, OutageEvent event) {
     LongSummaryStatistics clusters =
         run.findings().outages().stream()
@@ -174,7 +172,8 @@ public final class OutageReporter implements ExperimentReport {
   }
 
   /**
-   * Returns a complaint for each trial whose stored outage does not match the acknowledgement times.
+   * Returns a complaint for each trial whose stored outage does not match the acknowledgement
+   * times.
    */
   public static List<String> checkGaps(long[] acksNs, List<OutageFinding.Trial> trials) {
     List<String> complaints = new ArrayList<>();

@@ -54,7 +54,9 @@ public final class OutageTables {
   }
 
   /**
-   * Returns the latency recovery time, or a missing figure if it is no longer than in the control trials, which have no fault. Such a time is noise, because a single slow append is enough to exceed the normal latency band.
+   * Returns the latency recovery time, or a missing figure if it is no longer than in the control
+   * trials, which have no fault. Such a time is noise, because a single slow append is enough to
+   * exceed the normal latency band.
    */
   private static Figure withoutNoise(Figure back, Figure control) {
     return back.value() != null && control.value() != null && control.value() >= back.value()

@@ -17,7 +17,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Splits each mean outage into the failure detection timer, which is a setting, and the remaining overhead. A detector fires after a random time, so the two parts add up only for means.
+ * Splits each mean outage into the failure detection timer, which is a setting, and the remaining
+ * overhead. A detector fires after a random time, so the two parts add up only for means.
  *
  * @param rows ordered by cell, then by event
  */
@@ -41,7 +42,8 @@ public record Overheads(List<Row> rows) {
       Figure overhead) {}
 
   /**
-   * Returns the overheads of a run. There are no rows if the run's rules version did not record timers.
+   * Returns the overheads of a run. There are no rows if the run's rules version did not record
+   * timers.
    */
   public static Overheads of(Plan plan, Findings findings) {
     List<Row> rows = new ArrayList<>();
@@ -58,9 +60,7 @@ public record Overheads(List<Row> rows) {
     return new Overheads(rows);
   }
 
-  /**
-   * Computes an event's row, given all trials of each cluster.
-   */
+  /** Computes an event's row, given all trials of each cluster. */
   public static Row row(String cell, OutageEvent event, List<List<Trial>> all, TrialMeans means) {
     List<List<Trial>> clusters =
         all.stream()
@@ -89,7 +89,8 @@ public record Overheads(List<Row> rows) {
   }
 
   /**
-   * Returns the mean over the trials, in milliseconds. It is a lower bound if any outage outlasted its trial.
+   * Returns the mean over the trials, in milliseconds. It is a lower bound if any outage outlasted
+   * its trial.
    */
   private static Figure mean(
       List<List<Trial>> clusters, ToDoubleFunction<Trial> ms, TrialMeans means) {

@@ -17,14 +17,19 @@ import java.util.concurrent.TimeUnit;
 /**
  * Waits until earlier faults have no remaining effect on the cluster.
  *
- * <p>It is not enough that the replicas have caught up. Replication continues while a node is disconnected from ZooKeeper, and the node's session could then expire during the next trial. Polling cannot reveal a running timer, so the state must stay unchanged for as long as any timer can run.
+ * <p>It is not enough that the replicas have caught up. Replication continues while a node is
+ * disconnected from ZooKeeper, and the node's session could then expire during the next trial.
+ * Polling cannot reveal a running timer, so the state must stay unchanged for as long as any timer
+ * can run.
  *
- * @param client the client that sends the load, whose connections to restarted nodes may still be backing off
+ * @param client the client that sends the load, whose connections to restarted nodes may still be
+ *     backing off
  * @param quiet how long the state must not change
  */
 record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
   /**
-   * The minimum number of attempts. With long timers, they may take longer than the usual time limit.
+   * The minimum number of attempts. With long timers, they may take longer than the usual time
+   * limit.
    */
   private static final int ATTEMPTS_MIN = 3;
 
@@ -40,9 +45,7 @@ record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
     }
   }
 
-  /**
-   * The state that stayed unchanged, and the number of times that the wait had to start over.
-   */
+  /** The state that stayed unchanged, and the number of times that the wait had to start over. */
   record Settled(State state, int restarts) {}
 
   /**
@@ -83,7 +86,8 @@ record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
   }
 
   /**
-   * Returns the current state, or throws a {@link TrialException} that says why the cluster is not healthy.
+   * Returns the current state, or throws a {@link TrialException} that says why the cluster is not
+   * healthy.
    */
   private State state() throws TrialException, StartException, InterruptedException {
     TopicDescription.Partition partition =

@@ -54,7 +54,8 @@ final class SkippedEvents {
   }
 
   /**
-   * Returns the wanted events. With an external ZooKeeper, it omits those that stop ZooKeeper servers, because rvi cannot stop them.
+   * Returns the wanted events. With an external ZooKeeper, it omits those that stop ZooKeeper
+   * servers, because rvi cannot stop them.
    */
   static List<OutageEvent> withoutExternal(PlanDraft draft, List<OutageEvent> wanted) {
     String skipped = labels(wanted, OF_SERVERS);

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param leader detects a silent leader
  * @param killed detects a killed leader
  * @param follower ends the wait for a dead follower
- * @param cycle a whole number of the detectors' periods, so that a wait drawn uniformly from it meets every phase equally often
+ * @param cycle a whole number of the detectors' periods, so that a wait drawn uniformly from it
+ *     meets every phase equally often
  * @param quiet the time after which any detector that was already running has fired
  */
 public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle, Duration quiet) {
@@ -38,7 +39,8 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
   public record Timer(String name, @Nullable Double meanMs) {}
 
   /**
-   * Derives a cell's timers. This loads the cell's backend, so trials store the values that they need for later analysis.
+   * Derives a cell's timers. This loads the cell's backend, so trials store the values that they
+   * need for later analysis.
    */
   public static Timers of(Cell cell) {
     ClusterSpec spec = CellCluster.spec(cell);
@@ -94,7 +96,8 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
   }
 
   /**
-   * Returns the timer that fires first, ISR eviction or session expiry. Kafka's leader checks for lagging replicas twice per lag limit, so on average it evicts after 5/4 of the limit.
+   * Returns the timer that fires first, ISR eviction or session expiry. Kafka's leader checks for
+   * lagging replicas twice per lag limit, so on average it evicts after 5/4 of the limit.
    */
   private static Timer evictionOrExpiry(Optional<Double> lagMs, Timer session) {
     Double expiryMs = session.meanMs();

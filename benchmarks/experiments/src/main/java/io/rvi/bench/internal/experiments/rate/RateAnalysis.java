@@ -21,9 +21,7 @@ import java.util.function.Predicate;
 
 /** Orders the rate sweeps, and judges their loads. */
 public final class RateAnalysis implements ExperimentAnalysis {
-  /**
-   * The experiment's name in the {@code experiment} setting.
-   */
+  /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "rate";
 
   @Override

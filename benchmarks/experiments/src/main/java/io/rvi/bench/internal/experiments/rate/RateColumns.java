@@ -96,7 +96,8 @@ final class RateColumns {
   }
 
   /**
-   * Returns a column function for a count over a rate's trials. It gives empty for a rate that was never offered.
+   * Returns a column function for a count over a rate's trials. It gives empty for a rate that was
+   * never offered.
    */
   private static Function<Row, Optional<Figure>> count(ToDoubleFunction<Row> count, String unit) {
     return row ->
@@ -163,7 +164,8 @@ final class RateColumns {
   }
 
   /**
-   * Names the lowest percentile that falls among the failed appends, or returns an empty string if none does.
+   * Names the lowest percentile that falls among the failed appends, or returns an empty string if
+   * none does.
    */
   private static String atLeast(LoadFinding load) {
     return load.p50().atLeast()

@@ -39,7 +39,8 @@ import java.util.Set;
 /** Raises the offered rate until the cluster no longer sustains it. */
 public final class RateExperiment implements Experiment {
   /**
-   * The limits of an offered rate. Lower rates give too few samples for a percentile, and higher ones exceed what a single sender can offer.
+   * The limits of an offered rate. Lower rates give too few samples for a percentile, and higher
+   * ones exceed what a single sender can offer.
    */
   private static final int RATE_MIN = 10;
 
@@ -158,7 +159,8 @@ public final class RateExperiment implements Experiment {
   }
 
   /**
-   * Returns the cells to sweep. Each backend runs in the flush classes that the {@code deployments} setting gives it, or else in the first flush class.
+   * Returns the cells to sweep. Each backend runs in the flush classes that the {@code deployments}
+   * setting gives it, or else in the first flush class.
    */
   private static List<Cell> cells(PlanDraft draft, List<Integer> counts) {
     RunConfig config = draft.config();
@@ -174,7 +176,8 @@ public final class RateExperiment implements Experiment {
   }
 
   /**
-   * Returns the heaviest load that each sweep can send. That is a sweep which sustains every rate but the last, and then bisects just below the last.
+   * Returns the heaviest load that each sweep can send. That is a sweep which sustains every rate
+   * but the last, and then bisects just below the last.
    */
   @Override
   public List<PlannedLoad> loadsAtOwnRates(Plan plan) {

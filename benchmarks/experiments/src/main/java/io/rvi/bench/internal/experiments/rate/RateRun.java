@@ -100,7 +100,8 @@ final class RateRun {
   }
 
   /**
-   * Offers the rates one after another. JVMs that have already run throughput bursts need a full warm-up only for the first rate.
+   * Offers the rates one after another. JVMs that have already run throughput bursts need a full
+   * warm-up only for the first rate.
    */
   private void climb(FollowUp.WarmTopic topic, boolean isFresh)
       throws StartException, TrialException, IOException, InterruptedException {

@@ -103,7 +103,8 @@ public final class RateTables {
     }
 
     /**
-     * Returns the warning marks of the loads. A load that missed its rate is never steady, so it is not also marked as unsteady.
+     * Returns the warning marks of the loads. A load that missed its rate is never steady, so it is
+     * not also marked as unsteady.
      */
     private List<String> marks(List<LoadFinding> loads, String what) {
       boolean areComparable =
@@ -187,7 +188,9 @@ public final class RateTables {
     }
 
     /**
-     * Returns the loads that show that a rate was sustained: for each cluster, the load at the lowest sustained rate that is at least {@code rate}. Older rules versions use only the loads at exactly that rate.
+     * Returns the loads that show that a rate was sustained: for each cluster, the load at the
+     * lowest sustained rate that is at least {@code rate}. Older rules versions use only the loads
+     * at exactly that rate.
      */
     private List<LoadFinding> showing(int rate) {
       if (!Rules.of(run).groupsHighRates()) {

@@ -25,16 +25,15 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Computes the rate that a typical cluster sustains, and the warning marks of a sustained rate.
- */
+/** Computes the rate that a typical cluster sustains, and the warning marks of a sustained rate. */
 public final class SustainedRate {
   private static final String UNIT = "records/s";
 
   private SustainedRate() {}
 
   /**
-   * The bounds of one cluster's capacity, which lies between the highest rate that it sustained and the next higher rate that it was offered.
+   * The bounds of one cluster's capacity, which lies between the highest rate that it sustained and
+   * the next higher rate that it was offered.
    *
    * @param next null if the cluster sustained every rate
    */
@@ -57,7 +56,8 @@ public final class SustainedRate {
   }
 
   /**
-   * Returns the median of the clusters' highest sustained rates. Its interval runs from the lower bound for those rates to the upper bound for the next higher rates that were offered.
+   * Returns the median of the clusters' highest sustained rates. Its interval runs from the lower
+   * bound for those rates to the upper bound for the next higher rates that were offered.
    */
   private static Figure median(Plan run, RatePlan plan, List<RateFinding> found) {
     List<Limit> limits = found.stream().flatMap(one -> limit(one, plan).stream()).toList();
@@ -86,7 +86,8 @@ public final class SustainedRate {
   }
 
   /**
-   * Marks a rate if the sweep's steps were too short. Such a run still went as planned, so this mark does not affect the run's verdict.
+   * Marks a rate if the sweep's steps were too short. Such a run still went as planned, so this
+   * mark does not affect the run's verdict.
    */
   static Figure limited(Plan run, Figure rate) {
     return hasShortSteps(run) && rate.value() != null
@@ -95,7 +96,8 @@ public final class SustainedRate {
   }
 
   /**
-   * Marks each sustained rate in a table, and each next higher rate, if the sweep's steps were too short.
+   * Marks each sustained rate in a table, and each next higher rate, if the sweep's steps were too
+   * short.
    */
   static RateTable limited(Plan run, RateTable table) {
     return new RateTable(
@@ -112,9 +114,7 @@ public final class SustainedRate {
             .toList());
   }
 
-  /**
-   * Adds to a sustained rate the warning marks of the loads that show it was sustained.
-   */
+  /** Adds to a sustained rate the warning marks of the loads that show it was sustained. */
   static Figure marked(Plan run, Figure rate, List<LoadFinding> held) {
     return new LoadFigures(run)
         .marked(rate, held, load -> marks(run, load))
@@ -131,7 +131,9 @@ public final class SustainedRate {
   }
 
   /**
-   * Returns the warning marks of a load that sustained its rate. Marks on the tail latency are omitted, because a disturbed tail can make a rate fail but cannot make it pass. The same is true of a busy sender, whose CPU time at a high rate is the client's work for each append.
+   * Returns the warning marks of a load that sustained its rate. Marks on the tail latency are
+   * omitted, because a disturbed tail can make a rate fail but cannot make it pass. The same is
+   * true of a busy sender, whose CPU time at a high rate is the client's work for each append.
    */
   private static List<Mark> marks(Plan run, LoadFinding load) {
     return atLimit(load, load.p50()).stream()
@@ -140,7 +142,8 @@ public final class SustainedRate {
   }
 
   /**
-   * Returns a percentile's marks, except those for exhausted CPUs and a missed rate. Both are expected in a search for the highest rate.
+   * Returns a percentile's marks, except those for exhausted CPUs and a missed rate. Both are
+   * expected in a search for the highest rate.
    */
   static List<Mark> atLimit(LoadFinding load, Percentile percentile) {
     return load.marks(percentile).stream()

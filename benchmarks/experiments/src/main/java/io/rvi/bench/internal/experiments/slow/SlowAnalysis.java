@@ -20,9 +20,7 @@ import java.util.List;
 
 /** Orders the levels of slowness, and judges their trials. */
 public final class SlowAnalysis implements ExperimentAnalysis {
-  /**
-   * The experiment's name in the {@code experiment} setting.
-   */
+  /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "slow";
 
   @Override

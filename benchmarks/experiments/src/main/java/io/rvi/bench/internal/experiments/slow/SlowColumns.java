@@ -85,9 +85,7 @@ final class SlowColumns {
     return c;
   }
 
-  /**
-   * Adds the columns for a level's effect on acknowledgements, the in-sync set and the leader.
-   */
+  /** Adds the columns for a level's effect on acknowledgements, the in-sync set and the leader. */
   private static void addEffects(Columns<Row> c) {
     c.show("kept", Row::kept)
         .csv("kept")

@@ -190,7 +190,8 @@ public final class SlowExperiment implements Experiment {
   }
 
   /**
-   * Returns the plan's cells with their replication windows matched. Backends that do not declare a window are skipped.
+   * Returns the plan's cells with their replication windows matched. Backends that do not declare a
+   * window are skipped.
    */
   private static List<Cell> matchedCells(PlanDraft draft, SlowPlan plan) {
     long roundTripMs =
@@ -265,7 +266,8 @@ public final class SlowExperiment implements Experiment {
   }
 
   /**
-   * Returns the task for a step. The first step of a repetition also runs the steps that are paired with it, so those have no task.
+   * Returns the task for a step. The first step of a repetition also runs the steps that are paired
+   * with it, so those have no task.
    */
   @Override
   public Optional<Task> task(Plan plan, Step step) {

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Computes the ratio between two backends' settled median latencies at each level, from clusters that were measured in turns.
+ * Computes the ratio between two backends' settled median latencies at each level, from clusters
+ * that were measured in turns.
  */
 public final class SlowRatios {
   private SlowRatios() {}
@@ -44,7 +45,8 @@ public final class SlowRatios {
   }
 
   /**
-   * Whether, in any repetition, a cell and its counterpart with another backend did not run at the same time.
+   * Whether, in any repetition, a cell and its counterpart with another backend did not run at the
+   * same time.
    */
   public static boolean wasApart(RunData run, Cell cell) {
     SlowPlan plan = run.plan().slow();

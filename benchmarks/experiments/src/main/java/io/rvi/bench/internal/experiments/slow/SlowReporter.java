@@ -26,9 +26,7 @@ import java.util.TreeMap;
 public final class SlowReporter implements ExperimentReport {
   static final String SLOW = "slow";
 
-  /**
-   * The suffix of the level in the ids of figures that were measured with matched windows.
-   */
+  /** The suffix of the level in the ids of figures that were measured with matched windows. */
   static final String MATCHED = "-matched";
 
   private static final List<String> LEGEND =
@@ -46,7 +44,8 @@ public final class SlowReporter implements ExperimentReport {
   }
 
   /**
-   * Returns the findings of the clusters with matched windows. Bundles from before rules version 5 have none.
+   * Returns the findings of the clusters with matched windows. Bundles from before rules version 5
+   * have none.
    */
   public static List<SlowFinding> matched(RunData run) {
     return run.stored(SLOW, SlowFinding.class);

@@ -6,8 +6,6 @@ package io.rvi.bench.internal.experiments.slow;
  * @param set the same number for all clusters of a repetition that were running at the same time
  */
 public record SlowSet(int set) {
-  /**
-   * The name of the file.
-   */
+  /** The name of the file. */
   public static final String FILE = "slow-set.json";
 }

@@ -15,16 +15,15 @@ import java.util.List;
 public final class SlowSteps {
   private SlowSteps() {}
 
-  /**
-   * Returns a step with those of the given levels that apply to the cell, in the given order.
-   */
+  /** Returns a step with those of the given levels that apply to the cell, in the given order. */
   public static Step.SlowStep step(Cell cell, int fork, List<SlowLevel> levels) {
     return new Step.SlowStep(
         cell, fork, levels.stream().filter(one -> SlowLevels.appliesTo(one, cell)).toList());
   }
 
   /**
-   * Returns the steps of all repetitions. Within a repetition, all cells run their levels in the same shuffled order.
+   * Returns the steps of all repetitions. Within a repetition, all cells run their levels in the
+   * same shuffled order.
    */
   static List<Step> paired(SlowPlan slow, StepOrder order) {
     List<Step> steps = new ArrayList<>();

@@ -14,7 +14,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Splits the median latency that a delayed follower adds into three parts: the protocol's round trip, the part that disappears when the windows are matched, and the remainder. The trials with configured and with matched windows run on different clusters, so each is compared with its own median before the delay.
+ * Splits the median latency that a delayed follower adds into three parts: the protocol's round
+ * trip, the part that disappears when the windows are matched, and the remainder. The trials with
+ * configured and with matched windows run on different clusters, so each is compared with its own
+ * median before the delay.
  *
  * @param cell the cell, with the matched windows among its settings
  */

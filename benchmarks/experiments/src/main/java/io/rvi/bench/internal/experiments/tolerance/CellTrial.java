@@ -35,7 +35,8 @@ final class CellTrial {
   }
 
   /**
-   * Whether a cell gets a disk-loss trial. The trial starts from the smallest set of replicas that can acknowledge a record, which is known only if the backend declares its protocol.
+   * Whether a cell gets a disk-loss trial. The trial starts from the smallest set of replicas that
+   * can acknowledge a record, which is known only if the backend declares its protocol.
    */
   static boolean triesLosses(Shape shape, Cell cell) {
     return Loads.lossRecords(shape) > 0

@@ -18,15 +18,11 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The figures and the table for cells whose ZooKeeper servers run on the replicas' machines.
- */
+/** The figures and the table for cells whose ZooKeeper servers run on the replicas' machines. */
 final class ColocatedColumns {
   private ColocatedColumns() {}
 
-  /**
-   * The results of one cell.
-   */
+  /** The results of one cell. */
   record Row(Cell cell, Tolerance tolerance, List<CrashFinding> crashes) {
     @Nullable Long total(ToLongFunction<AckAudit> count) {
       return crashes.isEmpty()

@@ -6,9 +6,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 
-/**
- * A crash trial on a fresh cluster, in which killing a replica also kills a ZooKeeper server.
- */
+/** A crash trial on a fresh cluster, in which killing a replica also kills a ZooKeeper server. */
 final class ColocatedTrial {
   private final TrialContext context;
   private final Shape shape;
@@ -20,9 +18,7 @@ final class ColocatedTrial {
     this.trial = trial;
   }
 
-  /**
-   * Runs the trial and stores its finding, which includes any failure.
-   */
+  /** Runs the trial and stores its finding, which includes any failure. */
   Colocation.Finding run() throws InterruptedException {
     Cell cell = trial.cell();
     int servers = Colocation.servers(cell.replicas());

@@ -13,7 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deployment in which ZooKeeper runs on the replicas' machines, so that a machine failure takes down both.
+ * The deployment in which ZooKeeper runs on the replicas' machines, so that a machine failure takes
+ * down both.
  */
 public final class Colocation {
   private Colocation() {}
@@ -31,14 +32,17 @@ public final class Colocation {
       @Nullable String failure) {}
 
   /**
-   * Returns the size of the largest odd ensemble that fits on the machines. An even size would tolerate no more failures.
+   * Returns the size of the largest odd ensemble that fits on the machines. An even size would
+   * tolerate no more failures.
    */
   public static int servers(int machines) {
     return Layouts.zooKeeperServers(machines);
   }
 
   /**
-   * Returns how many machine failures a cell tolerates in theory, if the machines with ZooKeeper servers fail first. Each failure also removes a replica, and replacing or evicting that replica needs a ZooKeeper majority.
+   * Returns how many machine failures a cell tolerates in theory, if the machines with ZooKeeper
+   * servers fail first. Each failure also removes a replica, and replacing or evicting that replica
+   * needs a ZooKeeper majority.
    */
   public static int theory(Cell cell) {
     return Replication.of(cell) == Replication.IN_SYNC_SET
@@ -46,9 +50,7 @@ public final class Colocation {
         : Tolerance.NO_THEORY;
   }
 
-  /**
-   * Describes a cell's machines, such as {@code 4 machines, 3 with ZooKeeper}.
-   */
+  /** Describes a cell's machines, such as {@code 4 machines, 3 with ZooKeeper}. */
   public static String machines(Cell cell) {
     int count = cell.replicas();
     return count + (count == 1 ? " machine, " : " machines, ") + servers(count) + " with ZooKeeper";
@@ -59,9 +61,7 @@ public final class Colocation {
     return run.stored("tolerance", Finding.class);
   }
 
-  /**
-   * Returns the crash findings of a cell, omitting trials that failed.
-   */
+  /** Returns the crash findings of a cell, omitting trials that failed. */
   public static List<CrashFinding> crashes(RunData run, Cell cell) {
     return findings(run).stream()
         .filter(found -> found.cell().equals(cell.name()))
@@ -71,7 +71,8 @@ public final class Colocation {
   }
 
   /**
-   * Returns the fewest machine failures that any trial of the cell tolerated, with the number that theory predicts.
+   * Returns the fewest machine failures that any trial of the cell tolerated, with the number that
+   * theory predicts.
    */
   public static Tolerance tolerance(RunData run, Cell cell) {
     return CrashCounts.of(crashes(run, cell), theory(cell), "not measured; see colocatedReplicas");

@@ -14,14 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The number of copies that each protocol stores and sends in order to survive crashes. All values are theoretical, not measured.
+ * The number of copies that each protocol stores and sends in order to survive crashes. All values
+ * are theoretical, not measured.
  */
 final class CopyCost {
   /** The highest number of crashes in the table of costs. */
   private static final int CRASHES_MAX = 3;
 
   /**
-   * The metric name, under {@code cost}, of the number of copies that a healthy cluster waits for before it acknowledges a record.
+   * The metric name, under {@code cost}, of the number of copies that a healthy cluster waits for
+   * before it acknowledges a record.
    */
   static final String AT_ACK = "copies.acknowledged";
 

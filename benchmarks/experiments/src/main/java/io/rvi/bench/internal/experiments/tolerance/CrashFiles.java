@@ -7,7 +7,8 @@ public final class CrashFiles {
   private CrashFiles() {}
 
   /**
-   * Returns the base name of a trial's raw files, given the trial's index in the finding's {@code allTrials}.
+   * Returns the base name of a trial's raw files, given the trial's index in the finding's {@code
+   * allTrials}.
    */
   public static String baseName(boolean isColocated, CrashFinding finding, int trial) {
     boolean isLast = trial == finding.allTrials().size() - 1;

@@ -57,7 +57,8 @@ public final class CrashSeries {
   }
 
   /**
-   * Runs trials until they establish the number of tolerated crashes, or the repetition is declared undecided.
+   * Runs trials until they establish the number of tolerated crashes, or the repetition is declared
+   * undecided.
    */
   void run(UnaryOperator<ClusterSpec> tuning, FollowUp followUp)
       throws StartException, TrialException, IOException, InterruptedException {
@@ -90,7 +91,8 @@ public final class CrashSeries {
   }
 
   /**
-   * Renames the last trial's files to the base name, where readers of a bundle expect the files of the finding itself.
+   * Renames the last trial's files to the base name, where readers of a bundle expect the files of
+   * the finding itself.
    */
   private void giveLastTrialTheBaseName() throws IOException {
     String prefix = CrashFiles.trialName(isColocated, trials.size()) + ".";
@@ -106,9 +108,7 @@ public final class CrashSeries {
     }
   }
 
-  /**
-   * Returns the combined finding of the finished trials, or null if no trial has finished.
-   */
+  /** Returns the combined finding of the finished trials, or null if no trial has finished. */
   @Nullable CrashFinding finding() {
     return trials.size() == 0 ? null : trials.finding();
   }

@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Kills replicas under load, in turn or at once, and checks after each kill whether writes resume. Then restarts all of them and reads every log back.
+ * Kills replicas under load, in turn or at once, and checks after each kill whether writes resume.
+ * Then restarts all of them and reads every log back.
  *
- * @param restoredLeaders how many times the leader is killed and restarted beforehand, to give a median stall
+ * @param restoredLeaders how many times the leader is killed and restarted beforehand, to give a
+ *     median stall
  */
 public record CrashTrial(
     Machines machines,
@@ -33,17 +35,13 @@ public record CrashTrial(
     long seed,
     int restoredLeaders) {
 
-  /**
-   * A safety limit on the load's duration. A trial normally stops the load earlier.
-   */
+  /** A safety limit on the load's duration. A trial normally stops the load earlier. */
   private static final Duration LOAD_MAX = Duration.ofMinutes(20);
 
   /** What the trial showed, and the load that it was computed from. */
   public record Result(CrashFinding finding, LoadedCluster.Ended load) {}
 
-  /**
-   * Runs the trial on a cluster whose nodes are all up. They are all up again afterwards.
-   */
+  /** Runs the trial on a cluster whose nodes are all up. They are all up again afterwards. */
   public Result run(Path historyFile)
       throws TrialException, InterruptedException, StartException, IOException {
     Cluster cluster = machines.cluster();
@@ -127,7 +125,8 @@ public record CrashTrial(
   }
 
   /**
-   * Fails the trial if the log could not be read back. A read that timed out shows neither that records are lost nor that they are safe.
+   * Fails the trial if the log could not be read back. A read that timed out shows neither that
+   * records are lost nor that they are safe.
    */
   private static void requireRead(AckAudit audit) throws TrialException {
     if (audit.unavailable() > 0 && audit.violations().isEmpty()) {

@@ -23,20 +23,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster whose nodes are killed while its topic is under load. It tracks which nodes are down, and whether the trial can still produce a result.
+ * A cluster whose nodes are killed while its topic is under load. It tracks which nodes are down,
+ * and whether the trial can still produce a result.
  */
 final class CrashedCluster {
   static final String TOPIC = "crash";
 
   /**
-   * How long to wait for a cluster to keep up with its load. Cold JVMs on an idle machine need a few seconds.
+   * How long to wait for a cluster to keep up with its load. Cold JVMs on an idle machine need a
+   * few seconds.
    */
   private static final Duration KEEP_UP_MAX = Duration.ofSeconds(30);
 
   private static final Duration BETWEEN_DESCRIPTIONS = Duration.ofMillis(100);
 
   /**
-   * How long the load runs undisturbed after a recovery, so that the next kill does not cut short the measurement of the previous outage.
+   * How long the load runs undisturbed after a recovery, so that the next kill does not cut short
+   * the measurement of the previous outage.
    */
   private static final Duration SETTLE = Duration.ofMillis(300);
 
@@ -72,7 +75,8 @@ final class CrashedCluster {
   }
 
   /**
-   * Returns why the trial cannot determine the number of tolerated crashes, or null if it still can.
+   * Returns why the trial cannot determine the number of tolerated crashes, or null if it still
+   * can.
    */
   @Nullable String undecided() {
     return undecided;
@@ -114,7 +118,8 @@ final class CrashedCluster {
   }
 
   /**
-   * Kills the nodes simultaneously. If {@code isWatched}, waits for evidence of whether writes resume.
+   * Kills the nodes simultaneously. If {@code isWatched}, waits for evidence of whether writes
+   * resume.
    */
   Crash kill(List<NodeId> nodes, boolean isWatched) throws TrialException, InterruptedException {
     long atNs = nowNs();
@@ -147,7 +152,8 @@ final class CrashedCluster {
   }
 
   /**
-   * Restarts every node that is down, and returns whether the trial can continue. The trial becomes undecided unless all replicas catch up.
+   * Restarts every node that is down, and returns whether the trial can continue. The trial becomes
+   * undecided unless all replicas catch up.
    */
   boolean heal() throws StartException, InterruptedException {
     restart();

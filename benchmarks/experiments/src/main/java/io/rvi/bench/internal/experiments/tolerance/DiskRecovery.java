@@ -14,19 +14,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The scenarios that test whether service returns after the maximum number of disk losses that the records survive.
+ * The scenarios that test whether service returns after the maximum number of disk losses that the
+ * records survive.
  */
 public enum DiskRecovery {
-  /**
-   * All replicas but one lose their disks while they are in sync (L_full losses).
-   */
+  /** All replicas but one lose their disks while they are in sync (L_full losses). */
   IN_SYNC(
       "permanent-loss-full",
       "all replicas but one lost their disks while in sync, and restarted empty",
       "acknowledged appends and served every record again"),
-  /**
-   * As many replicas lose their disks as the worst case tolerates (L losses).
-   */
+  /** As many replicas lose their disks as the worst case tolerates (L losses). */
   WORST_CASE(
       "permanent-loss",
       "all replicas crashed, as many as the worst case tolerates lost their disks, and only the others restarted",
@@ -50,23 +47,17 @@ public enum DiskRecovery {
     return revival.served() ? "serves again" : "stays offline";
   }
 
-  /**
-   * The metric name of the number of trials in which service returned.
-   */
+  /** The metric name of the number of trials in which service returned. */
   String served() {
     return metric + ".served";
   }
 
-  /**
-   * The metric name of the number of trials that ran this scenario.
-   */
+  /** The metric name of the number of trials that ran this scenario. */
   String tried() {
     return metric + ".restarts";
   }
 
-  /**
-   * The metric name of the number of records that the restarted cluster lacked.
-   */
+  /** The metric name of the number of records that the restarted cluster lacked. */
   String lost() {
     return metric + ".lost";
   }
@@ -81,9 +72,7 @@ public enum DiskRecovery {
     return Stream.ofNullable(this == IN_SYNC ? loss.replaced() : loss.revived());
   }
 
-  /**
-   * Returns a cell's figures for this scenario, or an empty list if no trial ran it.
-   */
+  /** Returns a cell's figures for this scenario, or an empty list if no trial ran it. */
   List<DescribedFigure> figures(RunData run, Cell cell) {
     List<Revival> trials = trials(run, cell);
     if (trials.isEmpty()) {

@@ -16,18 +16,21 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 
 /**
- * Runs one repetition's crash trials with the nodes embedded in the client's JVM. The trials spend most of their time waiting, so they run concurrently.
+ * Runs one repetition's crash trials with the nodes embedded in the client's JVM. The trials spend
+ * most of their time waiting, so they run concurrently.
  */
 record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
   /**
-   * How many times the leader is killed and restarted before the kills that are counted. With the first counted kill, this gives three stalls, so that their median tolerates one outlier.
+   * How many times the leader is killed and restarted before the kills that are counted. With the
+   * first counted kill, this gives three stalls, so that their median tolerates one outlier.
    */
   private static final int RESTORED_LEADERS = 2;
 
   private static final double SECONDS = 21;
 
   /**
-   * The estimated number of failure detection times in a trial: two to watch the healthy cluster, one for each of five kills, and five to confirm that writes have stopped.
+   * The estimated number of failure detection times in a trial: two to watch the healthy cluster,
+   * one for each of five kills, and five to confirm that writes have stopped.
    */
   private static final int DETECTIONS = 12;
 

@@ -6,7 +6,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the longest gap between acknowledgements before the first kill. A healthy cluster has such gaps too, and a reader needs them to tell a short stall from normal behaviour. The longest gap grows with the observation time, so this class observes for as long as a trial does after a follower's crash.
+ * Measures the longest gap between acknowledgements before the first kill. A healthy cluster has
+ * such gaps too, and a reader needs them to tell a short stall from normal behaviour. The longest
+ * gap grows with the observation time, so this class observes for as long as a trial does after a
+ * follower's crash.
  */
 final class HealthyGap {
   private final CrashedCluster scene;
@@ -18,7 +21,8 @@ final class HealthyGap {
   }
 
   /**
-   * Watches the healthy cluster. Returns false if the cluster did not keep up with its load, which leaves the trial undecided.
+   * Watches the healthy cluster. Returns false if the cluster did not keep up with its load, which
+   * leaves the trial undecided.
    */
   boolean run() throws InterruptedException {
     if (scene.awaitReady().isEmpty()) {
@@ -30,9 +34,7 @@ final class HealthyGap {
     return true;
   }
 
-  /**
-   * Returns the longest gap in nanoseconds, or null if the cluster was not watched.
-   */
+  /** Returns the longest gap in nanoseconds, or null if the cluster was not watched. */
   @Nullable Long lengthNs(OperationLog operations) {
     return untilNs == 0
         ? null

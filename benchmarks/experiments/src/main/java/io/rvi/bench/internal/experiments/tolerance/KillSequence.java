@@ -36,9 +36,7 @@ final class KillSequence {
 
   private static final int REFUSAL_ATTEMPTS = 5;
 
-  /**
-   * The errors that a client reports when it has not reached the leader in time.
-   */
+  /** The errors that a client reports when it has not reached the leader in time. */
   private static final Set<ErrorCode> TIMEOUTS =
       Set.of(ErrorCode.DEADLINE_EXCEEDED, ErrorCode.NO_LEADER);
 
@@ -116,9 +114,7 @@ final class KillSequence {
     }
   }
 
-  /**
-   * The result of a probe. The code is empty if there was no error.
-   */
+  /** The result of a probe. The code is empty if there was no error. */
   private record Answer(String code, boolean isTimeout) {}
 
   private static Answer answer(CompletableFuture<?> future) throws InterruptedException {

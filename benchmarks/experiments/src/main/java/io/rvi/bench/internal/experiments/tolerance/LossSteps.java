@@ -14,7 +14,9 @@ import io.rvi.bench.internal.stored.plan.Rules;
  */
 record LossSteps(LossVariant variant, boolean observesRecovery) {
   /**
-   * Returns the steps of a repetition. Recovery is observed in the first repetition, because it is the only one that every flush class has. A preview skips that to save time. So do JMH benchmarks, which report no such result and are recognized by a plan without rounds.
+   * Returns the steps of a repetition. Recovery is observed in the first repetition, because it is
+   * the only one that every flush class has. A preview skips that to save time. So do JMH
+   * benchmarks, which report no such result and are recognized by a plan without rounds.
    */
   static LossSteps of(Plan plan, int fork) {
     return new LossSteps(
@@ -26,7 +28,8 @@ record LossSteps(LossVariant variant, boolean observesRecovery) {
   }
 
   /**
-   * Whether the replicas that survive the worst case are restarted. Observing recovery does not require this if no disk loss is tolerated, because it would only repeat a crash trial.
+   * Whether the replicas that survive the worst case are restarted. Observing recovery does not
+   * require this if no disk loss is tolerated, because it would only repeat a crash trial.
    */
   boolean revives(Cell cell) {
     return Variants.revives(variant)
@@ -34,7 +37,8 @@ record LossSteps(LossVariant variant, boolean observesRecovery) {
   }
 
   /**
-   * Whether the trial also starts a second cluster, and wipes all disks but one while its replicas are in sync.
+   * Whether the trial also starts a second cluster, and wipes all disks but one while its replicas
+   * are in sync.
    */
   boolean replacesDisks(Cell cell) {
     return observesRecovery && cell.replicas() > 1;

@@ -57,7 +57,8 @@ public final class LossTrial {
   private static final String REPLACED = "loss-replaced";
 
   /**
-   * A separate topic for testing whether writes work, so that the checked topic gets no extra records.
+   * A separate topic for testing whether writes work, so that the checked topic gets no extra
+   * records.
    */
   private static final String PROBE = "loss-probe";
 
@@ -296,7 +297,8 @@ public final class LossTrial {
   }
 
   /**
-   * Connects a client with a long deadline. Nothing here is timed, so a request must not time out just because the machine is busy.
+   * Connects a client with a long deadline. Nothing here is timed, so a request must not time out
+   * just because the machine is busy.
    */
   private LogClient patientClient(String name) throws StartException {
     return cluster.connect(

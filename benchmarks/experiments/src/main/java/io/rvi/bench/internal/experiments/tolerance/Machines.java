@@ -15,7 +15,9 @@ import java.util.Optional;
 /**
  * Fails and restarts the machines of a cluster, one for each replica.
  *
- * <p>All servers really share one host, so any ZooKeeper server can represent the one on a given machine. Each machine failure therefore also kills a ZooKeeper server while any is left, starting with the ensemble's leader. That is the worst placement, whichever replicas a trial kills.
+ * <p>All servers really share one host, so any ZooKeeper server can represent the one on a given
+ * machine. Each machine failure therefore also kills a ZooKeeper server while any is left, starting
+ * with the ensemble's leader. That is the worst placement, whichever replicas a trial kills.
  *
  * @param hostZooKeeper whether the machines also run ZooKeeper; if not, ZooKeeper never fails
  */
@@ -24,9 +26,7 @@ public record Machines(Cluster cluster, boolean hostZooKeeper) {
     return cluster.zooKeeper().filter(unused -> hostZooKeeper);
   }
 
-  /**
-   * Returns how many failures of these machines a cell tolerates in theory.
-   */
+  /** Returns how many failures of these machines a cell tolerates in theory. */
   int theory(Cell cell) {
     return theory(cell, hostZooKeeper);
   }
@@ -35,9 +35,7 @@ public record Machines(Cluster cluster, boolean hostZooKeeper) {
     return hostZooKeeper ? Colocation.theory(cell) : Predictions.tolerance(cell).writesResume();
   }
 
-  /**
-   * Kills the servers on the machines of these replicas, and returns evidence that they died.
-   */
+  /** Kills the servers on the machines of these replicas, and returns evidence that they died. */
   String kill(List<NodeId> nodes) throws TrialException {
     String servers = ensemble().map(ensemble -> kill(ensemble, nodes.size())).orElse("");
     return Clusters.evidence(Harm.kill(cluster, nodes)) + servers;

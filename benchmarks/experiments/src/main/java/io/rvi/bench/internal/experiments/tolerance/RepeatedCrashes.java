@@ -8,15 +8,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a repetition needs another crash trial on a fresh cluster, and combines its trials into one finding. This class has no side effects.
+ * Decides whether a repetition needs another crash trial on a fresh cluster, and combines its
+ * trials into one finding. This class has no side effects.
  *
- * <p>One trial is enough to confirm theory, but two are needed to contradict it. A trial that contradicts theory is never overruled: unless another trial confirms it, the repetition is undecided.
+ * <p>One trial is enough to confirm theory, but two are needed to contradict it. A trial that
+ * contradicts theory is never overruled: unless another trial confirms it, the repetition is
+ * undecided.
  */
 final class RepeatedCrashes {
   private static final int UNDECIDED_MAX = 2;
 
   /**
-   * The reduced rate after an undecided trial. The number of tolerated crashes does not depend on the load.
+   * The reduced rate after an undecided trial. The number of tolerated crashes does not depend on
+   * the load.
    */
   private static final double LIGHT_RATE_PER_SECOND = 20;
 
@@ -40,9 +44,7 @@ final class RepeatedCrashes {
     return decided().size() < trials.size() ? Math.min(planned, LIGHT_RATE_PER_SECOND) : planned;
   }
 
-  /**
-   * Whether no further trial is needed. A repetition has at most three trials.
-   */
+  /** Whether no further trial is needed. A repetition has at most three trials. */
   boolean isOver() {
     List<CrashFinding> decided = decided();
     return decided.size() >= 2
@@ -50,9 +52,7 @@ final class RepeatedCrashes {
         || trials.size() - decided.size() >= UNDECIDED_MAX;
   }
 
-  /**
-   * Whether the latest trial had an unexpected result that needs an explanation.
-   */
+  /** Whether the latest trial had an unexpected result that needs an explanation. */
   boolean isLatestUnexpected() {
     CrashFinding latest = trials.get(trials.size() - 1);
     return latest.undecided() != null || side(latest) != 0 || !latest.audit().clean();
@@ -100,7 +100,8 @@ final class RepeatedCrashes {
   }
 
   /**
-   * Compares a trial's count with theory. Returns -1 if it is lower, 1 if it is higher, and 0 if it is equal or there is no prediction.
+   * Compares a trial's count with theory. Returns -1 if it is lower, 1 if it is higher, and 0 if it
+   * is equal or there is no prediction.
    */
   private int side(CrashFinding trial) {
     return theory == Tolerance.NO_THEORY ? 0 : Integer.signum(trial.writesResume() - theory);

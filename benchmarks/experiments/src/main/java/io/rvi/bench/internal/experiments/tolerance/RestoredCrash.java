@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills one replica and restarts it, before the kills that are counted. Every stall is then measured on the same cluster, starting with all replicas up.
+ * Kills one replica and restarts it, before the kills that are counted. Every stall is then
+ * measured on the same cluster, starting with all replicas up.
  */
 final class RestoredCrash {
   private final CrashedCluster scene;
@@ -31,7 +32,8 @@ final class RestoredCrash {
   }
 
   /**
-   * Whether a trial begins with a kill and restart. It does not if one crash is expected to stop writes, because there would be no stall to measure.
+   * Whether a trial begins with a kill and restart. It does not if one crash is expected to stop
+   * writes, because there would be no stall to measure.
    */
   static boolean precedes(CrashVariant variant, Cell cell) {
     int theory = Predictions.tolerance(cell).writesResume();
@@ -40,14 +42,16 @@ final class RestoredCrash {
   }
 
   /**
-   * Returns how long to observe after a follower's crash. The stall may not begin until the crash is detected.
+   * Returns how long to observe after a follower's crash. The stall may not begin until the crash
+   * is detected.
    */
   static Duration watched(Cell cell) {
     return CellSettings.failureDetection(cell).multipliedBy(2);
   }
 
   /**
-   * Kills and restarts the replica, and returns whether the cluster has fully recovered. If writes stopped, the cluster has shown that it tolerates no crash, and no further kills are needed.
+   * Kills and restarts the replica, and returns whether the cluster has fully recovered. If writes
+   * stopped, the cluster has shown that it tolerates no crash, and no further kills are needed.
    */
   boolean run() throws TrialException, StartException, InterruptedException {
     Optional<NodeId> leader = scene.awaitReady();
@@ -69,9 +73,7 @@ final class RestoredCrash {
     return isReady && scene.heal();
   }
 
-  /**
-   * Returns the finding of the kill, or empty if no replica was killed.
-   */
+  /** Returns the finding of the kill, or empty if no replica was killed. */
   Optional<CrashFinding.Kill> finding(OperationLog operations) {
     return Optional.ofNullable(crash).map(one -> one.asKill(ofLeader, operations, untilNs));
   }

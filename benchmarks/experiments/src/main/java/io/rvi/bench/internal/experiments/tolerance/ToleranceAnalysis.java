@@ -26,9 +26,7 @@ import java.util.stream.Stream;
 
 /** Predicts the crashes and disk losses that each cell tolerates, and judges the counts. */
 public final class ToleranceAnalysis implements ExperimentAnalysis {
-  /**
-   * The experiment's name in the {@code experiment} setting.
-   */
+  /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "tolerance";
 
   @Override

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The columns of the tolerance CSV files. The theory columns are empty for a backend that declares no protocol.
+ * The columns of the tolerance CSV files. The theory columns are empty for a backend that declares
+ * no protocol.
  */
 final class ToleranceColumns {
   private ToleranceColumns() {}

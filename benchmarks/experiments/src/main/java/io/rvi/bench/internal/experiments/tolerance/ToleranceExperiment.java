@@ -35,7 +35,8 @@ import java.util.Set;
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
 public final class ToleranceExperiment implements Experiment {
   /**
-   * The value of {@code minInSync} that keeps the backend's own {@code min.insync.replicas} setting.
+   * The value of {@code minInSync} that keeps the backend's own {@code min.insync.replicas}
+   * setting.
    */
   public static final String AS_SET = "as-set";
 
@@ -81,17 +82,17 @@ public final class ToleranceExperiment implements Experiment {
   private static final double PREVIEW_RATE_PER_SECOND_MAX = 50;
 
   /**
-   * The estimated time for one kill after which writes resume, including the load before and after it.
+   * The estimated time for one kill after which writes resume, including the load before and after
+   * it.
    */
   private static final double KILL_S = 1.2;
 
-  /**
-   * The estimated time for a disk-loss trial to append, kill the replicas and read the disks.
-   */
+  /** The estimated time for a disk-loss trial to append, kill the replicas and read the disks. */
   private static final double LOSS_S = 2.5;
 
   /**
-   * The estimated number of failure detection times in a trial: one for each of two kills, and five to confirm that writes have stopped.
+   * The estimated number of failure detection times in a trial: one for each of two kills, and five
+   * to confirm that writes have stopped.
    */
   private static final int DETECTIONS_PER_TRIAL = 7;
 
@@ -182,7 +183,9 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * Whether a grid point's counts are only predicted, not measured. A crash leaves the page cache intact, so fsync changes no count. The default preview therefore skips the trials of additional flush classes, unless the user has asked for them.
+   * Whether a grid point's counts are only predicted, not measured. A crash leaves the page cache
+   * intact, so fsync changes no count. The default preview therefore skips the trials of additional
+   * flush classes, unless the user has asked for them.
    */
   private static boolean isLeftToTheory(RunConfig config, Grid.Point point) {
     return point.flush() != config.grid().mainFlush()
@@ -191,7 +194,8 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * Returns the number of coordinators that a trial starts. In this experiment, only the trials with co-located ZooKeeper have no step.
+   * Returns the number of coordinators that a trial starts. In this experiment, only the trials
+   * with co-located ZooKeeper have no step.
    */
   @Override
   public int coordinators(Trial trial) {
@@ -274,14 +278,16 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * Estimates the seconds needed to watch the healthy cluster, watch a follower's crash for equally long, and restart the follower.
+   * Estimates the seconds needed to watch the healthy cluster, watch a follower's crash for equally
+   * long, and restart the follower.
    */
   private static double healthyGapAndFollowerCrash(Cell cell) {
     return 2 * Estimates.seconds(RestoredCrash.watched(cell)) + KILL_S + Estimates.restart(cell);
   }
 
   /**
-   * Returns the append rate of crash trials. A rate that was chosen for warm nodes in one JVM is capped, because it would overload cold processes or many concurrent clusters.
+   * Returns the append rate of crash trials. A rate that was chosen for warm nodes in one JVM is
+   * capped, because it would overload cold processes or many concurrent clusters.
    */
   private static double crashRate(double ratePerSecond, boolean isForOneJvm) {
     return isForOneJvm ? Math.min(ratePerSecond, PREVIEW_RATE_PER_SECOND_MAX) : ratePerSecond;
@@ -314,7 +320,8 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * Estimates the seconds for the trial that replaces disks. A majority protocol stops in that trial, and confirming the stop takes a full observation window.
+   * Estimates the seconds for the trial that replaces disks. A majority protocol stops in that
+   * trial, and confirming the stop takes a full observation window.
    */
   private static double replacement(Shape shape, Cell cell) {
     return Estimates.start(cell, 1)

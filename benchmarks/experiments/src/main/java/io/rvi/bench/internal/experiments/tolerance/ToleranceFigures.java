@@ -27,9 +27,7 @@ public final class ToleranceFigures {
   /** The part of the experiment that kills replicas. */
   public static final String CRASHES = "crashes";
 
-  /**
-   * The part of the experiment that kills replicas together with their ZooKeeper servers.
-   */
+  /** The part of the experiment that kills replicas together with their ZooKeeper servers. */
   public static final String MACHINES = "machines";
 
   static final String NAME = "tolerance";
@@ -90,9 +88,7 @@ public final class ToleranceFigures {
     return figures;
   }
 
-  /**
-   * Describes how a cell's crash trials were measured.
-   */
+  /** Describes how a cell's crash trials were measured. */
   static Measurement crashes(String cell, int trials) {
     return Measurement.ofTrials(NAME, cell, trials)
         .part(CRASHES)
@@ -101,7 +97,8 @@ public final class ToleranceFigures {
   }
 
   /**
-   * Formats the append rates of a cell's crash trials. A repeated trial may have run at less than the planned rate.
+   * Formats the append rates of a cell's crash trials. A repeated trial may have run at less than
+   * the planned rate.
    */
   private static String rate(RunData run, String cell) {
     return run.findings().cells().stream()
@@ -172,7 +169,8 @@ public final class ToleranceFigures {
   }
 
   /**
-   * Returns the median gaps between acknowledgements in a cell's crash trials, both without a fault and after a follower is killed.
+   * Returns the median gaps between acknowledgements in a cell's crash trials, both without a fault
+   * and after a follower is killed.
    */
   static List<DescribedFigure> gaps(RunData run, Cell cell) {
     List<CrashFinding> trials = CellFilter.found(run.findings(), cell, CellFinding::crash);

@@ -22,9 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reports the crashes and disk losses that each cell tolerated, and the cost of that tolerance.
- */
+/** Reports the crashes and disk losses that each cell tolerated, and the cost of that tolerance. */
 public final class ToleranceReporter implements ExperimentReport {
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {
@@ -136,7 +134,8 @@ public final class ToleranceReporter implements ExperimentReport {
   }
 
   /**
-   * Checks the disk-replacement trial against its history. The history contains only the reads, so it cannot confirm that writes stopped.
+   * Checks the disk-replacement trial against its history. The history contains only the reads, so
+   * it cannot confirm that writes stopped.
    */
   private static void checkReplacement(
       RawCheck check, String path, LossFinding.@Nullable Revival replaced) {

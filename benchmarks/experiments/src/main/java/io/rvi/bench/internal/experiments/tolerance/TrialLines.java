@@ -22,7 +22,8 @@ final class TrialLines {
   }
 
   /**
-   * Returns the progress line for several cells. It gives only the total of lost records, because a table with each cell's counts follows.
+   * Returns the progress line for several cells. It gives only the total of lost records, because a
+   * table with each cell's counts follows.
    */
   static String of(List<CellFinding> found) {
     List<CrashFinding> trials =

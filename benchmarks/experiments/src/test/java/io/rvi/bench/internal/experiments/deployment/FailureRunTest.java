@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests how the clusters for failure trials differ from the clusters whose latency is measured.
- */
+/** Tests how the clusters for failure trials differ from the clusters whose latency is measured. */
 final class FailureRunTest {
   private static final String BALANCE = CommonSettings.LEADER_BALANCE.key();
 

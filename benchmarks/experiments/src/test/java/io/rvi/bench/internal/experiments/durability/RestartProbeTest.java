@@ -22,9 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * A slow restart must not be mistaken for a log that stays offline.
- */
+/** A slow restart must not be mistaken for a log that stays offline. */
 final class RestartProbeTest {
   @ParameterizedTest
   @CsvSource({

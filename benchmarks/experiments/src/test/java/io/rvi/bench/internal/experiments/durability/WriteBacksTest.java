@@ -14,9 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the timing of power losses, and the seconds of writes that they lose.
- */
+/** Tests the timing of power losses, and the seconds of writes that they lose. */
 class WriteBacksTest {
   private static final Duration PERIOD = Duration.ofSeconds(35);
 

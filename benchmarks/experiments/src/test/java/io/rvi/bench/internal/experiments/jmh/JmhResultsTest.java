@@ -35,9 +35,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Tests how JMH's JSON is turned into figures, tables, the scores file and the verdict.
- */
+/** Tests how JMH's JSON is turned into figures, tables, the scores file and the verdict. */
 final class JmhResultsTest {
 
   private static final Cell ISR = cell("isr");
@@ -450,9 +448,7 @@ final class JmhResultsTest {
         List.of(combination), Json.object().arrayNode().add(entry(combination, secondary)));
   }
 
-  /**
-   * Builds a JMH result entry. Each secondary result has one value per fork that reported it.
-   */
+  /** Builds a JMH result entry. Each secondary result has one value per fork that reported it. */
   private static ObjectNode entry(Combination combination, Map<String, List<Double>> secondary) {
     ObjectNode entry = Json.object().put("benchmark", combination.benchmark()).put("mode", "ss");
     combination.params().forEach(entry.putObject("params").put("dataDir", "/home/ann")::put);

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks that the count of stored bytes includes only written data, not preallocated space.
- */
+/** Checks that the count of stored bytes includes only written data, not preallocated space. */
 final class ByteCountTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 4095, 4096, 4097, 100_000})

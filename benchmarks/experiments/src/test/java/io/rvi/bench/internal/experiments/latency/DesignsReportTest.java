@@ -327,9 +327,7 @@ final class DesignsReportTest {
     return new Percentile(quantile, ns, false, SampleSize.carries(quantile, count), count, ns);
   }
 
-  /**
-   * Returns the conditions of a load that ran for one second on two cores.
-   */
+  /** Returns the conditions of a load that ran for one second on two cores. */
   private static LoadConditions conditions(double busyCores, double stolenShare) {
     return new LoadConditions(
         SECOND_NS,

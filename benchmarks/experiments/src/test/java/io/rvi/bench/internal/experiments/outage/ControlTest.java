@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests which made-up stalls count as no longer than the gaps without a fault. In the test data, a plus sign marks a gap that did not end.
+ * Tests which made-up stalls count as no longer than the gaps without a fault. In the test data, a
+ * plus sign marks a gap that did not end.
  */
 final class ControlTest {
 

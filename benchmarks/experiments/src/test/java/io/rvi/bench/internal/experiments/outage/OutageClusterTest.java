@@ -11,9 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the cluster spec that outage trials request, without starting a cluster.
- */
+/** Tests the cluster spec that outage trials request, without starting a cluster. */
 final class OutageClusterTest {
   @ParameterizedTest
   @CsvSource({"kafka, true, 3", "kafka, false, 3", "isr, true, 1", "isr, false, 3"})

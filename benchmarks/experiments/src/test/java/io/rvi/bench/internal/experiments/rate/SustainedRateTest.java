@@ -42,9 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the interval and the warning marks of the sustained rate over several clusters.
- */
+/** Tests the interval and the warning marks of the sustained rate over several clusters. */
 final class SustainedRateTest {
   private static final Cell CELL =
       new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
@@ -187,7 +185,8 @@ final class SustainedRateTest {
   }
 
   /**
-   * Returns a load that sustained its rate, with a median that changes by this factor from each slice to the next.
+   * Returns a load that sustained its rate, with a median that changes by this factor from each
+   * slice to the next.
    */
   private static LoadFinding drifting(double factor) {
     List<Slices.Slice> parts =

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests when crash trials are repeated. The test data gives each trial as the number of crashes that it tolerated, or as {@code ?} if it was undecided.
+ * Tests when crash trials are repeated. The test data gives each trial as the number of crashes
+ * that it tolerated, or as {@code ?} if it was undecided.
  */
 class RepeatedCrashesTest {
   private static CrashFinding trial(String text) {

@@ -11,9 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests which crash variant each repetition of a cell runs.
- */
+/** Tests which crash variant each repetition of a cell runs. */
 final class VariantsTest {
   @Test
   void shouldKillAtOnceWhereAGroupCouldShrinkPastItsMajority() {

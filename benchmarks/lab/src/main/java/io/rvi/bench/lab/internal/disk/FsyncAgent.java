@@ -50,7 +50,8 @@ public final class FsyncAgent {
   }
 
   /**
-   * Waits for a randomly drawn delay. This runs before the real fsync, so that a power loss during the delay still loses the data.
+   * Waits for a randomly drawn delay. This runs before the real fsync, so that a power loss during
+   * the delay still loses the data.
    */
   public static void pause() {
     long delayNs = delaysNs.get(ThreadLocalRandom.current().nextInt(delaysNs.limit()));

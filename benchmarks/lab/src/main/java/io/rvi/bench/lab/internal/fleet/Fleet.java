@@ -26,7 +26,8 @@ public final class Fleet implements AutoCloseable {
   public static final Fleet NONE = new Fleet(List.of(), Map.of());
 
   /**
-   * The hosts of all open fleets, used only to keep their addresses out of bundles. The list is global because any message, on any thread, may contain an address.
+   * The hosts of all open fleets, used only to keep their addresses out of bundles. The list is
+   * global because any message, on any thread, may contain an address.
    */
   private static final List<RemoteHost> PRIVATE_HOSTS = new CopyOnWriteArrayList<>();
 

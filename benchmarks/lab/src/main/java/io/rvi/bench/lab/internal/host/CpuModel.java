@@ -43,7 +43,8 @@ public final class CpuModel {
   }
 
   /**
-   * Describes an arm64 CPU. The kernel gives only numeric ids, and a machine may have several kinds of core.
+   * Describes an arm64 CPU. The kernel gives only numeric ids, and a machine may have several kinds
+   * of core.
    */
   private static String ofArm(List<String> cpuInfo) {
     List<String> makers = values(cpuInfo, "CPU implementer");

@@ -23,7 +23,8 @@ public final class DataFiles {
   private static final byte[] ZEROS = new byte[SCAN_BYTES];
 
   /**
-   * The smallest file that is written back. The limit excludes lock files, because closing one in an embedded node's JVM would release its lock.
+   * The smallest file that is written back. The limit excludes lock files, because closing one in
+   * an embedded node's JVM would release its lock.
    */
   private static final long FILE_BYTES_MIN = 1 << 20;
 

@@ -78,7 +78,8 @@ public final class NativeLibraries {
   }
 
   /**
-   * Whether a native library can be loaded from a directory. It cannot if the directory is read-only or mounted {@code noexec}.
+   * Whether a native library can be loaded from a directory. It cannot if the directory is
+   * read-only or mounted {@code noexec}.
    */
   private static boolean canLoadFrom(Path directory) {
     try {

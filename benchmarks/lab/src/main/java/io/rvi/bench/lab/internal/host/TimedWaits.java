@@ -10,7 +10,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class TimedWaits {
   /**
-   * A wait of up to this length is done in one step, because another wake-up would cost more time than such a wait can overrun.
+   * A wait of up to this length is done in one step, because another wake-up would cost more time
+   * than such a wait can overrun.
    */
   private static final long LAST_STEP_NS = 100_000;
 

@@ -62,7 +62,8 @@ public final class Watchdog {
   }
 
   /**
-   * Tells the watchdog shell to exit without acting. The guarded pid may be reused from now on, so the shell must not signal it.
+   * Tells the watchdog shell to exit without acting. The guarded pid may be reused from now on, so
+   * the shell must not signal it.
    */
   private static void release(Process shell) {
     try (OutputStream input = shell.getOutputStream()) {

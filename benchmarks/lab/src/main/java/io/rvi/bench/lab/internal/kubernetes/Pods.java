@@ -16,9 +16,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Finds pods, and the nodes and zones in which they run.
- */
+/** Finds pods, and the nodes and zones in which they run. */
 public final class Pods {
   private static final String ZONE = "topology.kubernetes.io/zone";
 
@@ -64,7 +62,8 @@ public final class Pods {
   }
 
   /**
-   * Finds the pod that rvi runs in, if that pod is in this namespace and its name equals the host name.
+   * Finds the pod that rvi runs in, if that pod is in this namespace and its name equals the host
+   * name.
    */
   public static Optional<Found> own(Kubectl kubectl) throws IOException {
     Optional<Path> hostName = Linux.file("/proc/sys/kernel/hostname");
@@ -139,7 +138,9 @@ public final class Pods {
   }
 
   /**
-   * Orders pods so that each comes from the least used zone, and then from the least used node, because a run uses the first pods in the list. Zones rotate in a fixed order, largest first, because rvi assumes that a zone failure takes down the first and the fourth host together.
+   * Orders pods so that each comes from the least used zone, and then from the least used node,
+   * because a run uses the first pods in the list. Zones rotate in a fixed order, largest first,
+   * because rvi assumes that a zone failure takes down the first and the fourth host together.
    */
   static List<Found> spread(List<Found> pods) {
     List<Found> left = new ArrayList<>(pods);

@@ -29,7 +29,8 @@ public final class RpcClient {
   private static final int HEARTBEATS_PER_LEASE = 10;
 
   /**
-   * The timeout for a call. It exceeds every operation's own timeout, such as that for starting a server.
+   * The timeout for a call. It exceeds every operation's own timeout, such as that for starting a
+   * server.
    */
   private static final long CALL_MAX_S = 600;
 
@@ -84,7 +85,8 @@ public final class RpcClient {
     var unused = lost.thenRun(action);
   }
 
-  @SuppressWarnings("ReferenceEquality") // Creates a proxy for a remote object. A proxy is equal only to itself.
+  @SuppressWarnings(
+      "ReferenceEquality") // Creates a proxy for a remote object. A proxy is equal only to itself.
   private <T> T proxy(Class<T> type, String target) {
     return type.cast(
         Proxy.newProxyInstance(
@@ -118,7 +120,8 @@ public final class RpcClient {
   }
 
   /**
-   * Sends a call and waits for its reply. The wait is not interruptible, because cleanup runs on interrupted threads.
+   * Sends a call and waits for its reply. The wait is not interruptible, because cleanup runs on
+   * interrupted threads.
    */
   private Wire.Reply exchange(Wire.Call call) {
     CompletableFuture<Wire.Reply> reply = new CompletableFuture<>();

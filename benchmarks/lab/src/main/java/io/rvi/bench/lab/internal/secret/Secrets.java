@@ -8,7 +8,8 @@ public final class Secrets {
   public static final String HIDDEN = "<hidden>";
 
   /**
-   * Matches the key of a JAAS entry. The entry contains its own options, and any of them may be secret.
+   * Matches the key of a JAAS entry. The entry contains its own options, and any of them may be
+   * secret.
    */
   private static final String JAAS = "jaas[._-]?config";
 
@@ -35,7 +36,8 @@ public final class Secrets {
       Pattern.compile("(?i)(" + NAME + "[\"']?\\s*+[:=]\\s*+|[._]" + NAME + "\\h++).+");
 
   /**
-   * Matches a secret's key and value in a message. If the value is not quoted itself, it extends to the closing quote of the input that the message quotes, or to the end of the line.
+   * Matches a secret's key and value in a message. If the value is not quoted itself, it extends to
+   * the closing quote of the input that the message quotes, or to the end of the line.
    */
   private static final Pattern IN_MESSAGE =
       Pattern.compile(

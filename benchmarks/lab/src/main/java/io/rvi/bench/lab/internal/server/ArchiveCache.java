@@ -25,7 +25,8 @@ record ArchiveCache(Path jar, Path file) {
   private static final String SUFFIX = ".jsa";
 
   /**
-   * Returns the cache for a class path, or empty if the class path has several jars, because it then belongs to a user's application.
+   * Returns the cache for a class path, or empty if the class path has several jars, because it
+   * then belongs to a user's application.
    */
   static Optional<ArchiveCache> of(String classPath) throws IOException {
     if (classPath.contains(File.pathSeparator)) {
@@ -54,7 +55,8 @@ record ArchiveCache(Path jar, Path file) {
   }
 
   /**
-   * Caches an archive and deletes the archives of other builds. The deletion is safe, because a JVM whose archive is missing loads classes normally.
+   * Caches an archive and deletes the archives of other builds. The deletion is safe, because a JVM
+   * whose archive is missing loads classes normally.
    */
   void store(Path archive) {
     try {
@@ -67,7 +69,8 @@ record ArchiveCache(Path jar, Path file) {
   }
 
   /**
-   * Copies an archive into the cache atomically. A JVM does not check an archive's contents, so a partly written file must never get the final name.
+   * Copies an archive into the cache atomically. A JVM does not check an archive's contents, so a
+   * partly written file must never get the final name.
    */
   private void publish(Path archive) throws IOException {
     Path copy = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + SUFFIX);

@@ -6,9 +6,7 @@ import java.util.regex.Pattern;
 
 /** Picks the lines of a server's log that are most likely to say why it failed. */
 final class LogExcerpt {
-  /**
-   * The line limit: enough lines to show why a server died, and few enough for one message.
-   */
+  /** The line limit: enough lines to show why a server died, and few enough for one message. */
   private static final int LINES_MAX = 4;
 
   private static final Predicate<String> IS_FRAME =
@@ -22,7 +20,8 @@ final class LogExcerpt {
   private LogExcerpt() {}
 
   /**
-   * Returns the log's last lines, without stack frames. The last exception is added if it is not among those lines.
+   * Returns the log's last lines, without stack frames. The last exception is added if it is not
+   * among those lines.
    */
   static String of(String log) {
     List<String> all = log.lines().filter(line -> !line.isBlank() && !IS_FRAME.test(line)).toList();

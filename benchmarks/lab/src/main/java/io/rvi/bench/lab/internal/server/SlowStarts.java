@@ -4,7 +4,9 @@ import io.rvi.spi.StartException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Retries a node start that timed out while waiting for a service that is known to be running. On a busy machine, starting a new JVM can use up the whole start timeout, so such a timeout does not indicate a fault in the backend.
+ * Retries a node start that timed out while waiting for a service that is known to be running. On a
+ * busy machine, starting a new JVM can use up the whole start timeout, so such a timeout does not
+ * indicate a fault in the backend.
  */
 public final class SlowStarts {
   private static final int ATTEMPTS_MAX = 3;

@@ -14,7 +14,8 @@ record AnsibleConfig(Map<String, String> values) {
   private static final Pattern LINE = Pattern.compile("(?m)^(\\w+)\\(.*?\\) = (.*)$");
 
   /**
-   * Connection settings that rvi ignores. They are not rejected, because nearly every file has some of them.
+   * Connection settings that rvi ignores. They are not rejected, because nearly every file has some
+   * of them.
    */
   private static final List<String> NOT_APPLIED =
       List.of(

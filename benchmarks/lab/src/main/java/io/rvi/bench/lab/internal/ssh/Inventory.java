@@ -31,7 +31,8 @@ public final class Inventory {
       Set.of("rvi_address", "rvi_work", "rvi_java", "rvi_sudo", "rvi_zone");
 
   /**
-   * Inventory variables that rvi rejects, because it would connect differently from Ansible if it ignored them.
+   * Inventory variables that rvi rejects, because it would connect differently from Ansible if it
+   * ignored them.
    */
   private static final List<String> UNSUPPORTED =
       List.of(
@@ -236,7 +237,8 @@ public final class Inventory {
   }
 
   /**
-   * Returns a value as text. Ansible wraps text from an inventory plug-in in an object, which this unwraps.
+   * Returns a value as text. Ansible wraps text from an inventory plug-in in an object, which this
+   * unwraps.
    */
   private static String text(JsonNode node) {
     JsonNode plain = node.has("__ansible_unsafe") ? node.get("__ansible_unsafe") : node;

@@ -79,9 +79,7 @@ final class AttachBundle implements RawPlace {
                 .put(Conditions.ATTACHED, true)));
   }
 
-  /**
-   * Returns the command that repeats the run. The user must supply the targets file.
-   */
+  /** Returns the command that repeats the run. The user must supply the targets file. */
   private String command() {
     List<String> words = new ArrayList<>(List.of("./rvi attach targets.yaml"));
     for (Assignment one : config.assignments()) {

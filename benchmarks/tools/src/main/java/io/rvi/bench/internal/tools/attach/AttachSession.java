@@ -21,9 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One invocation of {@code rvi attach}, from connecting to the clusters to closing the bundle.
- */
+/** One invocation of {@code rvi attach}, from connecting to the clusters to closing the bundle. */
 public final class AttachSession implements AutoCloseable {
   private static final int RUN_NAME_BYTES = 10;
 
@@ -35,7 +33,8 @@ public final class AttachSession implements AutoCloseable {
   private final Leftovers earlier;
 
   /**
-   * The name is not derived from the seed, because two runs with equal settings must never share a topic.
+   * The name is not derived from the seed, because two runs with equal settings must never share a
+   * topic.
    */
   private final String run = randomName();
 
@@ -93,7 +92,8 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Reads the cluster's health. Only a run with faults is refused if the cluster is not known to be healthy, because a watch does no harm.
+   * Reads the cluster's health. Only a run with faults is refused if the cluster is not known to be
+   * healthy, because a watch does no harm.
    */
   private void checkHealth(Site site) throws StartException, InterruptedException {
     try {
@@ -134,7 +134,8 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Carries out the proposed run. However the run ends, its topics are either deleted or reported as left over.
+   * Carries out the proposed run. However the run ends, its topics are either deleted or reported
+   * as left over.
    *
    * @param steps receives a message when each step begins
    * @param timeline receives the events during a fault or a watch
@@ -164,7 +165,8 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Reserves the right to inject faults into each cluster. A fault on top of an earlier or concurrent one could stop a cluster.
+   * Reserves the right to inject faults into each cluster. A fault on top of an earlier or
+   * concurrent one could stop a cluster.
    */
   private void reserveFaults() throws StartException, IOException {
     Set<String> reserved = new HashSet<>();
@@ -221,7 +223,8 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Tests every required permission on a first topic, so that a missing one is found before any load runs. Returns the guarantees that the cluster reports for that topic.
+   * Tests every required permission on a first topic, so that a missing one is found before any
+   * load runs. Returns the guarantees that the cluster reports for that topic.
    */
   private static ExistingCluster.Guarantees probe(Site site, Journal journal)
       throws StartException, IOException, InterruptedException {
@@ -240,7 +243,8 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Runs the heal command once on the healthy cluster, so that a broken command is found before any fault is injected.
+   * Runs the heal command once on the healthy cluster, so that a broken command is found before any
+   * fault is injected.
    */
   private static void tryHeal(Site site, int leader) throws StartException, IOException {
     Target.Commands commands = site.target.commands();

@@ -29,9 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A steady load on a fresh topic that keeps running during a fault or a maintenance operation.
- */
+/** A steady load on a fresh topic that keeps running during a fault or a maintenance operation. */
 final class DisturbedLoad implements AutoCloseable {
   private static final Duration FAULT_LOAD_MAX = Duration.ofMinutes(10);
   private static final Duration RECOVERY_MAX = Duration.ofMinutes(5);
@@ -58,9 +56,7 @@ final class DisturbedLoad implements AutoCloseable {
   private long endNs;
   private boolean isThrottled;
 
-  /**
-   * Starts the load. It must be the first load on the topic.
-   */
+  /** Starts the load. It must be the first load on the topic. */
   DisturbedLoad(LoadedTopic topic, Consumer<String> timeline)
       throws StartException, InterruptedException {
     this.topic = topic;
@@ -103,9 +99,7 @@ final class DisturbedLoad implements AutoCloseable {
     return nowNs() < endNs;
   }
 
-  /**
-   * Stops sending appends.
-   */
+  /** Stops sending appends. */
   void stop() {
     endNs = Math.min(endNs, nowNs());
     load.loop().stop();
@@ -132,7 +126,8 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Adds a stall to the timeline, unless it is a short one like those seen in the second half of the control period (the undisturbed start of the load).
+   * Adds a stall to the timeline, unless it is a short one like those seen in the second half of
+   * the control period (the undisturbed start of the load).
    */
   private void note(Stall stall) {
     if (stall.endNs() > beginNs) {
@@ -150,9 +145,7 @@ final class DisturbedLoad implements AutoCloseable {
     timeline.accept(entry.clockTime(startedAt) + "  " + topic.site.name() + ": " + entry.text());
   }
 
-  /**
-   * Pauses between two polls of the cluster's state.
-   */
+  /** Pauses between two polls of the cluster's state. */
   static void pause() throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
   }
@@ -169,7 +162,8 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Waits for the undisturbed control period to pass, and then marks the start of the disturbance. If the disturbance cannot start, returns the reason instead.
+   * Waits for the undisturbed control period to pass, and then marks the start of the disturbance.
+   * If the disturbance cannot start, returns the reason instead.
    */
   Optional<String> awaitControl() throws InterruptedException {
     var unused = await(() -> nowNs() > config.control().toNanos(), config.control());
@@ -193,7 +187,8 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Waits until the cluster is as healthy as before the run, and returns whether that happened in time. Records any remaining problem in {@link #damage}.
+   * Waits until the cluster is as healthy as before the run, and returns whether that happened in
+   * time. Records any remaining problem in {@link #damage}.
    */
   private boolean awaitWhole(Duration max) throws InterruptedException {
     long limitNs = nowNs() + max.toNanos();
@@ -221,7 +216,8 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Waits for the cluster to recover after a watch. This includes waiting for pending appends, because a broker that has just died is still listed as alive.
+   * Waits for the cluster to recover after a watch. This includes waiting for pending appends,
+   * because a broker that has just died is still listed as alive.
    */
   void awaitEndOfMaintenance() throws InterruptedException {
     BooleanSupplier isDrained = () -> isThrottled || topic.pending() == 0;
@@ -249,7 +245,8 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Like {@link #awaitWrites}, but waits first, because a command may return before it takes effect.
+   * Like {@link #awaitWrites}, but waits first, because a command may return before it takes
+   * effect.
    */
   private boolean awaitLastingWrites() throws InterruptedException {
     var unused = await(() -> !isRunning(), config.control());
@@ -313,7 +310,8 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Runs the heal command and returns its exit code. An interrupt stops the observation of the cluster, but never the command.
+   * Runs the heal command and returns its exit code. An interrupt stops the observation of the
+   * cluster, but never the command.
    */
   private int heal(Target.Commands commands, int leader, Journal.Pending entry) throws IOException {
     UserCommand heal = new UserCommand(commands.heal(), commands.directory(), leader);

@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Combines what a cluster reports about itself with what the user declares about it.
- */
+/** Combines what a cluster reports about itself with what the user declares about it. */
 final class Facts {
   private Facts() {}
 

@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What one run still has to undo: a directory with a file for each topic and each pending heal. An entry is on disk before its action starts, so a later run finds it after any crash. The run holds a lock, so that no other run mistakes its topics for leftovers.
+ * What one run still has to undo: a directory with a file for each topic and each pending heal. An
+ * entry is on disk before its action starts, so a later run finds it after any crash. The run holds
+ * a lock, so that no other run mistakes its topics for leftovers.
  */
 final class Journal implements AutoCloseable {
   private static final int VERSION = 1;
@@ -44,9 +46,7 @@ final class Journal implements AutoCloseable {
 
   /** An entry and the file that holds it. */
   record Pending(Path file, Entry entry) {
-    /**
-     * Removes the entry, once its action has been undone.
-     */
+    /** Removes the entry, once its action has been undone. */
     void clear() throws IOException {
       Files.deleteIfExists(file);
     }
@@ -80,7 +80,8 @@ final class Journal implements AutoCloseable {
   }
 
   /**
-   * Reserves the right to inject faults into a cluster for this process, until the returned channel is closed.
+   * Reserves the right to inject faults into a cluster for this process, until the returned channel
+   * is closed.
    *
    * @return the locked channel, or empty if another run holds the reservation
    */
@@ -113,9 +114,7 @@ final class Journal implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the channel if it can be locked. Otherwise closes the channel and returns empty.
-   */
+  /** Returns the channel if it can be locked. Otherwise closes the channel and returns empty. */
   private static Optional<FileChannel> tryLock(FileChannel channel) throws IOException {
     try {
       if (channel.tryLock() != null) {
@@ -135,7 +134,8 @@ final class Journal implements AutoCloseable {
   }
 
   /**
-   * Returns the name of the journal's run. The name is random, and is part of the name of each of the run's topics.
+   * Returns the name of the journal's run. The name is random, and is part of the name of each of
+   * the run's topics.
    */
   String run() {
     return String.valueOf(directory.getFileName());

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * Tracks the records of one topic. Each record has a number, which determines its payload and its partition. Thread-safe.
+ * Tracks the records of one topic. Each record has a number, which determines its payload and its
+ * partition. Thread-safe.
  */
 final class Ledger {
   private final int partitions;
@@ -68,7 +69,8 @@ final class Ledger {
   }
 
   /**
-   * Returns the record number of a payload, or empty unless the payload exactly matches a record that was sent.
+   * Returns the record number of a payload, or empty unless the payload exactly matches a record
+   * that was sent.
    */
   OptionalInt identify(byte[] payload) {
     long number = payload.length == recordBytes ? ByteBuffer.wrap(payload).getLong() : -1;
@@ -87,9 +89,11 @@ final class Ledger {
   }
 
   /**
-   * Classifies every acknowledged record. A record counts as lost only if a complete scan missed it and retention cannot have removed it.
+   * Classifies every acknowledged record. A record counts as lost only if a complete scan missed it
+   * and retention cannot have removed it.
    *
-   * @param startOffsets the start offset of each partition that was scanned to its end, read after the scan
+   * @param startOffsets the start offset of each partition that was scanned to its end, read after
+   *     the scan
    * @param obstacle why the other partitions, if any, were not scanned to their end
    */
   synchronized LoadFinding.Records count(Map<Integer, Long> startOffsets, String obstacle) {

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * The topics and heal commands that a set of journals still lists as pending.
- */
+/** The topics and heal commands that a set of journals still lists as pending. */
 record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCloseable {
   /** How a journal names a target, so that a user can find it again. */
   static String label(Site site) {
@@ -27,7 +25,8 @@ record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCl
   }
 
   /**
-   * Returns the site that an entry refers to. If the cluster reports no id, the target's label must match instead.
+   * Returns the site that an entry refers to. If the cluster reports no id, the target's label must
+   * match instead.
    */
   private static Optional<Site> siteOf(Pending pending, List<Site> sites) {
     Journal.Entry entry = pending.entry();
@@ -71,9 +70,7 @@ record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCl
         .toList();
   }
 
-  /**
-   * Deletes the topics that are left on these clusters, and warns of each topic that remains.
-   */
+  /** Deletes the topics that are left on these clusters, and warns of each topic that remains. */
   void deleteTopics(List<Site> sites) throws IOException, InterruptedException {
     List<Site> usable = new ArrayList<>(sites);
     for (Pending topic : pending(Kind.TOPIC)) {

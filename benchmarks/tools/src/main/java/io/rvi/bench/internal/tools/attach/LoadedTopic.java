@@ -28,9 +28,7 @@ import java.util.stream.IntStream;
 
 /** A fresh topic on a target, with its clients. Closing it deletes the topic. */
 final class LoadedTopic implements AutoCloseable {
-  /**
-   * How long a load waits for its last appends. This equals the default of Kafka's producer.
-   */
+  /** How long a load waits for its last appends. This equals the default of Kafka's producer. */
   private static final Duration DEADLINE = Duration.ofMinutes(2);
 
   private static final Duration SCAN_PATIENCE = Duration.ofSeconds(60);
@@ -97,9 +95,7 @@ final class LoadedTopic implements AutoCloseable {
     return this;
   }
 
-  /**
-   * Returns a plan that never sheds an append. The caller must end the load if a backlog grows.
-   */
+  /** Returns a plan that never sheds an append. The caller must end the load if a backlog grows. */
   static OpenLoopPlan plan(Arrivals arrivals, Duration uncounted, Duration counted) {
     return new OpenLoopPlan(arrivals, uncounted, counted, Integer.MAX_VALUE, DEADLINE);
   }
@@ -141,16 +137,12 @@ final class LoadedTopic implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the number of appends that have not completed.
-   */
+  /** Returns the number of appends that have not completed. */
   int pending() {
     return pending.get();
   }
 
-  /**
-   * Whether this call or any earlier one found that a quota had throttled the topic's clients.
-   */
+  /** Whether this call or any earlier one found that a quota had throttled the topic's clients. */
   boolean isThrottled() {
     wasThrottled =
         wasThrottled || receivers.isThrottled() || writers.stream().anyMatch(Writer::isThrottled);
@@ -233,7 +225,8 @@ final class LoadedTopic implements AutoCloseable {
   }
 
   /**
-   * Appends one record to each partition, and returns the partitions that acknowledged. Throws if none did.
+   * Appends one record to each partition, and returns the partitions that acknowledged. Throws if
+   * none did.
    */
   private List<Integer> appendToEach(Writer writer, int first)
       throws StartException, InterruptedException {
@@ -261,9 +254,7 @@ final class LoadedTopic implements AutoCloseable {
     return marked;
   }
 
-  /**
-   * Returns the cluster's own reason for a failed append, or {@code otherwise} if it gave none.
-   */
+  /** Returns the cluster's own reason for a failed append, or {@code otherwise} if it gave none. */
   static StartException reason(Throwable failure, StartException otherwise) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof StartException given) {
@@ -273,9 +264,7 @@ final class LoadedTopic implements AutoCloseable {
     return otherwise;
   }
 
-  /**
-   * Deletes the topic, or throws an exception that says why it cannot be deleted.
-   */
+  /** Deletes the topic, or throws an exception that says why it cannot be deleted. */
   void delete() throws StartException, IOException, InterruptedException {
     stopWriting();
     receivers.close();
@@ -284,7 +273,8 @@ final class LoadedTopic implements AutoCloseable {
   }
 
   /**
-   * Tries to delete the topic. If that fails, the topic stays in the journal, and the journal's owner tries again later.
+   * Tries to delete the topic. If that fails, the topic stays in the journal, and the journal's
+   * owner tries again later.
    */
   @Override
   public void close() {

@@ -17,7 +17,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Runs the measurements in order: latency, the rate sweep and the faults. A watch replaces all three.
+ * Runs the measurements in order: latency, the rate sweep and the faults. A watch replaces all
+ * three.
  */
 record Measuring(
     AttachConfig config,
@@ -33,7 +34,8 @@ record Measuring(
   }
 
   /**
-   * Runs all steps and stores their results in the sites. Ends early with an exception if a cluster fails.
+   * Runs all steps and stores their results in the sites. Ends early with an exception if a cluster
+   * fails.
    */
   void run() throws StartException, IOException, InterruptedException {
     RatePlan sweep = config.sweep();
@@ -64,7 +66,8 @@ record Measuring(
   }
 
   /**
-   * Whether any target has failed to recover. Targets may share machines, so this stops the faults on all targets.
+   * Whether any target has failed to recover. Targets may share machines, so this stops the faults
+   * on all targets.
    */
   boolean isUnhealed() {
     return sites.stream()

@@ -22,9 +22,7 @@ final class PlacementWatch {
 
   private final LoadedTopic topic;
 
-  /**
-   * Each placement in which a leader changed, keyed by the time at which it was seen.
-   */
+  /** Each placement in which a leader changed, keyed by the time at which it was seen. */
   private final NavigableMap<Long, Placement> history = new TreeMap<>();
 
   private Placement latest;
@@ -37,7 +35,8 @@ final class PlacementWatch {
   }
 
   /**
-   * Polls the placement once, and returns the change since the last poll, if any. A request that times out counts as no change.
+   * Polls the placement once, and returns the change since the last poll, if any. A request that
+   * times out counts as no change.
    */
   Optional<Change> look(LongSupplier nowNs) throws InterruptedException {
     Placement before = latest;
@@ -66,7 +65,8 @@ final class PlacementWatch {
   }
 
   /**
-   * Returns the brokers that have the role for some partition in {@code from}, but not in {@code to}.
+   * Returns the brokers that have the role for some partition in {@code from}, but not in {@code
+   * to}.
    */
   private static List<Integer> lost(
       Placement from, Placement to, Function<Partition, Set<Integer>> role) {
@@ -97,7 +97,8 @@ final class PlacementWatch {
   }
 
   /**
-   * Returns the last broker that was seen to lead a partition at or before a time, or -1 if there was none.
+   * Returns the last broker that was seen to lead a partition at or before a time, or -1 if there
+   * was none.
    */
   int leaderAt(int partition, long atNs) {
     return history.headMap(atNs, true).descendingMap().values().stream()
@@ -125,9 +126,7 @@ final class PlacementWatch {
     return isCurrent;
   }
 
-  /**
-   * Returns the highest number of replicas that any one partition has on brokers that are down.
-   */
+  /** Returns the highest number of replicas that any one partition has on brokers that are down. */
   int absentReplicas() {
     return latest.partitions().stream()
         .mapToInt(one -> missing(one.replicas(), latest).size())
@@ -136,7 +135,8 @@ final class PlacementWatch {
   }
 
   /**
-   * Whether the last poll showed the topic fully healthy: no fewer brokers than when the run was planned, a leader for every partition, and every replica alive and in sync.
+   * Whether the last poll showed the topic fully healthy: no fewer brokers than when the run was
+   * planned, a leader for every partition, and every replica alive and in sync.
    */
   boolean isWhole() {
     return isCurrent

@@ -5,8 +5,6 @@ import java.nio.file.Path;
 
 /** Where a trial writes its raw files. */
 interface RawPlace {
-  /**
-   * Returns the file for a path below {@code raw/}, after creating its directory.
-   */
+  /** Returns the file for a path below {@code raw/}, after creating its directory. */
   Path file(String path) throws IOException;
 }

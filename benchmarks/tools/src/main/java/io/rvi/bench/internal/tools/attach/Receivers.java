@@ -17,9 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The consumers of one topic. They share its partitions and record when each record arrives.
- */
+/** The consumers of one topic. They share its partitions and record when each record arrives. */
 final class Receivers implements AutoCloseable {
   private static final Duration RECEIPT_MAX = Duration.ofSeconds(10);
 
@@ -70,16 +68,15 @@ final class Receivers implements AutoCloseable {
     return readers.stream().anyMatch(ExistingCluster.Reader::isThrottled);
   }
 
-  /**
-   * Starts recording arrival times. At other times, records are consumed without being timed.
-   */
+  /** Starts recording arrival times. At other times, records are consumed without being timed. */
   void beginTiming() {
     receivedNs.clear();
     isTiming = !readers.isEmpty();
   }
 
   /**
-   * Stops recording, and returns the operations of a finished load, timed until a consumer received each record. {@code first} is the number of the load's first record.
+   * Stops recording, and returns the operations of a finished load, timed until a consumer received
+   * each record. {@code first} is the number of the load's first record.
    */
   OperationLog endTiming(OpenLoop loop, int first) throws StartException, InterruptedException {
     long endNs = System.nanoTime() + RECEIPT_MAX.toNanos();
@@ -103,9 +100,7 @@ final class Receivers implements AutoCloseable {
         });
   }
 
-  /**
-   * Stops each consumer after its current poll. No consumer can create a topic.
-   */
+  /** Stops each consumer after its current poll. No consumer can create a topic. */
   @Override
   public void close() {
     isClosed = true;

@@ -40,7 +40,8 @@ final class Site implements AutoCloseable {
   final Set<Integer> idle = new TreeSet<>();
 
   /**
-   * The cluster's health before the run. Only a watch may start on a cluster that is not fully healthy.
+   * The cluster's health before the run. Only a watch may start on a cluster that is not fully
+   * healthy.
    */
   Health earlier = Health.WHOLE;
 
@@ -87,16 +88,15 @@ final class Site implements AutoCloseable {
     }
   }
 
-  /**
-   * Whether the cluster is at least as healthy as it was before the run.
-   */
+  /** Whether the cluster is at least as healthy as it was before the run. */
   boolean isNoWorse(Health now) {
     return earlier.down().containsAll(now.down())
         && now.underReplicated() <= earlier.underReplicated();
   }
 
   /**
-   * Describes the brokers that are down and the under-replicated partitions. Returns an empty string if there are none.
+   * Describes the brokers that are down and the under-replicated partitions. Returns an empty
+   * string if there are none.
    */
   static String words(Health health) {
     return ConditionsText.join(
@@ -113,7 +113,8 @@ final class Site implements AutoCloseable {
   }
 
   /**
-   * Makes a request. A failure is recorded for the bundle, and rethrown with the names of the target and its file.
+   * Makes a request. A failure is recorded for the bundle, and rethrown with the names of the
+   * target and its file.
    */
   <T> T ask(Request<T> request) throws StartException, InterruptedException {
     try {
@@ -139,9 +140,7 @@ final class Site implements AutoCloseable {
     return cluster.description().id();
   }
 
-  /**
-   * Returns the prefix of the names of all topics that this run creates on the site.
-   */
+  /** Returns the prefix of the names of all topics that this run creates on the site. */
   String topicStem() {
     return target.prefix() + run + "-" + name() + "-";
   }
@@ -168,9 +167,7 @@ final class Site implements AutoCloseable {
         settings);
   }
 
-  /**
-   * Returns the {@code retention.ms} setting of the site's topics.
-   */
+  /** Returns the {@code retention.ms} setting of the site's topics. */
   String retentionMs() {
     return topic(0).settings().getOrDefault("retention.ms", "");
   }

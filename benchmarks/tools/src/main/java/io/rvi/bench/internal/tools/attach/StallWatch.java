@@ -11,7 +11,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Detects the stalls of a running load for the timeline. The reported figures are computed separately, from the raw file.
+ * Detects the stalls of a running load for the timeline. The reported figures are computed
+ * separately, from the raw file.
  */
 final class StallWatch {
   private static final long NOTABLE_NS = 50_000_000;
@@ -21,9 +22,7 @@ final class StallWatch {
   private final PlacementWatch placement;
   private final Pauses pauses = new Pauses();
 
-  /**
-   * For each partition, the index of the first append after the last acknowledged one.
-   */
+  /** For each partition, the index of the first append after the last acknowledged one. */
   private final int[] waiting;
 
   private int seen;
@@ -63,7 +62,8 @@ final class StallWatch {
   }
 
   /**
-   * Returns the stalls that were still in progress when the load ended. Call this after {@link #ended} returns no more stalls.
+   * Returns the stalls that were still in progress when the load ended. Call this after {@link
+   * #ended} returns no more stalls.
    */
   List<Stall> open() {
     Map<Integer, Stall> byLeader = new TreeMap<>();

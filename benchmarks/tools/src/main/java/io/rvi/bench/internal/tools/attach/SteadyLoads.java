@@ -33,11 +33,13 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * Runs the loads without faults: the latency measurement, in which the targets take turns in short slices, and the rate sweep.
+ * Runs the loads without faults: the latency measurement, in which the targets take turns in short
+ * slices, and the rate sweep.
  */
 final class SteadyLoads {
   /**
-   * A load is stopped, to protect the cluster, once its backlog exceeds this many seconds of appends.
+   * A load is stopped, to protect the cluster, once its backlog exceeds this many seconds of
+   * appends.
    */
   private static final int BEHIND_MAX_S = 5;
 
@@ -73,7 +75,8 @@ final class SteadyLoads {
   }
 
   /**
-   * Runs one repetition of the latency measurement on these fresh topics. A target that a quota throttles gets no further load.
+   * Runs one repetition of the latency measurement on these fresh topics. A target that a quota
+   * throttles gets no further load.
    */
   void measureLatency(List<LoadedTopic> topics)
       throws StartException, IOException, InterruptedException {
@@ -119,7 +122,8 @@ final class SteadyLoads {
   }
 
   /**
-   * Warms up with the same load that is measured. Warming up at full speed would exceed the rate cap.
+   * Warms up with the same load that is measured. Warming up at full speed would exceed the rate
+   * cap.
    */
   private WarmUpCurve warmUp(List<LoadedTopic> topics) throws InterruptedException {
     WarmUp warmUp = isWarm ? firstWarmUp.forFurtherShape() : firstWarmUp;
@@ -189,7 +193,8 @@ final class SteadyLoads {
   }
 
   /**
-   * Waits for a load and returns its result. If a quota throttles the load or its backlog grows too large, stops the load and the topic's producers and returns empty.
+   * Waits for a load and returns its result. If a quota throttles the load or its backlog grows too
+   * large, stops the load and the topic's producers and returns empty.
    */
   private static Optional<LoadResult> supervise(
       LoadedTopic topic, RunningLoad load, OpenLoopPlan plan) throws InterruptedException {

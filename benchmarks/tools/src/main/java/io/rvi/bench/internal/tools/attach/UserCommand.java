@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  */
 final class UserCommand {
   /**
-   * The name of the variable that holds the id of the broker that led the first partition before the fault.
+   * The name of the variable that holds the id of the broker that led the first partition before
+   * the fault.
    */
   static final String LEADER = "LEADER_ID";
 
@@ -24,14 +25,13 @@ final class UserCommand {
   private static final int KILLED = 137;
 
   /**
-   * A shell script that shields the command from Ctrl-C. That signal reaches every process in the terminal's process group, and must not abort a heal halfway.
+   * A shell script that shields the command from Ctrl-C. That signal reaches every process in the
+   * terminal's process group, and must not abort a heal halfway.
    */
   private static final String DETACHED =
       "command -v setsid >/dev/null && exec setsid sh -c \"$1\"; trap '' INT HUP; exec sh -c \"$1\"";
 
-  /**
-   * Matches a name, followed by "=" or spaces and then one shell word.
-   */
+  /** Matches a name, followed by "=" or spaces and then one shell word. */
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
           "(?<![\\w.-])([\\w.-]++)(?==|\\h)(?=(=|\\h++)(\"[^\"]*\"|'[^']*'|[^\\s;&|]++))");
@@ -51,7 +51,9 @@ final class UserCommand {
   }
 
   /**
-   * Formats a command for messages: on one line, and without the values of options and variables whose names suggest a secret. Everything else is kept, because the user consents to what is shown.
+   * Formats a command for messages: on one line, and without the values of options and variables
+   * whose names suggest a secret. Everything else is kept, because the user consents to what is
+   * shown.
    */
   static String shown(String text) {
     StringBuilder shown = new StringBuilder();
@@ -68,15 +70,14 @@ final class UserCommand {
         .replaceAll("[\\p{Cc}\\p{Cf}]", "?");
   }
 
-  /**
-   * Whether the command has exited or reached its time limit.
-   */
+  /** Whether the command has exited or reached its time limit. */
   boolean isOver() {
     return !process.isAlive() || System.nanoTime() - endNs > 0;
   }
 
   /**
-   * Waits until the command exits, kills it at its time limit, and returns its exit code. An interrupt does not end the wait, but the interrupt flag stays set.
+   * Waits until the command exits, kills it at its time limit, and returns its exit code. An
+   * interrupt does not end the wait, but the interrupt flag stays set.
    */
   int finish() {
     Process ended =
@@ -87,9 +88,7 @@ final class UserCommand {
     return ended.isAlive() ? kill() : ended.exitValue();
   }
 
-  /**
-   * Kills the command if it is still running, and returns its exit code.
-   */
+  /** Kills the command if it is still running, and returns its exit code. */
   int kill() {
     if (!process.isAlive()) {
       return process.exitValue();

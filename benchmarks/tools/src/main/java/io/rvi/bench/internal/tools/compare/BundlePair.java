@@ -51,7 +51,8 @@ public final class BundlePair {
   }
 
   /**
-   * Whether both bundles have a measurement of a backend with the same id. Shared constants and baselines do not count.
+   * Whether both bundles have a measurement of a backend with the same id. Shared constants and
+   * baselines do not count.
    */
   public boolean sharesMeasurement() {
     return a.figures().all().stream()
@@ -62,7 +63,8 @@ public final class BundlePair {
   }
 
   /**
-   * Pairs each measurement of the first bundle with the same measurement of other backends in the second bundle.
+   * Pairs each measurement of the first bundle with the same measurement of other backends in the
+   * second bundle.
    */
   public List<Row> counterparts() throws BundleException {
     Map<String, Cell> cells = a.cells();
@@ -85,7 +87,8 @@ public final class BundlePair {
   }
 
   /**
-   * Returns the cells that correspond to a cell, preferring those with the same min ISR. The min ISR need not match, because a majority protocol has no such setting.
+   * Returns the cells that correspond to a cell, preferring those with the same min ISR. The min
+   * ISR need not match, because a majority protocol has no such setting.
    */
   private static List<Cell> counterparts(Cell cell, Collection<Cell> others) {
     List<Cell> all = others.stream().filter(one -> Pairing.areCounterparts(cell, one)).toList();
@@ -94,7 +97,8 @@ public final class BundlePair {
   }
 
   /**
-   * Compares a figure of the first bundle with one of the second. The row has the first figure's id.
+   * Compares a figure of the first bundle with one of the second. The row has the first figure's
+   * id.
    */
   public Row row(CitedFigure first, CitedFigure second) {
     Row plain = new Row(first.id(), first, second, null);

@@ -66,14 +66,16 @@ final class Side {
   }
 
   /**
-   * Returns a figure's latency in nanoseconds for each repetition or fork, or null if these values cannot support an interval.
+   * Returns a figure's latency in nanoseconds for each repetition or fork, or null if these values
+   * cannot support an interval.
    */
   double @Nullable [] repetitions(FigureId id) {
     return repetitions.get(id);
   }
 
   /**
-   * Whether a figure is a measurement of a backend, as opposed to a theoretical value, a setting, a baseline or a single trial.
+   * Whether a figure is a measurement of a backend, as opposed to a theoretical value, a setting, a
+   * baseline or a single trial.
    */
   boolean isMeasured(CitedFigure figure) {
     if (figure.value() == null || figure.id().isSingleTrial()) {

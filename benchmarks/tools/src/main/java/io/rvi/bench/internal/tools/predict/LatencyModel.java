@@ -59,7 +59,8 @@ public record LatencyModel(Bundle bundle, double ratePerSecond, List<Overhead> o
   }
 
   /**
-   * Returns the overhead that applies to a design. Min ISR has no effect while all replicas are in sync, so a cell with a different min ISR is used if none matches.
+   * Returns the overhead that applies to a design. Min ISR has no effect while all replicas are in
+   * sync, so a cell with a different min ISR is used if none matches.
    */
   public Optional<Overhead> overhead(Design design) {
     return overheads.stream()

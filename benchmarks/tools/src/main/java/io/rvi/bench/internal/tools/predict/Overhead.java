@@ -10,7 +10,9 @@ import io.rvi.bench.model.Scenario.Load;
 import java.util.Optional;
 
 /**
- * The append latency that an implementation adds. For each percentile, this is the measured value minus the value that theory predicts from the round trips and fsync times calibrated on the same machine.
+ * The append latency that an implementation adds. For each percentile, this is the measured value
+ * minus the value that theory predicts from the round trips and fsync times calibrated on the same
+ * machine.
  *
  * @param cell the cell in which the overhead was measured
  * @param measuredP50 the stored median, with its interval and marks
@@ -34,9 +36,7 @@ public record Overhead(
         : Protocol.MAJORITY;
   }
 
-  /**
-   * Returns a copy with another replication window. A value of 0 keeps the measured window.
-   */
+  /** Returns a copy with another replication window. A value of 0 keeps the measured window. */
   public Overhead withWindow(int other) {
     return other == 0
         ? this
@@ -44,7 +44,8 @@ public record Overhead(
   }
 
   /**
-   * Returns the theoretical latency plus this overhead, or empty if the load is not sustainable in theory.
+   * Returns the theoretical latency plus this overhead, or empty if the load is not sustainable in
+   * theory.
    */
   public Optional<Estimate> addedTo(Load load, Delays delays) {
     Outlook.Latency theory = Outlook.latency(load, delays, protocol(), cell.replicas());

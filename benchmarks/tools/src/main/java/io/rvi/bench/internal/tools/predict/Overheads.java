@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
 /** Reads each cell's overhead from what a bundle stores, without touching its raw files. */
 record Overheads(Plan plan, JsonNode parity) {
   /**
-   * Returns the overheads in the order of the table's rows. A plan has latency predictions only for the cells to which the model applies.
+   * Returns the overheads in the order of the table's rows. A plan has latency predictions only for
+   * the cells to which the model applies.
    */
   List<Overhead> of(DecisionTable table) {
     if (Loads.delay(plan.shape()).isPresent() || Pairing.isInOneJvm(plan)) {
@@ -44,7 +45,9 @@ record Overheads(Plan plan, JsonNode parity) {
   }
 
   /**
-   * Returns the measured latency minus the predicted one, or empty if either is unavailable. The result is at least 0: a noisy calibration can exceed the measurement, but no implementation is faster than theory.
+   * Returns the measured latency minus the predicted one, or empty if either is unavailable. The
+   * result is at least 0: a noisy calibration can exceed the measurement, but no implementation is
+   * faster than theory.
    */
   private Optional<Double> beyondTheory(Cell cell, String metric, Figure measured) {
     Double value = measured.value();
@@ -59,7 +62,8 @@ record Overheads(Plan plan, JsonNode parity) {
   }
 
   /**
-   * Returns a cell's replication window. A follower that fetches has one fetch in flight, unless its backend states otherwise.
+   * Returns a cell's replication window. A follower that fetches has one fetch in flight, unless
+   * its backend states otherwise.
    */
   private int window(Cell cell) {
     int set = Design.of(cell).window();
@@ -68,7 +72,8 @@ record Overheads(Plan plan, JsonNode parity) {
   }
 
   /**
-   * Returns how many of a client's appends are served concurrently. For an external product this is 1, because it may serve a connection's requests serially, as Kafka does.
+   * Returns how many of a client's appends are served concurrently. For an external product this is
+   * 1, because it may serve a connection's requests serially, as Kafka does.
    */
   private int inFlight(Cell cell) {
     return cell.has(Cell.Trait.EXTERNAL) ? 1 : stated(ParityItem.IN_FLIGHT, cell).orElse(1);

@@ -18,16 +18,15 @@ import java.util.stream.Stream;
 /**
  * Suggests the single run that would add the most evidence to a recommendation.
  *
- * <p>The run has at most 20,000 records per second, and records of at most 1 MiB. If that load is too light to confirm the reader's p99 limit, the advice says so.
+ * <p>The run has at most 20,000 records per second, and records of at most 1 MiB. If that load is
+ * too light to confirm the reader's p99 limit, the advice says so.
  *
  * @param settings the settings that the run changes in the preset, as {@code key=value}
  */
 record Advice(String purpose, List<String> settings) {
   private static final String PRESET = "designs";
 
-  /**
-   * The smallest value that {@code recordBytes} accepts.
-   */
+  /** The smallest value that {@code recordBytes} accepts. */
   private static final int RECORD_BYTES_MIN = 32;
 
   /**
@@ -35,18 +34,15 @@ record Advice(String purpose, List<String> settings) {
    */
   private static final int RECORD_BYTES_MAX = 1 << 20;
 
-  /**
-   * The largest value that {@code ratePerSecond} accepts.
-   */
+  /** The largest value that {@code ratePerSecond} accepts. */
   private static final int RATE_MAX = 20_000;
 
-  /**
-   * Placeholder host names. A suggested run has at most this many replicas.
-   */
+  /** Placeholder host names. A suggested run has at most this many replicas. */
   private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");
 
   /**
-   * Returns the advice for a design, or empty if no run would help. Undecided time limits take priority, because theory already determines which failures the design survives.
+   * Returns the advice for a design, or empty if no run would help. Undecided time limits take
+   * priority, because theory already determines which failures the design survives.
    */
   static Optional<Advice> of(Recommendation design, Timing timing) {
     Times times = timing.times();
@@ -144,7 +140,8 @@ record Advice(String purpose, List<String> settings) {
   }
 
   /**
-   * Returns the settings for a latency load. Each repetition is long enough for its own p99, because a pooled p99 cannot rule out a design.
+   * Returns the settings for a latency load. Each repetition is long enough for its own p99,
+   * because a pooled p99 cannot rule out a design.
    */
   private static List<String> load(Load load) {
     Load run = runnable(load);
@@ -159,9 +156,7 @@ record Advice(String purpose, List<String> settings) {
     return settings;
   }
 
-  /**
-   * Returns the load that is closest to the reader's load and within the limits of a run.
-   */
+  /** Returns the load that is closest to the reader's load and within the limits of a run. */
   private static Load runnable(Load load) {
     return new Load(
         Math.min(RATE_MAX, Math.max(100, Math.ceil(load.recordsPerSecond()))),

@@ -53,16 +53,12 @@ public final class Answer {
     return all.stream().filter(one -> objection(one).isEmpty()).toList();
   }
 
-  /**
-   * Returns the paragraph that states which failures must be survived.
-   */
+  /** Returns the paragraph that states which failures must be survived. */
   Block question() {
     return new Paragraph(wanted.question());
   }
 
-  /**
-   * Returns the table of recommendations, or an empty list if no cluster survives the failures.
-   */
+  /** Returns the table of recommendations, or an empty list if no cluster survives the failures. */
   List<Block> table() {
     return all.isEmpty() ? List.of() : List.of(Recommendation.table(all, wanted));
   }
@@ -103,7 +99,8 @@ public final class Answer {
   }
 
   /**
-   * Returns the answer for the terminal. Unlike the files, which are meant for other readers, it includes advice on further runs.
+   * Returns the answer for the terminal. Unlike the files, which are meant for other readers, it
+   * includes advice on further runs.
    *
    * @param duration describes how long a run with the given settings takes
    */
@@ -139,7 +136,9 @@ public final class Answer {
   }
 
   /**
-   * Whether a data loss is relevant to this answer. Losses in the reader's own runs and losses that broke a guarantee always are. An expected loss is relevant only if Kafka had it and a power loss must be survived, because it shows why Kafka then needs fsync.
+   * Whether a data loss is relevant to this answer. Losses in the reader's own runs and losses that
+   * broke a guarantee always are. An expected loss is relevant only if Kafka had it and a power
+   * loss must be survived, because it shows why Kafka then needs fsync.
    */
   private boolean concerns(Loss loss) {
     return isAlarming(loss)
@@ -152,14 +151,16 @@ public final class Answer {
   }
 
   /**
-   * Describes the losses in the reader's own runs and the losses that broke a guarantee. Every document must include them.
+   * Describes the losses in the reader's own runs and the losses that broke a guarantee. Every
+   * document must include them.
    */
   Sentence alarmingLosses() {
     return losses(Answer::isAlarming);
   }
 
   /**
-   * Describes the selected losses. For Kafka, the text also names the version, because what Kafka loses depends on it.
+   * Describes the selected losses. For Kafka, the text also names the version, because what Kafka
+   * loses depends on it.
    */
   private Sentence losses(Predicate<Loss> isShown) {
     List<Loss> losses = library.losses.stream().filter(isShown).toList();

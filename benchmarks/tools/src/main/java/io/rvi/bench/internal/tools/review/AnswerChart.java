@@ -9,13 +9,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Chooses the main chart of a review, from the runs that the review's text may quote. The chart shows latency if the reader gave a latency limit. Otherwise it shows stalls, in which the protocols differ most.
+ * Chooses the main chart of a review, from the runs that the review's text may quote. The chart
+ * shows latency if the reader gave a latency limit. Otherwise it shows stalls, in which the
+ * protocols differ most.
  *
- * <p>Latencies are charted only if they were measured side by side. If no run resembles the reader's system, there is no chart.
+ * <p>Latencies are charted only if they were measured side by side. If no run resembles the
+ * reader's system, there is no chart.
  */
 record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) {
   /**
-   * Returns the chart, preferring one that shows all designs. The result is empty if no run resembles the reader's system.
+   * Returns the chart, preferring one that shows all designs. The result is empty if no run
+   * resembles the reader's system.
    */
   Optional<Bars> bars() {
     List<Bars> charts =
@@ -64,9 +68,7 @@ record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) 
         .map(first -> new Bars(title, "trial", groups, hasKafka ? "controllers spared" : ""));
   }
 
-  /**
-   * Returns the first measurement and all others that were measured side by side with it.
-   */
+  /** Returns the first measurement and all others that were measured side by side with it. */
   private <T> List<T> comparable(List<T> times, Function<T, Reading> reading) {
     return times.stream()
         .filter(

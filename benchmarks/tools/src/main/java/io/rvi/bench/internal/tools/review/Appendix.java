@@ -18,7 +18,11 @@ import java.util.stream.Stream;
 
 /**
  * The measurements of all designs, whether or not they are recommended.
- * <p>The figures are for the measured cluster size that is nearest to three replicas. Kafka's published times across zones, and its times with one request in flight, come from separate runs. They are shown only beside a run with the same delay between zones, the same disk and the same load.
+ *
+ * <p>The figures are for the measured cluster size that is nearest to three replicas. Kafka's
+ * published times across zones, and its times with one request in flight, come from separate runs.
+ * They are shown only beside a run with the same delay between zones, the same disk and the same
+ * load.
  */
 final class Appendix {
   private final Library library;
@@ -72,9 +76,7 @@ final class Appendix {
     return blocks;
   }
 
-  /**
-   * Returns the caveats on the figures, and a description of each backend.
-   */
+  /** Returns the caveats on the figures, and a description of each backend. */
   List<String> limits() {
     Stream<String> implementations =
         figures.designs().stream()

@@ -13,7 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A bar chart of times. All bars come from the same run as the first bar, or from a {@link Library#ofKafkaAlone repetition of that run with Kafka}.
+ * A bar chart of times. All bars come from the same run as the first bar, or from a {@link
+ * Library#ofKafkaAlone repetition of that run with Kafka}.
  *
  * @param sample the unit that the figures' sample size counts, such as {@code cluster}
  * @param groups the bars, keyed by the title of their group
@@ -23,9 +24,7 @@ record Bars(String title, String sample, Map<String, List<Reading>> groups, Stri
     return groups.values().stream().flatMap(List::stream).filter(Reading::hasValue);
   }
 
-  /**
-   * Returns the chart, or empty if it has no bars.
-   */
+  /** Returns the chart, or empty if it has no bars. */
   Optional<Conclusion> chart(String id) {
     return readings().findFirst().map(first -> chart(id, first));
   }

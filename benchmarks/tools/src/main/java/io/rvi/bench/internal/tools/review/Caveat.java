@@ -2,9 +2,7 @@ package io.rvi.bench.internal.tools.review;
 
 import java.util.List;
 
-/**
- * The caveats of a review, which say what it does not show.
- */
+/** The caveats of a review, which say what it does not show. */
 final class Caveat {
   static final String SHORT_TIMERS = "Timers below 1 s risk false failovers.";
 
@@ -14,9 +12,7 @@ final class Caveat {
 
   static final String THROUGHPUT = "Sizes ignore throughput.";
 
-  /**
-   * The caveats on the figures, which are shown in the appendix.
-   */
+  /** The caveats on the figures, which are shown in the appendix. */
   static final List<String> OF_FIGURES =
       List.of(
           "A Kafka broker serves one producer's requests in turn. Over a slow link, much of Kafka's latency is that queue, not the protocol.",
@@ -25,15 +21,14 @@ final class Caveat {
   private Caveat() {}
 
   /**
-   * Returns the caveats for the HTML page. They always include the caveat on short timers, because the page suggests timers as soon as the reader enters a stall limit.
+   * Returns the caveats for the HTML page. They always include the caveat on short timers, because
+   * the page suggests timers as soon as the reader enters a stall limit.
    */
   static List<String> ofPage(Requirements wanted) {
     return of(wanted, true);
   }
 
-  /**
-   * Returns the caveats for one answer.
-   */
+  /** Returns the caveats for one answer. */
   static List<String> of(Requirements wanted) {
     return of(wanted, wanted.stallMs() > 0);
   }

@@ -17,7 +17,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The input controls of the HTML page. The page holds a precomputed answer for every combination, so each control offers only a few values. These include the values that the page was generated for.
+ * The input controls of the HTML page. The page holds a precomputed answer for every combination,
+ * so each control offers only a few values. These include the values that the page was generated
+ * for.
  */
 @SuppressWarnings("EnumOrdinal") // Released URLs use the ordinals of zone and power losses.
 record Controls(Requirements wanted) {

@@ -21,7 +21,8 @@ record Curve(
     int line,
     List<Map.Entry<Integer, Reading>> readings) {
   /**
-   * Returns a design's line style. The line is solid if the design has the flush class with which its protocol is usually deployed.
+   * Returns a design's line style. The line is solid if the design has the flush class with which
+   * its protocol is usually deployed.
    */
   static int lineOf(Cell cell) {
     return Family.isAsDeployed(cell) ? 0 : 1;

@@ -25,13 +25,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The evidence that trials give for a sizing. Trials on any hardware can confirm or veto the sizing, but cannot change it. <p>Some trials are too weak to decide:
+ * The evidence that trials give for a sizing. Trials on any hardware can confirm or veto the
+ * sizing, but cannot change it.
+ *
+ * <p>Some trials are too weak to decide:
  *
  * <ul>
- * <li>A count rules out nothing if it is a lower bound, has a mark, or is affected by a problem in its run.
- * <li>A power-loss trial confirms nothing if the log could not be read back. From three replicas on, only the event {@code acker-last} confirms {@code power=one}.
- * <li>No trial covers {@code zone+1}, and older zone trials cover only three replicas.
- * </ul> <p>The terminal and {@code review.md} name every design that lost records in the reader's own runs, or in violation of its guarantees. The appendix names every backend that lost records.
+ *   <li>A count rules out nothing if it is a lower bound, has a mark, or is affected by a problem
+ *       in its run.
+ *   <li>A power-loss trial confirms nothing if the log could not be read back. From three replicas
+ *       on, only the event {@code acker-last} confirms {@code power=one}.
+ *   <li>No trial covers {@code zone+1}, and older zone trials cover only three replicas.
+ * </ul>
+ *
+ * <p>The terminal and {@code review.md} name every design that lost records in the reader's own
+ * runs, or in violation of its guarantees. The appendix names every backend that lost records.
  */
 final class Evidence {
   private final Library library;
@@ -73,7 +81,8 @@ final class Evidence {
   }
 
   /**
-   * Returns the hardest trial for the required power loss. The trial for a power loss of one machine needs at least three replicas.
+   * Returns the hardest trial for the required power loss. The trial for a power loss of one
+   * machine needs at least three replicas.
    */
   static DurabilityEvent event(Sizing sizing, Survival wanted) {
     return wanted.powerLoss() == PowerLoss.ONE && sizing.replicas() >= 3
@@ -164,7 +173,8 @@ final class Evidence {
   }
 
   /**
-   * Returns the readings whose count is at least {@code needed}. A lower count vetoes the sizing, unless it is only a lower bound or is in doubt.
+   * Returns the readings whose count is at least {@code needed}. A lower count vetoes the sizing,
+   * unless it is only a lower bound or is in doubt.
    */
   private List<Reading> reaching(Stream<Reading> counts, int needed, IntFunction<String> words) {
     List<Reading> all = ofSize(counts);
@@ -182,7 +192,8 @@ final class Evidence {
   }
 
   /**
-   * Returns the readings that match the sizing, best match first. Readings of either flush class are included, because only power losses depend on fsync.
+   * Returns the readings that match the sizing, best match first. Readings of either flush class
+   * are included, because only power losses depend on fsync.
    */
   private List<Reading> ofSize(Stream<Reading> readings) {
     return readings
@@ -217,9 +228,7 @@ final class Evidence {
     return vetoes.stream().findFirst();
   }
 
-  /**
-   * Returns the subjects for which further experiments could confirm more of the sizing.
-   */
+  /** Returns the subjects for which further experiments could confirm more of the sizing. */
   Set<Subject> missing() {
     return missing;
   }

@@ -15,8 +15,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A cluster that the reader runs, as the bundles of {@code rvi attach} measured it. It is judged as it is deployed, under the loads and faults of those runs.
- * <p>A p99 can meet a limit only if the run's rate and record size were at least roughly those of the reader. It can miss a limit only if they were at most roughly those of the reader. The cluster meets a stall limit only if it always recovered and its longest stall has no mark.
+ * A cluster that the reader runs, as the bundles of {@code rvi attach} measured it. It is judged as
+ * it is deployed, under the loads and faults of those runs.
+ *
+ * <p>A p99 can meet a limit only if the run's rate and record size were at least roughly those of
+ * the reader. It can miss a limit only if they were at most roughly those of the reader. The
+ * cluster meets a stall limit only if it always recovered and its longest stall has no mark.
  */
 record ExistingCluster(List<Source> sources, String name) {
   private static final String LOST = "records.lost";
@@ -37,7 +41,8 @@ record ExistingCluster(List<Source> sources, String name) {
     }
 
     /**
-     * Treats the figure as a stall. An observed stall counts even if the cluster never recovered from it.
+     * Treats the figure as a stall. An observed stall counts even if the cluster never recovered
+     * from it.
      */
     Measured asStall() {
       Measured usual = Measured.stall(source, figure, words("a stall of "), 0);
@@ -45,9 +50,7 @@ record ExistingCluster(List<Source> sources, String name) {
     }
   }
 
-  /**
-   * Returns one cluster for each distinct name, with all its sources in order of preference.
-   */
+  /** Returns one cluster for each distinct name, with all its sources in order of preference. */
   static List<ExistingCluster> of(List<Source> sources) {
     Map<String, List<Source>> byName = new LinkedHashMap<>();
     for (Source source : sources) {
@@ -130,7 +133,8 @@ record ExistingCluster(List<Source> sources, String name) {
   }
 
   /**
-   * Returns the verdicts on stall limits. Any stall can show that a limit is missed. Only the longest stall can show that a limit is met, and only if all outages ended.
+   * Returns the verdicts on stall limits. Any stall can show that a limit is missed. Only the
+   * longest stall can show that a limit is met, and only if all outages ended.
    */
   private static Limit stallLimit(List<Found> all, boolean recovered) {
     boolean ended = recovered && all.stream().noneMatch(one -> one.figure().atLeast());
@@ -140,7 +144,8 @@ record ExistingCluster(List<Source> sources, String name) {
   }
 
   /**
-   * Returns the reason why the cluster is ruled out. It names the run, which need not be the latest.
+   * Returns the reason why the cluster is ruled out. It names the run, which need not be the
+   * latest.
    */
   private static Sentence ruledOut(Sentence why, Found in) {
     return Verdict.missed(why.say(" in run " + in.source().key() + ".")).reason();

@@ -13,9 +13,7 @@ enum Family {
 
   final Protocol protocol;
 
-  /**
-   * The protocol's name in JSON, which is also the name of rvi's own backend for it.
-   */
+  /** The protocol's name in JSON, which is also the name of rvi's own backend for it. */
   final String key;
 
   final String title;

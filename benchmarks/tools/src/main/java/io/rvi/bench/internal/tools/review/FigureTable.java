@@ -27,7 +27,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The measurements of each backend and flush class, at the size nearest to the usual one. A row or chart of times comes from a single run, because the times of different runs must not be compared. A time from a {@link Library#ofKafkaAlone run of Kafka alone} is labelled with that run.
+ * The measurements of each backend and flush class, at the size nearest to the usual one. A row or
+ * chart of times comes from a single run, because the times of different runs must not be compared.
+ * A time from a {@link Library#ofKafkaAlone run of Kafka alone} is labelled with that run.
  */
 final class FigureTable {
   private final Library library;
@@ -250,9 +252,7 @@ final class FigureTable {
         .toList();
   }
 
-  /**
-   * Returns the first reading of each design, taken only from the first run that has any.
-   */
+  /** Returns the first reading of each design, taken only from the first run that has any. */
   private List<Reading> run(Stream<Reading> readings) {
     return Groups.by(readings.toList(), Reading::source).stream()
         .map(same -> shown(same.stream()))
@@ -296,9 +296,7 @@ final class FigureTable {
     }
   }
 
-  /**
-   * Adds a bar from a run of Kafka alone to each group that has no bar for Kafka.
-   */
+  /** Adds a bar from a run of Kafka alone to each group that has no bar for Kafka. */
   private Map<String, List<Reading>> withKafka(Map<String, List<Reading>> groups) {
     Map<String, List<Reading>> all = new LinkedHashMap<>();
     groups.forEach(
@@ -313,7 +311,8 @@ final class FigureTable {
   }
 
   /**
-   * Formats a time with its notes. Its interval is shown only on the HTML page, which has room for it.
+   * Formats a time with its notes. Its interval is shown only on the HTML page, which has room for
+   * it.
    */
   static Sentence time(Reading reading) {
     CitedFigure figure = reading.source().details().shown(reading.figure());

@@ -33,14 +33,16 @@ final class Library {
   final List<ExistingCluster> existing;
 
   /**
-   * Caches the nearest latency measurement, because a page asks for the same size under many requirements.
+   * Caches the nearest latency measurement, because a page asks for the same size under many
+   * requirements.
    */
   final Map<List<Object>, Sentence> nearestLatencies = new HashMap<>();
 
   private final Map<List<Object>, List<Network>> byDistance = new HashMap<>();
 
   /**
-   * Sorts the sources by preference. Equally good sources keep their given order, which should be newest first.
+   * Sorts the sources by preference. Equally good sources keep their given order, which should be
+   * newest first.
    */
   Library(List<Source> given) {
     sources = given.stream().sorted(PREFERRED).toList();
@@ -55,7 +57,8 @@ final class Library {
   }
 
   /**
-   * Returns how far a cell is from the usual setup, which is three replicas with acknowledgement by a majority. The usual setup gives 0.
+   * Returns how far a cell is from the usual setup, which is three replicas with acknowledgement by
+   * a majority. The usual setup gives 0.
    */
   static int oddity(Cell cell) {
     boolean isMajority =
@@ -68,7 +71,9 @@ final class Library {
   }
 
   /**
-   * Returns the same figure as {@code beside} from a published run that measured only Kafka. Such a run repeats the zones or distances of another published run, in which Kafka was absent or used its default producer settings. It is used only if both runs had the same links, disk and load.
+   * Returns the same figure as {@code beside} from a published run that measured only Kafka. Such a
+   * run repeats the zones or distances of another published run, in which Kafka was absent or used
+   * its default producer settings. It is used only if both runs had the same links, disk and load.
    */
   Optional<Reading> ofKafkaAlone(Reading beside) {
     FigureId id = beside.figure().id();
@@ -98,9 +103,7 @@ final class Library {
         .findFirst();
   }
 
-  /**
-   * Returns the measured numbers of replica crashes after which writes resumed.
-   */
+  /** Returns the measured numbers of replica crashes after which writes resumed. */
   Stream<Reading> crashes() {
     return counts("writes-resume.measured", "FailuresTolerated.writesResumeAfter");
   }
@@ -126,7 +129,10 @@ final class Library {
   }
 
   /**
-   * Returns the networks, with those most similar to the reader's network first. Published runs without fsync come last, because they lack the recommended Raft design, and the times of both protocols should come from one run. A simulation of the reader's disk is preferred to other people's real disks.
+   * Returns the networks, with those most similar to the reader's network first. Published runs
+   * without fsync come last, because they lack the recommended Raft design, and the times of both
+   * protocols should come from one run. A simulation of the reader's disk is preferred to other
+   * people's real disks.
    */
   List<Network> nearest(Requirements wanted) {
     return byDistance.computeIfAbsent(
@@ -147,9 +153,7 @@ final class Library {
         && network.read("p50").stream().map(Reading::cell).noneMatch(Family::syncs);
   }
 
-  /**
-   * Returns the name of the experiment that measures a subject. It is the same for all sources.
-   */
+  /** Returns the name of the experiment that measures a subject. It is the same for all sources. */
   String experiment(Subject subject) {
     return sources.get(0).experiment(subject);
   }

@@ -19,9 +19,7 @@ import java.util.stream.Stream;
  * @param steps the verdicts, keyed by the lowest limit in milliseconds to which each applies
  */
 record Limit(NavigableMap<Double, Verdict> steps) {
-  /**
-   * Whether a limit is met, undecided or missed, in order from best to worst.
-   */
+  /** Whether a limit is met, undecided or missed, in order from best to worst. */
   enum Status {
     MET,
     OPEN,
@@ -49,7 +47,8 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   record Measured(
       CitedFigure figure, Sentence words, boolean canAdmit, boolean canReject, double timerMs) {
     /**
-     * Creates a measured p99. A pooled percentile cannot rule out a design, because a single bad cluster can determine it.
+     * Creates a measured p99. A pooled percentile cannot rule out a design, because a single bad
+     * cluster can determine it.
      */
     static Measured p99(Source source, CitedFigure figure, Sentence words) {
       boolean isSound =
@@ -61,7 +60,8 @@ record Limit(NavigableMap<Double, Verdict> steps) {
     }
 
     /**
-     * Creates a measured stall. With too few trials it cannot show that a limit is met, but an observed stall still shows that every lower limit is missed.
+     * Creates a measured stall. With too few trials it cannot show that a limit is met, but an
+     * observed stall still shows that every lower limit is missed.
      */
     static Measured stall(Source source, CitedFigure figure, Sentence words, double timerMs) {
       boolean isSound = source.doubts(figure).isEmpty();
@@ -95,7 +95,8 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   }
 
   /**
-   * Combines theory with measured stalls. A stall rules out a design only if no shorter timer is practical.
+   * Combines theory with measured stalls. A stall rules out a design only if no shorter timer is
+   * practical.
    */
   static Limit of(Map<Double, Verdict> theory, List<Measured> times, int shortestTimerMs) {
     Limit prior = new Limit(new TreeMap<>(theory));
@@ -151,9 +152,7 @@ record Limit(NavigableMap<Double, Verdict> steps) {
                                 .append(words.between(" ", ".")))));
   }
 
-  /**
-   * Returns the verdict for a limit, or empty if the limit is 0, which means no limit.
-   */
+  /** Returns the verdict for a limit, or empty if the limit is 0, which means no limit. */
   Optional<Verdict> at(double limitMs) {
     return limitMs == 0 ? Optional.empty() : Optional.of(step(limitMs));
   }

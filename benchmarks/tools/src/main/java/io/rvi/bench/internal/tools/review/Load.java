@@ -9,13 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The reader's write load, and the payload bytes that a cluster transfers and stores for it.
- */
+/** The reader's write load, and the payload bytes that a cluster transfers and stores for it. */
 public record Load(double recordsPerSecond, int recordBytes) {
-  /**
-   * The value used if the reader gave no load.
-   */
+  /** The value used if the reader gave no load. */
   public static final Load NONE = new Load(0, 0);
 
   private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
@@ -25,7 +21,8 @@ public record Load(double recordsPerSecond, int recordBytes) {
   }
 
   /**
-   * Whether a run's load was roughly this load or heavier, so that a limit met in the run is also met under this load.
+   * Whether a run's load was roughly this load or heavier, so that a limit met in the run is also
+   * met under this load.
    */
   boolean isCoveredBy(Load run) {
     return recordsPerSecond <= run.recordsPerSecond * Network.TOLERANCE
@@ -33,7 +30,8 @@ public record Load(double recordsPerSecond, int recordBytes) {
   }
 
   /**
-   * Whether a run's load was roughly this load or lighter, so that a limit missed in the run is also missed under this load.
+   * Whether a run's load was roughly this load or lighter, so that a limit missed in the run is
+   * also missed under this load.
    */
   boolean covers(Load run) {
     return !isGiven() || run.isCoveredBy(this);
@@ -44,14 +42,16 @@ public record Load(double recordsPerSecond, int recordBytes) {
   }
 
   /**
-   * Returns the bytes per second that the leaders of all partitions together send to their followers.
+   * Returns the bytes per second that the leaders of all partitions together send to their
+   * followers.
    */
   double leaderBytesPerSecond(Sizing sizing) {
     return bytesPerSecond() * (sizing.replicas() - 1);
   }
 
   /**
-   * Returns the bytes per second that leaders send to followers in other zones, assuming that each replica leads equally often.
+   * Returns the bytes per second that leaders send to followers in other zones, assuming that each
+   * replica leads equally often.
    */
   double crossZoneBytesPerSecond(Sizing sizing, int zones) {
     int replicas = sizing.replicas();
@@ -61,21 +61,21 @@ public record Load(double recordsPerSecond, int recordBytes) {
   }
 
   /**
-   * Returns the bytes stored per day, assuming that each replica writes every record once and keeps it.
+   * Returns the bytes stored per day, assuming that each replica writes every record once and keeps
+   * it.
    */
   double storedBytesPerDay(Sizing sizing) {
     return bytesPerSecond() * sizing.replicas() * Duration.ofDays(1).toSeconds();
   }
 
-  /**
-   * Returns a description such as {@code 40000 records/s of 1024 B}.
-   */
+  /** Returns a description such as {@code 40000 records/s of 1024 B}. */
   String words() {
     return Figures.plain(recordsPerSecond) + " records/s of " + recordBytes + " B";
   }
 
   /**
-   * Formats a byte count to three significant digits. It uses decimal units, in which networks and disks are sold.
+   * Formats a byte count to three significant digits. It uses decimal units, in which networks and
+   * disks are sold.
    */
   static String bytes(double count) {
     BigDecimal value = BigDecimal.valueOf(count).round(new MathContext(3));

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  */
 record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
   /**
-   * The events in which only one machine loses power. They are listed first, because the mildest failure that loses records says the most about a design.
+   * The events in which only one machine loses power. They are listed first, because the mildest
+   * failure that loses records says the most about a design.
    */
   private static final List<DurabilityEvent> OF_ONE_MACHINE =
       List.of(
@@ -68,7 +69,8 @@ record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
   }
 
   /**
-   * Names every design that lost records. For each design, a loss that broke its guarantee is shown in preference to an expected one.
+   * Names every design that lost records. For each design, a loss that broke its guarantee is shown
+   * in preference to an expected one.
    */
   static Sentence summary(List<Loss> losses) {
     Comparator<Loss> gravest =

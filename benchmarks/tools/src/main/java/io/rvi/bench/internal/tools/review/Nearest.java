@@ -11,14 +11,26 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the times that a review may quote for a cluster. They come from the nearest cluster size that was measured with the same flush class, on a system that resembles the reader's. <p>A p99 is quoted only from a run that meets these conditions:
+ * Finds the times that a review may quote for a cluster. They come from the nearest cluster size
+ * that was measured with the same flush class, on a system that resembles the reader's.
+ *
+ * <p>A p99 is quoted only from a run that meets these conditions:
  *
  * <ul>
- * <li>It has the recommended flush class, and its median is not below the physical bound of the reader's writes.
- * <li>Its round trip, and its fsync time if writes wait for one, are within 1 ms or a factor of 1.25 of the reader's. A simulated disk counts only if the reader gives {@code --fsync}, and only if that value is within a factor of two of the disk's median.
- * <li>If the reader has several zones, it is not a run over plain loopback.
- * <li>The reader's rate and record size are at most 1.25 times those of the run. If the reader's rate is too high for the run's {@code ratePerSecond}, the run's {@code highRatePerSecond} is used.
- * </ul> <p>Among such runs, the reader's VALID ones come first, then Kafka before rvi's ISR, and then the nearest replica count. Stalls are quoted from any network, unless the reader's round trip and fsync add up to over 5 ms.
+ *   <li>It has the recommended flush class, and its median is not below the physical bound of the
+ *       reader's writes.
+ *   <li>Its round trip, and its fsync time if writes wait for one, are within 1 ms or a factor of
+ *       1.25 of the reader's. A simulated disk counts only if the reader gives {@code --fsync}, and
+ *       only if that value is within a factor of two of the disk's median.
+ *   <li>If the reader has several zones, it is not a run over plain loopback.
+ *   <li>The reader's rate and record size are at most 1.25 times those of the run. If the reader's
+ *       rate is too high for the run's {@code ratePerSecond}, the run's {@code highRatePerSecond}
+ *       is used.
+ * </ul>
+ *
+ * <p>Among such runs, the reader's VALID ones come first, then Kafka before rvi's ISR, and then the
+ * nearest replica count. Stalls are quoted from any network, unless the reader's round trip and
+ * fsync add up to over 5 ms.
  */
 record Nearest(Library library, Sizing sizing, Requirements wanted) {
   /** A p99 and the links over which it was measured. */
@@ -56,7 +68,9 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
   }
 
   /**
-   * Returns the stall after the loss of a leader, or of a zone if the cluster must survive that. Stalls depend mostly on the failure detection time, so any run is similar enough, unless the reader's writes are slow.
+   * Returns the stall after the loss of a leader, or of a zone if the cluster must survive that.
+   * Stalls depend mostly on the failure detection time, so any run is similar enough, unless the
+   * reader's writes are slow.
    */
   Optional<Reading> stall() {
     return library.sources.stream()
@@ -85,7 +99,8 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
   }
 
   /**
-   * Orders readings by backend first and by size second, because Kafka differs more from rvi's ISR than one cluster size does from another.
+   * Orders readings by backend first and by size second, because Kafka differs more from rvi's ISR
+   * than one cluster size does from another.
    */
   private Comparator<Reading> byDesign() {
     return Comparator.comparing((Reading one) -> !Family.of(sizing).isProduct(one.cell()))

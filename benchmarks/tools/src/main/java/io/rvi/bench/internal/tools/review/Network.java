@@ -14,12 +14,11 @@ import java.util.stream.Stream;
  *
  * @param prefix the start of its latency metric names, before the percentile
  * @param roundTripMs the round trip, including any delay that the harness added
- * @param rate the rate at which the latencies were measured, in appends per second; 0 if it is unknown
+ * @param rate the rate at which the latencies were measured, in appends per second; 0 if it is
+ *     unknown
  */
 record Network(Source source, Subject subject, String prefix, double roundTripMs, double rate) {
-  /**
-   * The round trip at which replicas start to count as distant. Zones of one region are closer.
-   */
+  /** The round trip at which replicas start to count as distant. Zones of one region are closer. */
   static final double DISTANT_MS = 5;
 
   /** A measurement represents hardware whose times differ from its own by at most this factor. */
@@ -30,9 +29,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
    */
   private static final double NEGLIGIBLE_MS = 1;
 
-  /**
-   * The typical round trip between zones. Within one site, it is usually shorter.
-   */
+  /** The typical round trip between zones. Within one site, it is usually shorter. */
   private static final double ZONES_MS = 1;
 
   private Network(Source source, Subject subject, String prefix, double roundTripMs) {
@@ -84,14 +81,16 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   /**
-   * Returns these links at the run's second, higher rate. The result has no readings if the run had no second rate.
+   * Returns these links at the run's second, higher rate. The result has no readings if the run had
+   * no second rate.
    */
   Network atHighRate() {
     return new Network(source, subject, "high-rate." + prefix, roundTripMs, source.highRate());
   }
 
   /**
-   * Returns this network, and also {@link #atHighRate} if the reader's rate exceeds the run's first rate.
+   * Returns this network, and also {@link #atHighRate} if the reader's rate exceeds the run's first
+   * rate.
    */
   Stream<Network> atRatesFor(Load load) {
     return load.recordsPerSecond() > rate * TOLERANCE
@@ -127,7 +126,8 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   /**
-   * Whether the run's round trip is similar to the reader's. If writes wait for an fsync, the fsync times must be similar too.
+   * Whether the run's round trip is similar to the reader's. If writes wait for an fsync, the fsync
+   * times must be similar too.
    */
   boolean resembles(Requirements wanted, boolean syncs) {
     return (wanted.roundTripMs() == 0 || areSimilar(roundTripMs, wanted.roundTripMs()))
@@ -150,14 +150,16 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   /**
-   * Whether the reader's hardware is no slower than the run's, so that a limit met in the run is also met on the reader's hardware.
+   * Whether the reader's hardware is no slower than the run's, so that a limit met in the run is
+   * also met on the reader's hardware.
    */
   boolean canAdmit(Requirements wanted, boolean syncs) {
     return compare(wanted, syncs, (measured, given) -> given <= measured * TOLERANCE);
   }
 
   /**
-   * Whether the reader's hardware is no faster than the run's, so that a limit missed in the run is also missed on the reader's hardware.
+   * Whether the reader's hardware is no faster than the run's, so that a limit missed in the run is
+   * also missed on the reader's hardware.
    */
   boolean canReject(Requirements wanted, boolean syncs) {
     return compare(wanted, syncs, (measured, given) -> measured <= given * TOLERANCE);

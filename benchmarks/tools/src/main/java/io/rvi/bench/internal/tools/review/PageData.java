@@ -38,7 +38,8 @@ final class PageData {
   }
 
   /**
-   * Returns the JSON text. It includes the citations of its own figures and of the figures in {@code others}, which are the rest of the page.
+   * Returns the JSON text. It includes the citations of its own figures and of the figures in
+   * {@code others}, which are the rest of the page.
    */
   String text(Stream<Sentence> others) {
     ObjectNode root = Json.object();
@@ -57,7 +58,8 @@ final class PageData {
   }
 
   /**
-   * Returns one answer as the array {@code [question, rows, times by protocol, choices by outcome]}.
+   * Returns one answer as the array {@code [question, rows, times by protocol, choices by
+   * outcome]}.
    */
   private JsonNode answer(Survival survival) {
     List<Recommendation> all = Recommendation.of(library, survival);
@@ -78,7 +80,8 @@ final class PageData {
   }
 
   /**
-   * Returns the pool index of the conclusion for an outcome. An outcome has two bits per protocol: the value 1 means that a limit is missed, and 2 means that a limit is undecided.
+   * Returns the pool index of the conclusion for an outcome. An outcome has two bits per protocol:
+   * the value 1 means that a limit is missed, and 2 means that a limit is undecided.
    */
   private int choice(List<Recommendation> all, int outcome) {
     List<Recommendation> left =
@@ -95,7 +98,8 @@ final class PageData {
   }
 
   /**
-   * Returns the pool index of a sizing's times for each choice of hardware. Among the required failures, only the zone requirements affect these times.
+   * Returns the pool index of a sizing's times for each choice of hardware. Among the required
+   * failures, only the zone requirements affect these times.
    */
   private int timing(Sizing sizing, Survival survival) {
     return timings.computeIfAbsent(
@@ -112,9 +116,7 @@ final class PageData {
         array(Stream.of(markup(times.opening()), steps(times.p99()), steps(times.stall()))));
   }
 
-  /**
-   * Returns the pool index of the array {@code [[lowest limit, bits of the outcome, reason]]}.
-   */
+  /** Returns the pool index of the array {@code [[lowest limit, bits of the outcome, reason]]}. */
   private int steps(Limit limit) {
     ArrayNode steps = NODES.arrayNode();
     limit

@@ -17,13 +17,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A chart of latency against the offered rate. It uses the preferred sweep among those whose steps are long enough to show a capacity.
+ * A chart of latency against the offered rate. It uses the preferred sweep among those whose steps
+ * are long enough to show a capacity.
  */
 record RateChart(Source run, List<Curve> curves) {
   private static final String TITLE = "How latency grows with the rate";
 
   /**
-   * Returns the chart, or empty if no sweep has long enough steps and at least two rates that a design sustained.
+   * Returns the chart, or empty if no sweep has long enough steps and at least two rates that a
+   * design sustained.
    */
   static Optional<RateChart> of(Library library) {
     return library.sources.stream()
@@ -77,7 +79,8 @@ record RateChart(Source run, List<Curve> curves) {
   }
 
   /**
-   * Returns the points of a cell's curve. The curve ends before the first rate that any cluster missed, because only the better clusters were measured beyond that rate.
+   * Returns the points of a cell's curve. The curve ends before the first rate that any cluster
+   * missed, because only the better clusters were measured beyond that rate.
    */
   private static List<Map.Entry<Integer, Reading>> points(
       Source source, Cell cell, List<Integer> rates, String percentile) {

@@ -14,9 +14,7 @@ import java.util.function.Function;
 
 /** A measured figure of one cell. It lacks a value only if its load missed the offered rate. */
 record Reading(Source source, Cell cell, CitedFigure figure) {
-  /**
-   * Kafka's default timers, which rvi overrides unless a run sets them explicitly.
-   */
+  /** Kafka's default timers, which rvi overrides unless a run sets them explicitly. */
   private static final Map<String, Integer> KAFKA_TIMERS_MS =
       Map.of(
           "broker.session.timeout", 9_000,
@@ -39,7 +37,8 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
   }
 
   /**
-   * Returns the figure's load, such as {@code 100 appends/s}, or an empty string if no load applies.
+   * Returns the figure's load, such as {@code 100 appends/s}, or an empty string if no load
+   * applies.
    */
   String load() {
     return source.data().meanings().basis(figure).load();
@@ -71,7 +70,8 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
   }
 
   /**
-   * Describes the run's timers, as in {@code failure detection 600ms}. Returns an empty string if the run does not state them.
+   * Describes the run's timers, as in {@code failure detection 600ms}. Returns an empty string if
+   * the run does not state them.
    */
   String detection() {
     if (hasKafkasTimers()) {
@@ -91,9 +91,7 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
                         == timer.getValue());
   }
 
-  /**
-   * Returns the failure detection time in milliseconds, or 0 if it is unknown.
-   */
+  /** Returns the failure detection time in milliseconds, or 0 if it is unknown. */
   double detectionMs() {
     try {
       return source.detection(cell.backend()).map(Source::parseMs).orElse(0.0);
@@ -108,7 +106,8 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
   }
 
   /**
-   * Returns a caveat for a count of disk losses if not every record was served afterwards, and otherwise an empty string.
+   * Returns a caveat for a count of disk losses if not every record was served afterwards, and
+   * otherwise an empty string.
    */
   String outage() {
     if (sibling("permanent-loss.lost").filter(lost -> lost.count() > 0).isPresent()) {
@@ -120,7 +119,8 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
   }
 
   /**
-   * Returns why a power-loss trial that lost nothing still does not prove that the design survives the event, or empty if it does prove that.
+   * Returns why a power-loss trial that lost nothing still does not prove that the design survives
+   * the event, or empty if it does prove that.
    */
   Optional<String> flaw(DurabilityEvent event) {
     Function<String, Optional<Integer>> count =

@@ -32,7 +32,8 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
       " confirmed to meet the limits; that takes a run on the target machines.";
 
   /**
-   * Returns the recommendations for Raft and ISR, in that order. The list is empty if the failures cannot be survived.
+   * Returns the recommendations for Raft and ISR, in that order. The list is empty if the failures
+   * cannot be survived.
    */
   static List<Recommendation> of(Library library, Survival wanted) {
     return Stream.of(Family.values())
@@ -140,9 +141,7 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
     return either("no stall", "stalls until the timer (Kafka: 9 s by default)");
   }
 
-  /**
-   * Describes what the cluster needs, such as {@code 3 replicas with fsync}.
-   */
+  /** Describes what the cluster needs, such as {@code 3 replicas with fsync}. */
   private String needs() {
     return Figures.count(sizing.replicas(), "replica", "replicas")
         + (sizing.fsync() ? " with fsync" : "")

@@ -24,9 +24,7 @@ final class ReplicaChart {
   private static final String TITLE = "What each replica count survives and costs";
   private static final String CRASHES = "Crashes survived";
 
-  /**
-   * The number of designs: two protocols, each with and without fsync.
-   */
+  /** The number of designs: two protocols, each with and without fsync. */
   private static final int DESIGNS = 4;
 
   private final Network timed;
@@ -43,9 +41,7 @@ final class ReplicaChart {
     addTimes("Our backends: p99", timed.read("p99"), ReplicaChart::design);
   }
 
-  /**
-   * Returns the chart, or empty if no run timed several replica counts of rvi's own backends.
-   */
+  /** Returns the chart, or empty if no run timed several replica counts of rvi's own backends. */
   static Optional<ReplicaChart> of(Library library) {
     return library
         .byReplicas()
@@ -53,9 +49,7 @@ final class ReplicaChart {
         .filter(chart -> chart.times.stream().anyMatch(curve -> curve.readings().size() > 1));
   }
 
-  /**
-   * Adds the curve of crashes survived for one protocol. {@code minInSync} is ignored for Raft.
-   */
+  /** Adds the curve of crashes survived for one protocol. {@code minInSync} is ignored for Raft. */
   private void addCrashes(Library library, Family family, int minInSync, int line) {
     List<Map.Entry<Integer, Reading>> points =
         IntStream.rangeClosed(1, ReplicaTable.REPLICAS_MAX)
@@ -98,7 +92,8 @@ final class ReplicaChart {
   }
 
   /**
-   * Whether a cell belongs on the same line as {@code widest}. A run may vary min ISR or the record size, but each line shows one design.
+   * Whether a cell belongs on the same line as {@code widest}. A run may vary min ISR or the record
+   * size, but each line shows one design.
    */
   private static boolean isOnLineOf(Cell cell, Cell widest) {
     return cell.recordBytes() == widest.recordBytes()

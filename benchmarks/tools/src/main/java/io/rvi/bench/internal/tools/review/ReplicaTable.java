@@ -17,7 +17,9 @@ record ReplicaTable(Library library) {
   static final int REPLICAS_MAX = 5;
 
   /**
-   * Returns a protocol's median latencies from the preferred run that timed several replica counts. Uses the flush class that was measured at the most replica counts. A tie goes to the class with which the protocol is usually deployed.
+   * Returns a protocol's median latencies from the preferred run that timed several replica counts.
+   * Uses the flush class that was measured at the most replica counts. A tie goes to the class with
+   * which the protocol is usually deployed.
    */
   private List<Reading> medians(Family family) {
     List<Reading> own =
@@ -34,9 +36,7 @@ record ReplicaTable(Library library) {
         .orElse(List.of());
   }
 
-  /**
-   * Returns the latency columns of the table, one for each protocol that has measurements.
-   */
+  /** Returns the latency columns of the table, one for each protocol that has measurements. */
   private List<List<Reading>> medians() {
     return Stream.of(Family.values()).map(this::medians).filter(own -> !own.isEmpty()).toList();
   }

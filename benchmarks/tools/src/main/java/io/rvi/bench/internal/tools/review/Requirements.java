@@ -40,22 +40,22 @@ public record Requirements(
     return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs, load);
   }
 
-  /**
-   * Returns a lower bound on the time of a write, wherever its leader is.
-   */
+  /** Returns a lower bound on the time of a write, wherever its leader is. */
   double writeMs(Sizing sizing) {
     return waitMs(sizing, !canSkipRoundTrip(sizing));
   }
 
   /**
-   * Returns a lower bound on the time of a write that needs the round trip, as some writes do after any failover.
+   * Returns a lower bound on the time of a write that needs the round trip, as some writes do after
+   * any failover.
    */
   double remoteWriteMs(Sizing sizing) {
     return waitMs(sizing, true);
   }
 
   /**
-   * Adds up the round trip and the fsync time, as far as they apply. They do not overlap, because a follower syncs between receiving and acknowledging a record.
+   * Adds up the round trip and the fsync time, as far as they apply. They do not overlap, because a
+   * follower syncs between receiving and acknowledging a record.
    */
   private double waitMs(Sizing sizing, boolean isRemote) {
     return BigDecimal.valueOf(isRemote && sizing.replicas() > 1 ? roundTripMs : 0)

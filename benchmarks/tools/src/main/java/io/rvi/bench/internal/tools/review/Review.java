@@ -38,9 +38,7 @@ public final class Review {
   private static final String REPLICAS_CHART = PublishedReports.DIRECTORY + "/replicas.svg";
   private static final String RATES_CHART = PublishedReports.DIRECTORY + "/rates.svg";
 
-  /**
-   * The paths that {@link #indexCharts} can return.
-   */
+  /** The paths that {@link #indexCharts} can return. */
   public static final List<String> INDEX_CHARTS = List.of(REPLICAS_CHART, RATES_CHART);
 
   private static final String CHART = "recommended";
@@ -68,7 +66,8 @@ public final class Review {
   }
 
   /**
-   * Returns the default requirements. They assume one site, unless the sources measured latency only across zones.
+   * Returns the default requirements. They assume one site, unless the sources measured latency
+   * only across zones.
    */
   public Requirements usual() {
     boolean isZoned =
@@ -164,7 +163,8 @@ public final class Review {
   }
 
   /**
-   * Returns the charts of the {@link #index} that the documentation shows, keyed by their paths relative to the index.
+   * Returns the charts of the {@link #index} that the documentation shows, keyed by their paths
+   * relative to the index.
    */
   public Map<String, String> indexCharts() {
     Map<String, String> files = new LinkedHashMap<>();
@@ -181,7 +181,8 @@ public final class Review {
   }
 
   /**
-   * Returns the question and the conclusion. {@code review.js} uses the CSS classes of these groups to find the parts that it replaces.
+   * Returns the question and the conclusion. {@code review.js} uses the CSS classes of these groups
+   * to find the parts that it replaces.
    */
   private static Block lead(Answer answer) {
     return Group.of(
@@ -197,7 +198,8 @@ public final class Review {
   }
 
   /**
-   * Builds the interactive form. {@code drawn} holds the points of the page's own charts, whose citations are stored in the form's data.
+   * Builds the interactive form. {@code drawn} holds the points of the page's own charts, whose
+   * citations are stored in the form's data.
    */
   private Form form(Requirements wanted, Appendix appendix, Block box, Stream<Reading> drawn) {
     Controls controls = new Controls(wanted);

@@ -50,7 +50,8 @@ record Risk(Sizing sizing, Survival wanted) {
   }
 
   /**
-   * Describes how many disk losses stop writes. A quorum that has lost its disks does not recover by itself.
+   * Describes how many disk losses stop writes. A quorum that has lost its disks does not recover
+   * by itself.
    */
   private String outage() {
     boolean isRaft = Family.of(sizing) == Family.RAFT;

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 /** A bundle that a review draws on. */
 public final class Source {
   /**
-   * Details that can be slow to obtain, and are therefore requested only for the figures that a page shows.
+   * Details that can be slow to obtain, and are therefore requested only for the figures that a
+   * page shows.
    */
   public interface Details {
     /**
@@ -57,7 +58,8 @@ public final class Source {
    *
    * @param name a name for readers, such as the run's preset
    * @param experiments the name of the experiment that measures each subject
-   * @param isPublished whether the bundle ships with rvi, and so was not measured on the reader's hardware
+   * @param isPublished whether the bundle ships with rvi, and so was not measured on the reader's
+   *     hardware
    */
   public Source(
       String name,
@@ -109,9 +111,7 @@ public final class Source {
     return event == DurabilityEvent.ACKER_WITH_LAGGARDS && !data.rules().ordersFailures();
   }
 
-  /**
-   * Returns the bundle's citation key, such as {@code rvi:831fa4dd2a93}.
-   */
+  /** Returns the bundle's citation key, such as {@code rvi:831fa4dd2a93}. */
   String key() {
     return data.conditions().standing().citation();
   }
@@ -131,7 +131,8 @@ public final class Source {
   }
 
   /**
-   * Returns the source's rank, where lower is preferred. The order is the reader's valid runs, published runs, the reader's other runs, and finally runs with simulated disks.
+   * Returns the source's rank, where lower is preferred. The order is the reader's valid runs,
+   * published runs, the reader's other runs, and finally runs with simulated disks.
    */
   int rank() {
     if (hasSimulatedDisk) {
@@ -189,7 +190,8 @@ public final class Source {
   }
 
   /**
-   * Returns a calibrated median in milliseconds, such as {@link Conditions#FSYNC}, or 0 if it is unknown.
+   * Returns a calibrated median in milliseconds, such as {@link Conditions#FSYNC}, or 0 if it is
+   * unknown.
    */
   double millis(String condition) {
     return data.conditions().value(condition).map(Source::parseMs).orElse(0.0);
@@ -199,9 +201,7 @@ public final class Source {
     return SettingType.DURATION.parse(duration).toNanos() / 1e6;
   }
 
-  /**
-   * Describes the run's hardware, as in {@code one host with 2 CPUs, fsync 0.36 ms}.
-   */
+  /** Describes the run's hardware, as in {@code one host with 2 CPUs, fsync 0.36 ms}. */
   String hardware() {
     return ConditionsText.join(machines(), disk());
   }
@@ -216,7 +216,8 @@ public final class Source {
   }
 
   /**
-   * Describes the disk by its median fsync time. For a simulated disk, gives the whole delay specification instead, because the injected stalls determine the p99.
+   * Describes the disk by its median fsync time. For a simulated disk, gives the whole delay
+   * specification instead, because the injected stalls determine the p99.
    */
   String disk() {
     if (hasSimulatedDisk) {
@@ -240,7 +241,8 @@ public final class Source {
   }
 
   /**
-   * Returns the configured record size, or 0 if it is unknown. This is for runs that have no cells to take the size from.
+   * Returns the configured record size, or 0 if it is unknown. This is for runs that have no cells
+   * to take the size from.
    */
   int recordBytes() {
     try {
@@ -261,7 +263,8 @@ public final class Source {
   }
 
   /**
-   * Returns the delay added in each direction. The result is empty if the delay is unknown, because it was a recorded delay whose file no longer exists.
+   * Returns the delay added in each direction. The result is empty if the delay is unknown, because
+   * it was a recorded delay whose file no longer exists.
    */
   Optional<Delay> linkDelay() {
     try {
@@ -315,7 +318,8 @@ public final class Source {
   }
 
   /**
-   * Returns {@link #product} as a sentence. For Kafka, it adds the settings that its times depend on.
+   * Returns {@link #product} as a sentence. For Kafka, it adds the settings that its times depend
+   * on.
    */
   Optional<String> implementation(String backend) {
     String settings =

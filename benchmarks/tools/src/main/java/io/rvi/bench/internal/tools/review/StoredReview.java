@@ -33,7 +33,8 @@ public final class StoredReview {
   /**
    * Returns the review of some bundles. Among equally good bundles, the earlier one is preferred.
    *
-   * @throws BundleException when a file that a manifest lists has changed, because the review's citations vouch for whole bundles
+   * @throws BundleException when a file that a manifest lists has changed, because the review's
+   *     citations vouch for whole bundles
    */
   public static Review of(List<Catalog.Entry> entries) throws BundleException {
     List<Source> sources = new ArrayList<>();

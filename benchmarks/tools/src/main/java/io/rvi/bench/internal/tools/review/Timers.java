@@ -24,18 +24,18 @@ import java.util.stream.Stream;
  * @param seen the longest stall of the most similar run
  */
 record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
-  /**
-   * The smallest value that {@code failureDetection} accepts.
-   */
+  /** The smallest value that {@code failureDetection} accepts. */
   private static final int SHORTEST_MS = 100;
 
   /**
-   * The expected length of a stall, as a multiple of the timer. A failover takes one timer period, perhaps a second election, and the client's retries.
+   * The expected length of a stall, as a multiple of the timer. A failover takes one timer period,
+   * perhaps a second election, and the client's retries.
    */
   private static final int TIMERS_PER_STALL = 4;
 
   /**
-   * The shortest practical timer, as a multiple of the write time. A shorter timer would expire during an election, or after one late heartbeat.
+   * The shortest practical timer, as a multiple of the write time. A shorter timer would expire
+   * during an election, or after one late heartbeat.
    */
   private static final int WRITES_PER_TIMER = 3;
 
@@ -43,12 +43,14 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
       List.of(SHORTEST_MS, 150, 250, 500, 750, 1_000, 1_500, 3_000);
 
   /**
-   * The stall after a crash with Kafka's default timers. Kafka may need 2 s and an election to replace its controller, and then fences a broker within 9/8 of 9 s.
+   * The stall after a crash with Kafka's default timers. Kafka may need 2 s and an election to
+   * replace its controller, and then fences a broker within 9/8 of 9 s.
    */
   private static final double KAFKA_CRASH_MS = 15_000;
 
   /**
-   * The stall after a hang with Kafka's default timers. Kafka evicts a stuck follower within 1.5 times its lag limit of 30 s.
+   * The stall after a hang with Kafka's default timers. Kafka evicts a stuck follower within 1.5
+   * times its lag limit of 30 s.
    */
   private static final double KAFKA_HANG_MS = 46_000;
 
@@ -58,7 +60,8 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
   }
 
   /**
-   * Returns the longest usual timer that fits a stall limit, or the shortest practical timer if none fits.
+   * Returns the longest usual timer that fits a stall limit, or the shortest practical timer if
+   * none fits.
    */
   int detectionMs(double limitMs) {
     NavigableMap<Double, Integer> timers = byLimit();
@@ -66,7 +69,8 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
   }
 
   /**
-   * Returns the timers, keyed by the lowest stall limit that each fits. Except for the shortest timer, these limits are raised if a measured stall was longer than expected for its timer.
+   * Returns the timers, keyed by the lowest stall limit that each fits. Except for the shortest
+   * timer, these limits are raised if a measured stall was longer than expected for its timer.
    */
   private NavigableMap<Double, Integer> byLimit() {
     int shortest = shortestMs();
@@ -81,9 +85,7 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
     return timers;
   }
 
-  /**
-   * Returns the theoretical verdicts, keyed by the lowest limit to which each applies.
-   */
+  /** Returns the theoretical verdicts, keyed by the lowest limit to which each applies. */
   Map<Double, Verdict> verdicts(Sizing sizing, boolean losesZone) {
     if (sizing.machineFailures() == 0) {
       return Map.of(0.0, Verdict.missed(Sentence.of("one crash stops its writes.")));
@@ -151,7 +153,8 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
   }
 
   /**
-   * Returns the sentence that suggests a timer. It calls the timer cautious only if no observed stall exceeded the limit.
+   * Returns the sentence that suggests a timer. It calls the timer cautious only if no observed
+   * stall exceeded the limit.
    */
   private String suggestion(String setting, int timerMs, double limitMs) {
     if (allStalls().allMatch(one -> meets(one, limitMs))) {

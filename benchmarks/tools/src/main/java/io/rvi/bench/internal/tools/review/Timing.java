@@ -91,7 +91,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   }
 
   /**
-   * Returns the longest stall of the same cell and experiment. A stall that never ended counts as the longest.
+   * Returns the longest stall of the same cell and experiment. A stall that never ended counts as
+   * the longest.
    */
   private Reading longest(Reading stall) {
     return Stream.of(Failure.values())
@@ -118,7 +119,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   }
 
   /**
-   * Converts a p99 from the reader's own run to evidence. It cannot rule out a design whose leader can skip the round trip, because the run's commits needed that round trip.
+   * Converts a p99 from the reader's own run to evidence. It cannot rule out a design whose leader
+   * can skip the round trip, because the run's commits needed that round trip.
    */
   private Measured ownLatency(Network network, Reading p99) {
     Sentence words = inRun(p99, " had a p99 of ", p99.atRate());
@@ -141,7 +143,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   }
 
   /**
-   * Converts the stalls from the reader's own run to evidence. A crash is milder than a zone loss, so a crash trial cannot meet a limit that must also hold for a zone loss.
+   * Converts the stalls from the reader's own run to evidence. A crash is milder than a zone loss,
+   * so a crash trial cannot meet a limit that must also hold for a zone loss.
    */
   private Stream<Measured> ownStalls(Network network) {
     boolean isZones = network.subject() == Subject.ZONES;
@@ -167,7 +170,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   }
 
   /**
-   * Returns the readings that may decide a limit. If a run measured Kafka, its readings are used instead of those of rvi's ISR.
+   * Returns the readings that may decide a limit. If a run measured Kafka, its readings are used
+   * instead of those of rvi's ISR.
    */
   private Stream<Reading> own(List<Reading> readings) {
     List<Reading> all =

@@ -42,17 +42,13 @@ final class Words {
         };
   }
 
-  /**
-   * Describes the size of a cell, such as {@code 3 replicas, min ISR 2}.
-   */
+  /** Describes the size of a cell, such as {@code 3 replicas, min ISR 2}. */
   static String size(Cell cell) {
     return Figures.count(cell.replicas(), "replica", "replicas")
         + (Replication.of(cell) == Replication.IN_SYNC_SET ? ", min ISR " + cell.minInSync() : "");
   }
 
-  /**
-   * Describes the size of a cell, leaving out its min ISR if that equals the recommended one.
-   */
+  /** Describes the size of a cell, leaving out its min ISR if that equals the recommended one. */
   static String size(Cell cell, Sizing recommended) {
     return cell.minInSync() == recommended.copies()
         ? Figures.count(cell.replicas(), "replica", "replicas")
@@ -63,9 +59,7 @@ final class Words {
     return Figures.plain(value) + " ms";
   }
 
-  /**
-   * Rounds to two significant digits, which is all the precision that a calibration supports.
-   */
+  /** Rounds to two significant digits, which is all the precision that a calibration supports. */
   static double rough(double value) {
     return BigDecimal.valueOf(value).round(new MathContext(2)).doubleValue();
   }
@@ -74,9 +68,7 @@ final class Words {
     return Figures.count(count, "record", "records");
   }
 
-  /**
-   * Describes an event in a clause that can follow the word "when".
-   */
+  /** Describes an event in a clause that can follow the word "when". */
   static String event(DurabilityEvent event, Source run) {
     return switch (event) {
       case FOLLOWER -> "a follower lost power";

@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests what a later run may treat as leftovers.
- */
+/** Tests what a later run may treat as leftovers. */
 final class JournalTest {
   private static final String RUN = "0123456789abcdef0123";
 

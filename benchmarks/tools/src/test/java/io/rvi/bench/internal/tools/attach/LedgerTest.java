@@ -7,9 +7,7 @@ import io.rvi.spi.attach.ExistingCluster;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests when a missing record counts as lost.
- */
+/** Tests when a missing record counts as lost. */
 final class LedgerTest {
   private final Ledger ledger = new Ledger(2, 64, 1);
 

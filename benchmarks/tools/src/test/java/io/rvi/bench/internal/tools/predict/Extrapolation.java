@@ -13,12 +13,14 @@ import java.util.Optional;
 /** Evaluates a model on its bundle's hardware with other links or disks, to check its errors. */
 public final class Extrapolation {
   /**
-   * The jitter of a round trip, as the sigma of a lognormal. It results from two independent one-way delays with a sigma of 0.3 each, which is how the harness delays links.
+   * The jitter of a round trip, as the sigma of a lognormal. It results from two independent
+   * one-way delays with a sigma of 0.3 each, which is how the harness delays links.
    */
   private static final double ROUND_TRIP_SIGMA = 0.21;
 
   /**
-   * A negligible service time. The theory needs a value above 0, and the overhead already includes the real service time.
+   * A negligible service time. The theory needs a value above 0, and the overhead already includes
+   * the real service time.
    */
   private static final double NO_TIME_S = 1e-9;
 
@@ -46,9 +48,11 @@ public final class Extrapolation {
   }
 
   /**
-   * Returns a design's latency, or empty if no overhead was measured for the design or the disk cannot sustain the rate.
+   * Returns a design's latency, or empty if no overhead was measured for the design or the disk
+   * cannot sustain the rate.
    *
-   * @param roundTripMs the median round trip between any two nodes, which varies by {@link #ROUND_TRIP_SIGMA}
+   * @param roundTripMs the median round trip between any two nodes, which varies by {@link
+   *     #ROUND_TRIP_SIGMA}
    * @param fsyncMs the median fsync time, which has the same relative spread as the bundle's disk
    */
   public Optional<Estimate> latency(Design design, double roundTripMs, double fsyncMs) {

@@ -1,7 +1,8 @@
 package io.rvi.bench.internal.tools.predict;
 
 /**
- * A modelled latency beside the measured one. An error of -0.2 means that the modelled latency is 20% too low.
+ * A modelled latency beside the measured one. An error of -0.2 means that the modelled latency is
+ * 20% too low.
  */
 record ModelError(Observation measured, Estimate modelled) {
   /** The relative error of the median. */

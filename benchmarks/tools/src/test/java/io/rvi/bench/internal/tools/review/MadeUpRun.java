@@ -44,16 +44,12 @@ final class MadeUpRun {
 
   private int rules = Plan.RULES;
 
-  /**
-   * Creates a run whose digest consists of one repeated hex digit.
-   */
+  /** Creates a run whose digest consists of one repeated hex digit. */
   MadeUpRun(char digit) {
     digest = String.valueOf(digit).repeat(16);
   }
 
-  /**
-   * Creates a cell. A min ISR of 0 stands for a majority protocol.
-   */
+  /** Creates a cell. A min ISR of 0 stands for a majority protocol. */
   static Cell cell(String backend, int replicas, int minInSync, Flush flush) {
     return new Cell(
         backend,
@@ -83,52 +79,43 @@ final class MadeUpRun {
     return this;
   }
 
-  /**
-   * Adds a median of five repetitions, with an interval of 10% on either side.
-   */
+  /** Adds a median of five repetitions, with an interval of 10% on either side. */
   MadeUpRun time(Cell cell, String experiment, String metric, double ms, Mark... marks) {
     FigureId id = new FigureId(experiment, cell.name(), metric);
     figures.add(new CitedFigure(id, ms, ms * 0.9, ms * 1.1, false, 5, "ms", "", List.of(marks)));
     return planning(cell);
   }
 
-  /**
-   * Adds a count, minimum or maximum over five trials.
-   */
+  /** Adds a count, minimum or maximum over five trials. */
   MadeUpRun total(Cell cell, String experiment, String metric, double value, String unit) {
     FigureId id = new FigureId(experiment, cell.name(), metric);
     figures.add(new CitedFigure(id, value, null, null, false, 5, unit, ""));
     return planning(cell);
   }
 
-  /**
-   * Adds a count that has a mark.
-   */
+  /** Adds a count that has a mark. */
   MadeUpRun marked(Cell cell, String experiment, String metric, double value, Mark mark) {
     FigureId id = new FigureId(experiment, cell.name(), metric);
     figures.add(new CitedFigure(id, value, null, null, false, 5, "crashes", "", List.of(mark)));
     return planning(cell);
   }
 
-  /**
-   * Adds a figure that is a lower bound.
-   */
+  /** Adds a figure that is a lower bound. */
   MadeUpRun atLeast(Cell cell, String experiment, String metric, double value, String unit) {
     FigureId id = new FigureId(experiment, cell.name(), metric);
     figures.add(new CitedFigure(id, value, null, null, true, 5, unit, ""));
     return planning(cell);
   }
 
-  /**
-   * Adds a p99 latency, and a median of half that value.
-   */
+  /** Adds a p99 latency, and a median of half that value. */
   MadeUpRun latency(Cell cell, double p99Ms, Mark... marks) {
     return time(cell, "latency", "append.response.p50", p99Ms / 2)
         .time(cell, "latency", "append.response.p99", p99Ms, marks);
   }
 
   /**
-   * Adds the median stalls after a follower and a leader are killed. Each maximum is 1.5 times its median.
+   * Adds the median stalls after a follower and a leader are killed. Each maximum is 1.5 times its
+   * median.
    */
   MadeUpRun stalls(Cell cell, double followerMs, double leaderMs) {
     return time(cell, "outage", "follower-kill.p50", followerMs)
@@ -137,17 +124,13 @@ final class MadeUpRun {
         .total(cell, "outage", "leader-kill.max", leaderMs * 1.5, "ms");
   }
 
-  /**
-   * Marks the most recently added figure as pooled.
-   */
+  /** Marks the most recently added figure as pooled. */
   MadeUpRun pooled() {
     pooled.put(figures.get(figures.size() - 1).id().toString(), 3_000L);
     return this;
   }
 
-  /**
-   * Sets the load of the most recently added figure, such as {@code 100 appends/s}.
-   */
+  /** Sets the load of the most recently added figure, such as {@code 100 appends/s}. */
   MadeUpRun under(String load) {
     FigureId id = figures.get(figures.size() - 1).id();
     Basis.Subject subject = new Basis.Subject(id.experiment(), List.of(id.cell()), "", List.of());

@@ -34,7 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests how measurements confirm or veto a sizing and decide its time limits. All measurements are made up.
+ * Tests how measurements confirm or veto a sizing and decide its time limits. All measurements are
+ * made up.
  */
 final class ReviewTest {
   private static final Cell KAFKA = MadeUpRun.cell("kafka", 3, 2, Flush.NONE);

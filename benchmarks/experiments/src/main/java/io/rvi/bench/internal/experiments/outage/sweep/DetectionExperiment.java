@@ -29,7 +29,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * Sweeps {@code failureDetection}. A shorter time shortens outages, but causes more pauses to be mistaken for failures.
+ * Sweeps {@code failureDetection}. A shorter time shortens outages, but causes more pauses to be
+ * mistaken for failures.
  */
 public final class DetectionExperiment implements Experiment {
 
@@ -69,13 +70,12 @@ public final class DetectionExperiment implements Experiment {
               + " equally often.");
 
   /**
-   * The fraction by which the actual detection time may differ from the requested one, because a backend may round its timeouts.
+   * The fraction by which the actual detection time may differ from the requested one, because a
+   * backend may round its timeouts.
    */
   private static final double ROUNDING = 0.05;
 
-  /**
-   * The estimated time to poll and to catch up around one pause.
-   */
+  /** The estimated time to poll and to catch up around one pause. */
   private static final double PAUSE_S = 0.2;
 
   private static String validateTimes(List<Duration> times) {
@@ -154,7 +154,8 @@ public final class DetectionExperiment implements Experiment {
   }
 
   /**
-   * Returns a copy of the cell with the given detection time. Rejects a time that would not take effect.
+   * Returns a copy of the cell with the given detection time. Rejects a time that would not take
+   * effect.
    */
   private static Cell level(PlanDraft draft, Cell base, Duration time, SweepRun.Spec spec) {
     RunConfig config = draft.config();

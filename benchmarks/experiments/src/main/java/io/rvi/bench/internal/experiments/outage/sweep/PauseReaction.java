@@ -3,9 +3,7 @@ package io.rvi.bench.internal.experiments.outage.sweep;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 
-/**
- * Tracks, from polls, whether pausing one node caused a failover or an eviction. Thread-safe.
- */
+/** Tracks, from polls, whether pausing one node caused a failover or an eviction. Thread-safe. */
 final class PauseReaction {
   private final NodeId victim;
   private final long epochBefore;
@@ -18,7 +16,8 @@ final class PauseReaction {
   }
 
   /**
-   * Records a poll. Polls may arrive in any order. The in-sync set of a poll without a leader is ignored, because it may be stale or empty.
+   * Records a poll. Polls may arrive in any order. The in-sync set of a poll without a leader is
+   * ignored, because it may be stale or empty.
    */
   synchronized void see(TopicDescription.Partition partition) {
     failover |= partition.epoch() > epochBefore;
@@ -26,7 +25,8 @@ final class PauseReaction {
   }
 
   /**
-   * Whether a new epoch began. An election counts even if the old leader wins it, because writes stop during any election.
+   * Whether a new epoch began. An election counts even if the old leader wins it, because writes
+   * stop during any election.
    */
   synchronized boolean failover() {
     return failover;

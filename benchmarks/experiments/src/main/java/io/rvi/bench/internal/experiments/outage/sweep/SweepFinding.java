@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One repetition of a cell's sweep, as stored in the bundle. */
 public record SweepFinding(String cell, int fork, long seed, long pauseMs, List<Level> levels) {
-  /**
-   * The role of the node that is paused or killed.
-   */
+  /** The role of the node that is paused or killed. */
   public enum Role {
     LEADER(OutageEvent.LEADER_KILL),
     FOLLOWER(OutageEvent.FOLLOWER_KILL);
@@ -64,9 +62,7 @@ public record SweepFinding(String cell, int fork, long seed, long pauseMs, List<
     }
   }
 
-  /**
-   * Returns the name prefix of the raw files for one detection time.
-   */
+  /** Returns the name prefix of the raw files for one detection time. */
   public static String files(long detectionMs) {
     return DetectionAnalysis.NAME + "." + detectionMs + "ms";
   }

@@ -34,7 +34,8 @@ public final class SweepReporter implements ExperimentReport {
   public static final String PAUSES = "detection-trials.csv";
 
   /**
-   * The metric name of the shortest detection time at and above which no pause caused a false alarm.
+   * The metric name of the shortest detection time at and above which no pause caused a false
+   * alarm.
    */
   public static final String SHORTEST = "shortest-without-alarm";
 
@@ -44,9 +45,7 @@ public final class SweepReporter implements ExperimentReport {
           + " pauses as independent. stall: the mean of the longest gap in writes around a pause."
           + " outage: the same after a kill, of which the timer is a setting.";
 
-  /**
-   * Wraps the rows, so that {@link RunData#derived} can cache them under this type.
-   */
+  /** Wraps the rows, so that {@link RunData#derived} can cache them under this type. */
   private record Rows(List<SweepRow> all) {}
 
   private record PauseRow(SweepFinding found, Level level, Pause pause) {}
@@ -61,9 +60,7 @@ public final class SweepReporter implements ExperimentReport {
         .all();
   }
 
-  /**
-   * Returns the prefix of the metric names for one role at one detection time.
-   */
+  /** Returns the prefix of the metric names for one role at one detection time. */
   static String metric(long detectionMs, SweepFinding.Role role) {
     return detectionMs + "ms." + role.label() + ".";
   }
@@ -176,7 +173,8 @@ public final class SweepReporter implements ExperimentReport {
   }
 
   /**
-   * Returns the shortest detection time without a false alarm. A time qualifies only if every longer time was also tested with pauses and had no false alarm.
+   * Returns the shortest detection time without a false alarm. A time qualifies only if every
+   * longer time was also tested with pauses and had no false alarm.
    */
   private static Figure shortest(List<SweepRow> rows) {
     long alarmedMs =

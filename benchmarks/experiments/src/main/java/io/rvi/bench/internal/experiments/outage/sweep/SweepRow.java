@@ -34,9 +34,7 @@ public record SweepRow(
     Overheads.Row crashes) {
   private static final double PERCENT = 100;
 
-  /**
-   * Returns one row for each cell, role and detection time.
-   */
+  /** Returns one row for each cell, role and detection time. */
   public static List<SweepRow> of(List<SweepFinding> findings, TrialMeans means) {
     Map<String, Map<Long, List<Level>>> cells = new TreeMap<>();
     for (SweepFinding found : findings) {
@@ -100,9 +98,7 @@ public record SweepRow(
     return Figure.of(count(which), "pauses", clusters).withRemark("of " + sample());
   }
 
-  /**
-   * Returns the share of pauses that match the predicate, with its Wilson interval.
-   */
+  /** Returns the share of pauses that match the predicate, with its Wilson interval. */
   public Figure share(Predicate<Pause> which) {
     if (pauses.isEmpty()) {
       return Figure.missing("%", "no pause was done");

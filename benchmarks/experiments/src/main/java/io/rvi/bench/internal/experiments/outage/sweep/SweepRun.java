@@ -37,7 +37,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures one detection time on a fresh cluster. The pauses come before the kills, because restarted nodes have cold JVMs.
+ * Measures one detection time on a fresh cluster. The pauses come before the kills, because
+ * restarted nodes have cold JVMs.
  */
 final class SweepRun {
   private static final long BETWEEN_POLLS_MS = 10;
@@ -61,9 +62,7 @@ final class SweepRun {
   private final List<OutageFinding.Trial> kills = new ArrayList<>();
   private @Nullable AckAudit audit;
 
-  /**
-   * Prepares a run at the detection time that the cell's settings specify.
-   */
+  /** Prepares a run at the detection time that the cell's settings specify. */
   SweepRun(Cell cell, Spec spec, long seed) {
     this.cell = cell;
     this.spec = spec;
@@ -74,7 +73,8 @@ final class SweepRun {
   }
 
   /**
-   * Runs the pauses and kills. A failure is returned in the finding, with the results measured before it.
+   * Runs the pauses and kills. A failure is returned in the finding, with the results measured
+   * before it.
    */
   SweepFinding.Level run(TrialContext context, Plan.Extra extra) throws InterruptedException {
     String failure = StepWork.failure(() -> measure(context, extra));
@@ -123,7 +123,8 @@ final class SweepRun {
   }
 
   /**
-   * Pauses one node and observes the reaction. It first waits until all replicas are in sync, so that every pause has the same chance of causing a false alarm.
+   * Pauses one node and observes the reaction. It first waits until all replicas are in sync, so
+   * that every pause has the same chance of causing a false alarm.
    */
   private SweepFinding.Pause pause(OutageCluster session, Role role)
       throws TrialException, StartException, InterruptedException {

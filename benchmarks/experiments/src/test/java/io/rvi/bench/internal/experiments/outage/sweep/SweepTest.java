@@ -31,15 +31,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the figures that are derived from made-up pauses and kills.
- */
+/** Tests the figures that are derived from made-up pauses and kills. */
 final class SweepTest {
   private static final Cell CELL =
       new Cell("isr", 3, Flush.NONE, 128, Topology.PROCESSES, Map.of(), false);
 
   /**
-   * Builds a level with ten pauses and three kills per role. The first {@code alarms} pauses cause a failover for the leader, or an eviction for a follower.
+   * Builds a level with ten pauses and three kills per role. The first {@code alarms} pauses cause
+   * a failover for the leader, or an eviction for a follower.
    */
   private static Level level(long detectionMs, double timerMs, long outageMs, int alarms) {
     List<Pause> pauses = new ArrayList<>();

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of {@code rvi attach}. It has a subset of the keys of {@code rvi run}, with defaults that suit a cluster that is in use.
+ * The configuration of {@code rvi attach}. It has a subset of the keys of {@code rvi run}, with
+ * defaults that suit a cluster that is in use.
  */
 public final class AttachConfig {
   private static final int ROUNDS = 10;
@@ -64,7 +65,8 @@ public final class AttachConfig {
           "output");
 
   /**
-   * The default values. There is only one fault trial, because rvi may be unable to see whether other topics have recovered.
+   * The default values. There is only one fault trial, because rvi may be unable to see whether
+   * other topics have recovered.
    */
   private static final Map<String, String> DEFAULTS =
       Map.of(
@@ -131,7 +133,8 @@ public final class AttachConfig {
   }
 
   /**
-   * Returns the user's assignments, lowest precedence first. The values in {@link #OFF} are handled here, because the reader for {@code rvi run} would reject them.
+   * Returns the user's assignments, lowest precedence first. The values in {@link #OFF} are handled
+   * here, because the reader for {@code rvi run} would reject them.
    */
   private List<Assignment> read(TargetsFile file, ConfigSources sources, RunConfigReader reader) {
     List<Assignment> all = new ArrayList<>();
@@ -275,9 +278,7 @@ public final class AttachConfig {
     return (Duration) value(key);
   }
 
-  /**
-   * Returns the shape of the steady load. For a watch, it has no measured phase.
-   */
+  /** Returns the shape of the steady load. For a watch, it has no measured phase. */
   public Shape shape() {
     Workload workload =
         new Workload(
@@ -297,9 +298,7 @@ public final class AttachConfig {
         ROUNDS);
   }
 
-  /**
-   * Returns the plan of the rate sweep, or null if the run has no sweep.
-   */
+  /** Returns the plan of the rate sweep, or null if the run has no sweep. */
   public @Nullable RatePlan sweep() {
     return watch != null || isOff("rates")
         ? null
@@ -332,15 +331,14 @@ public final class AttachConfig {
     return numbers("recordBytes").get(0);
   }
 
-  /**
-   * Returns the number of times that a target's fault is run.
-   */
+  /** Returns the number of times that a target's fault is run. */
   public int faultTrials(Target target) {
     return watch != null || target.commands() == null ? 0 : number("outageTrials");
   }
 
   /**
-   * Returns a target's replica count. The user's key overrides a driver file, which overrides the default.
+   * Returns a target's replica count. The user's key overrides a driver file, which overrides the
+   * default.
    */
   public int replicas(Target target) {
     Integer ofDriver = target.replicas();
@@ -369,9 +367,7 @@ public final class AttachConfig {
     return KEYS.stream().filter(values::containsKey).map(this::assignment).toList();
   }
 
-  /**
-   * Returns the configured settings that do not take effect as written.
-   */
+  /** Returns the configured settings that do not take effect as written. */
   public List<Deviation> deviations() {
     return List.copyOf(deviations);
   }

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 
 /**
- * Reads Kafka's client properties, or a driver file of the OpenMessaging Benchmark. Both kinds of file hold secrets, and a mistake can put a secret anywhere in the file, so no message quotes the file's text.
+ * Reads Kafka's client properties, or a driver file of the OpenMessaging Benchmark. Both kinds of
+ * file hold secrets, and a mistake can put a secret anywhere in the file, so no message quotes the
+ * file's text.
  */
 final class ClientFile {
   private static final String SERVERS = "bootstrap.servers";
@@ -44,7 +46,8 @@ final class ClientFile {
   private static final Pattern PROVIDED = Pattern.compile("\\$\\{([^}:]+):([^}:]+):");
 
   /**
-   * The file's client configuration and topic settings. {@code replicas} is null if the file sets no replica count.
+   * The file's client configuration and topic settings. {@code replicas} is null if the file sets
+   * no replica count.
    */
   record Content(ClientConfig client, @Nullable Integer replicas, Map<String, String> topic) {}
 
@@ -67,7 +70,8 @@ final class ClientFile {
   }
 
   /**
-   * Returns the number of the first line that contains the key outside a comment, or 1 if the key cannot be found because it is written with escapes.
+   * Returns the number of the first line that contains the key outside a comment, or 1 if the key
+   * cannot be found because it is written with escapes.
    */
   int lineOf(String key) {
     Pattern word =
@@ -149,7 +153,8 @@ final class ClientFile {
   }
 
   /**
-   * Validates the topic settings and returns them. They must be plain words and numbers, because a broker quotes them when it rejects a request.
+   * Validates the topic settings and returns them. They must be plain words and numbers, because a
+   * broker quotes them when it rejects a request.
    */
   static Map<String, String> checked(
       Map<String, String> topic, Function<String, ConfigException> error) {
@@ -218,7 +223,8 @@ final class ClientFile {
   }
 
   /**
-   * Looks for a referenced file beside this file, and then in the working directory, as Kafka's tools do.
+   * Looks for a referenced file beside this file, and then in the working directory, as Kafka's
+   * tools do.
    */
   private Optional<String> find(String location) {
     try {

@@ -26,7 +26,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The targets file, which lists the clusters and may also set configuration keys. Paths in the file are relative to the file's directory.
+ * The targets file, which lists the clusters and may also set configuration keys. Paths in the file
+ * are relative to the file's directory.
  */
 public final class TargetsFile {
   private static final String TARGETS = "targets";
@@ -35,9 +36,7 @@ public final class TargetsFile {
           "client", "driver", "protocol", "prefix", "fault", "heal", "classPath", "topicConfig");
   private static final Set<String> PATH_KEYS = Set.of(WorkloadKeys.FILE.key(), "output");
 
-  /**
-   * The limit is the number of distinguishable styles in a chart.
-   */
+  /** The limit is the number of distinguishable styles in a chart. */
   private static final int TARGETS_MAX = 6;
 
   private final Path path;
@@ -78,9 +77,7 @@ public final class TargetsFile {
     return List.copyOf(targets);
   }
 
-  /**
-   * Returns the top-level keys other than {@code targets}, which have not been validated yet.
-   */
+  /** Returns the top-level keys other than {@code targets}, which have not been validated yet. */
   List<Input> keys() {
     return List.copyOf(keys);
   }
@@ -150,7 +147,8 @@ public final class TargetsFile {
   }
 
   /**
-   * Merges the target's own topic settings over those of a driver file. The target may give them as a mapping, or in the driver file's text format.
+   * Merges the target's own topic settings over those of a driver file. The target may give them as
+   * a mapping, or in the driver file's text format.
    */
   private Map<String, String> topicSettings(Map<String, String> ofDriver, @Nullable Entry field) {
     if (field == null) {
@@ -210,7 +208,8 @@ public final class TargetsFile {
   }
 
   /**
-   * Resolves a path. Later messages quote the path, so this rejects a value that looks like the pasted content of a file.
+   * Resolves a path. Later messages quote the path, so this rejects a value that looks like the
+   * pasted content of a file.
    */
   private Path resolve(Entry field) {
     if (text(field).lines().count() > 1) {

@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
-/**
- * The appends of one {@link Disturbance}. They were sent to the partitions round robin.
- */
+/** The appends of one {@link Disturbance}. They were sent to the partitions round robin. */
 final class Appends {
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -83,7 +81,9 @@ final class Appends {
   }
 
   /**
-   * Returns the times of one partition's appends. Appends that overflowed the producer's buffer are left out, so that they cannot start a stall: the backlog of a single leader can fill the shared buffer.
+   * Returns the times of one partition's appends. Appends that overflowed the producer's buffer are
+   * left out, so that they cannot start a stall: the backlog of a single leader can fill the shared
+   * buffer.
    */
   private long[] of(int partition, long[] timesNs, LongUnaryOperator clock) {
     return IntStream.iterate(partition, i -> i < size, i -> i + partitions)
@@ -93,7 +93,8 @@ final class Appends {
   }
 
   /**
-   * Returns the longest stall during the disturbance, excluding the time in which rvi itself was paused.
+   * Returns the longest stall during the disturbance, excluding the time in which rvi itself was
+   * paused.
    */
   long longestAwakeNs(long untilNs) {
     return Gap.max(gaps(found.beginNs(), untilNs, pauses::awakeNs)).lengthNs();

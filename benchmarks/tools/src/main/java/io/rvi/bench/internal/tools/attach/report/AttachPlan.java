@@ -9,12 +9,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clusters that {@code rvi attach} measured. The run's plan holds the load, and has no cells. <p>Earlier versions of {@code attach.json} differ in these ways:
+ * The clusters that {@code rvi attach} measured. The run's plan holds the load, and has no cells.
+ *
+ * <p>Earlier versions of {@code attach.json} differ in these ways:
  *
  * <ul>
- * <li>Version 1 has no wall-clock times. Its stalls include the time of the heal, and its failed appends include those that rvi's own producer rejected. A leader move or a pause of rvi is enough to confirm a fault. {@code report --renew} adds whether writes waited for the heal.
- * <li>Version 2 counts a full buffer as a stall, ignores failures after the end of the load, and counts writes as stopped even before {@code request.timeout.ms} has passed.
- * <li>Up to version 3, an unconfirmed fault or watch has no stall, and a load does not record the brokers that led no partition.
+ *   <li>Version 1 has no wall-clock times. Its stalls include the time of the heal, and its failed
+ *       appends include those that rvi's own producer rejected. A leader move or a pause of rvi is
+ *       enough to confirm a fault. {@code report --renew} adds whether writes waited for the heal.
+ *   <li>Version 2 counts a full buffer as a stall, ignores failures after the end of the load, and
+ *       counts writes as stopped even before {@code request.timeout.ms} has passed.
+ *   <li>Up to version 3, an unconfirmed fault or watch has no stall, and a load does not record the
+ *       brokers that led no partition.
  * </ul>
  *
  * @param sweep null if the run had none
@@ -30,13 +36,9 @@ public record AttachPlan(
 
   /** Where a fact comes from. */
   public enum Source {
-    /**
-     * The cluster reported the fact.
-     */
+    /** The cluster reported the fact. */
     REPORTED,
-    /**
-     * The user's files declare the fact, or leave it at the client's default.
-     */
+    /** The user's files declare the fact, or leave it at the client's default. */
     DECLARED,
     UNKNOWN
   }

@@ -4,14 +4,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One load during a fault or a watched maintenance. Times are measured from the start of the load. Its appends go to the partitions round robin.
+ * One load during a fault or a watched maintenance. Times are measured from the start of the load.
+ * Its appends go to the partitions round robin.
  *
- * @param beginNs when the fault command started or the watch began; the load before that time is the control
+ * @param beginNs when the fault command started or the watch began; the load before that time is
+ *     the control
  * @param changes the changes in the topic's placement, up to a maximum number
  * @param throttled whether a quota throttled the load and thereby ended it
  * @param commands the outcome of the fault and heal commands, or null for a watch
  * @param lost the number of acknowledged records that were missing afterwards
- * @param course further timeline data; null in format version 1, whose figures are therefore still derived by the earlier rules
+ * @param course further timeline data; null in format version 1, whose figures are therefore still
+ *     derived by the earlier rules
  */
 public record Disturbance(
     long beginNs,
@@ -22,7 +25,8 @@ public record Disturbance(
     long lost,
     @Nullable Course course) {
   /**
-   * How two successive views of the topic and its brokers differ. {@code roles} is null in format version 1.
+   * How two successive views of the topic and its brokers differ. {@code roles} is null in format
+   * version 1.
    */
   public record Change(
       long atNs,
@@ -32,7 +36,8 @@ public record Disturbance(
       int inSyncSets,
       @Nullable Roles roles) {
     /**
-     * Whether brokers or in-sync sets changed. Leader moves do not count, because clusters make them routinely.
+     * Whether brokers or in-sync sets changed. Leader moves do not count, because clusters make
+     * them routinely.
      */
     public boolean affectsReplicas() {
       return left.size() + joined.size() + inSyncSets > 0;
@@ -81,8 +86,10 @@ public record Disturbance(
    * The outcome of the user's fault and heal commands.
    *
    * @param resumed whether every partition acknowledged appends again before the heal
-   * @param absentReplicas the highest number of replicas that any partition lacked just before the heal
-   * @param recovered whether all replicas were in sync, and appends were acknowledged, after the heal
+   * @param absentReplicas the highest number of replicas that any partition lacked just before the
+   *     heal
+   * @param recovered whether all replicas were in sync, and appends were acknowledged, after the
+   *     heal
    */
   public record Commands(
       int faultExitCode,
@@ -92,7 +99,8 @@ public record Disturbance(
       boolean recovered) {}
 
   /**
-   * Returns the prefix of the disturbance's metric names, which is also the name of its operations file.
+   * Returns the prefix of the disturbance's metric names, which is also the name of its operations
+   * file.
    */
   public String label() {
     return commands == null ? "watch" : "fault";

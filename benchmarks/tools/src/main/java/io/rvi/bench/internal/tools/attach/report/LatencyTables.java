@@ -64,7 +64,8 @@ record LatencyTables(List<Measured> targets) {
   }
 
   /**
-   * Returns the marks for a ratio between two clusters whose durability or producer settings may differ.
+   * Returns the marks for a ratio between two clusters whose durability or producer settings may
+   * differ.
    */
   static List<Mark> differences(AttachPlan.Target one, AttachPlan.Target other) {
     List<Function<Durability, @Nullable Object>> parts =

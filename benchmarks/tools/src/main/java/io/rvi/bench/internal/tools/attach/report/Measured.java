@@ -15,7 +15,8 @@ record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFi
   private record All(List<Measured> targets) {}
 
   /**
-   * Returns the targets in the order of the targets file, or an empty list if the bundle is not from {@code rvi attach}.
+   * Returns the targets in the order of the targets file, or an empty list if the bundle is not
+   * from {@code rvi attach}.
    */
   static List<Measured> of(RunData run) {
     return run.derived(
@@ -40,9 +41,7 @@ record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFi
     return target.name();
   }
 
-  /**
-   * Returns the prefix of the ids of this target's figures.
-   */
+  /** Returns the prefix of the ids of this target's figures. */
   String prefix() {
     return AttachAnalysis.NAME + "/" + name() + "/";
   }
@@ -56,16 +55,12 @@ record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFi
     return found.records().stream().mapToLong(kind).sum();
   }
 
-  /**
-   * Describes the measurement that consists of this target's repetitions of the steady load.
-   */
+  /** Describes the measurement that consists of this target's repetitions of the steady load. */
   Measurement loads() {
     return onCluster(Measurement.ofLoads(AttachAnalysis.NAME, name(), found.loads().size()));
   }
 
-  /**
-   * Describes a measurement that consists of {@code count} trials under the steady load.
-   */
+  /** Describes a measurement that consists of {@code count} trials under the steady load. */
   Measurement trials(long count) {
     return onCluster(Measurement.ofTrials(AttachAnalysis.NAME, name(), count).atPlannedRate());
   }

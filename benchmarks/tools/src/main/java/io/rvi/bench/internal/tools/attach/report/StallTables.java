@@ -30,9 +30,7 @@ record StallTables(List<Measured> targets) {
   private static final String METHOD =
       "A stall is the longest time in which an append waited and its partition acknowledged nothing. It depends on the producer's timeouts, which the facts list.";
 
-  /**
-   * The trials of one target. There is at least one trial.
-   */
+  /** The trials of one target. There is at least one trial. */
   private record Row(Measured of, List<StallTrial> trials) {
     String label() {
       return trials.get(0).found().label();
@@ -102,7 +100,8 @@ record StallTables(List<Measured> targets) {
     }
 
     /**
-     * Returns the quota mark if any trial was throttled. The mark then applies to all trials, as it does in released bundles.
+     * Returns the quota mark if any trial was throttled. The mark then applies to all trials, as it
+     * does in released bundles.
      */
     private List<Mark> quota() {
       return trials.stream().anyMatch(one -> one.found().throttled())
@@ -111,7 +110,8 @@ record StallTables(List<Measured> targets) {
     }
 
     /**
-     * Returns the number of replicas whose loss the cluster survived in every fault trial, without stopping writes or losing a record. The result is empty if there was no fault trial.
+     * Returns the number of replicas whose loss the cluster survived in every fault trial, without
+     * stopping writes or losing a record. The result is empty if there was no fault trial.
      */
     Optional<Figure> survived() {
       return trials.stream()

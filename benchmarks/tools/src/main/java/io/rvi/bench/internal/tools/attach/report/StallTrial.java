@@ -33,7 +33,8 @@ record StallTrial(
     boolean isCutShort,
     Appends.Totals appends) {
   /**
-   * The minimum length of a stall that confirms a disturbance by itself. A shorter stall may be a pause of the client.
+   * The minimum length of a stall that confirms a disturbance by itself. A shorter stall may be a
+   * pause of the client.
    */
   private static final Duration CONFIRMING_STALL = Duration.ofSeconds(1);
 
@@ -42,12 +43,11 @@ record StallTrial(
   /**
    * A period in which an append was waiting and its partition acknowledged nothing.
    *
-   * @param isOpen whether writes had not resumed by the end, so that the length is only a lower bound
+   * @param isOpen whether writes had not resumed by the end, so that the length is only a lower
+   *     bound
    */
   record Gap(long lengthNs, boolean isOpen) {
-    /**
-     * Returns the longest of the gaps. The result is open if any of the gaps is open.
-     */
+    /** Returns the longest of the gaps. The result is open if any of the gaps is open. */
     static Gap max(List<Gap> gaps) {
       return new Gap(
           gaps.stream().mapToLong(Gap::lengthNs).max().orElseThrow(),
@@ -57,7 +57,8 @@ record StallTrial(
     /**
      * The longest gap in one partition's appends that ends after {@code fromNs}.
      *
-     * @param ackedNs the acknowledgement times, with {@link Long#MAX_VALUE} for an append that failed
+     * @param ackedNs the acknowledgement times, with {@link Long#MAX_VALUE} for an append that
+     *     failed
      */
     static Gap longest(long[] sentNs, long[] ackedNs, long fromNs, long untilNs) {
       NavigableSet<Long> acks = new TreeSet<>(List.of(Long.MIN_VALUE, untilNs));
@@ -139,7 +140,8 @@ record StallTrial(
   }
 
   /**
-   * Whether the fault stopped writes. The stall must exceed the request timeout, because until then rvi's own producer may be what keeps writes from resuming.
+   * Whether the fault stopped writes. The stall must exceed the request timeout, because until then
+   * rvi's own producer may be what keeps writes from resuming.
    */
   boolean isStopped() {
     long timeoutNs = AttachPlan.requestTimeout(of.target().producer()).toNanos();
@@ -151,7 +153,8 @@ record StallTrial(
   }
 
   /**
-   * Whether the disturbance had a visible effect: a broker or replica left or joined, or writes stalled far longer than in the control period.
+   * Whether the disturbance had a visible effect: a broker or replica left or joined, or writes
+   * stalled far longer than in the control period.
    */
   boolean isConfirmed() {
     long leastNs = Math.max(CONFIRMING_STALL.toNanos(), CONFIRMING_FACTOR * controlNs);

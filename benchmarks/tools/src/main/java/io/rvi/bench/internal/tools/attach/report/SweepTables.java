@@ -79,7 +79,8 @@ record SweepTables(List<Measured> targets) {
   }
 
   /**
-   * Returns the highest rate that the cluster sustained. This is only a lower bound if the sweep was ended by the rate cap, a quota or the client rather than by the cluster.
+   * Returns the highest rate that the cluster sustained. This is only a lower bound if the sweep
+   * was ended by the rate cap, a quota or the client rather than by the cluster.
    */
   private static Figure sustained(Measured one) {
     List<Row> rows = rows(one);

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param throttled whether a quota throttled the load at its first rate and thereby ended it
  * @param records the result of reading back each topic
  * @param failure why the run ended early; null if this cluster was not the cause
- * @param idle the brokers that led no partition in at least one repetition or in the sweep; null before format version 4
+ * @param idle the brokers that led no partition in at least one repetition or in the sweep; null
+ *     before format version 4
  */
 public record TargetFindings(
     List<LoadFinding> loads,
@@ -34,9 +35,7 @@ public record TargetFindings(
    * @param load the result, or null if a quota or a growing backlog stopped the load early
    */
   public record Rung(int rate, boolean throttled, @Nullable LoadFinding load) {
-    /**
-     * Returns the name of the operations file for a rate, without its extension.
-     */
+    /** Returns the name of the operations file for a rate, without its extension. */
     public static String file(int rate) {
       return "rung-" + rate;
     }

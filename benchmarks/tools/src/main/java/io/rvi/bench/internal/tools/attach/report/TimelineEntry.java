@@ -16,9 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * One line of a timeline, which has the same wording during the run and in the report.
- */
+/** One line of a timeline, which has the same wording during the run and in the report. */
 public record TimelineEntry(long atNs, String text) {
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("HH:mm:ss.SXXX", Locale.ROOT);
@@ -31,9 +29,7 @@ public record TimelineEntry(long atNs, String text) {
     return new TimelineEntry(atNs, "the heal command started");
   }
 
-  /**
-   * Creates the entry for a change that the cluster reported.
-   */
+  /** Creates the entry for a change that the cluster reported. */
   public static TimelineEntry of(Change change) {
     Roles roles = change.roles();
     String leaders = Figures.count(change.leaders(), "leader", "leaders");
@@ -58,9 +54,7 @@ public record TimelineEntry(long atNs, String text) {
                     : leaders + " moved from " + brokers(roles.formerLeaders(), "")));
   }
 
-  /**
-   * Creates the entry for a stall that the producers saw.
-   */
+  /** Creates the entry for a stall that the producers saw. */
   public static TimelineEntry of(Stall stall) {
     return new TimelineEntry(
         stall.endNs(),
