@@ -105,7 +105,7 @@ public final class CellVerdict {
    * Records lost records, unfinished read-backs and dropouts, even where no figure carries their
    * mark.
    *
-   * @param a plural noun for the loads, such as "repetitions"
+   * @param what a plural noun for the loads, such as "repetitions"
    */
   public void addAudits(List<LoadFinding> loads, String what) {
     addAudits(loads, what, true);

@@ -62,7 +62,7 @@ public final class ConditionMarks {
   /**
    * The warnings of some loads.
    *
-   * @param a plural noun for the loads, such as "repetitions"
+   * @param what a plural noun for the loads, such as "repetitions"
    * @param marksFigures {@code Plan.marksFigures}; if false, the caller reports drift
    */
   public static List<Warning> of(List<LoadFinding> loads, String what, boolean marksFigures) {

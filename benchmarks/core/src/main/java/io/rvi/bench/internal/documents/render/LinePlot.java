@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Curves in panels. Panels with the same axis share its scale. Each panel has a legend with a line
- * sample for each curve.
+ * Curves in panels. Panels share their scales unless they have an axis of their own. Each panel has
+ * a legend with a line sample for each curve.
  */
 public final class LinePlot extends Plot {
   private static final int PANEL_HEIGHT = 190;
@@ -73,10 +73,15 @@ public final class LinePlot extends Plot {
     return ownAxes.getOrDefault(curve.panel(), up);
   }
 
-  private Scale scaleOf(Axis axis) {
+  private Scale scaleOf(Curve one) {
+    Axis axis = axisOf(one);
     List<Double> values =
         curves.stream()
-            .filter(curve -> axisOf(curve).equals(axis))
+            .filter(
+                curve ->
+                    ownAxes.containsKey(one.panel())
+                        ? curve.panel().equals(one.panel())
+                        : !ownAxes.containsKey(curve.panel()))
             .flatMap(curve -> curve.points().stream())
             .flatMap(point -> Plot.extent(point.figure()))
             .toList();
@@ -126,7 +131,7 @@ public final class LinePlot extends Plot {
                 canvas,
                 new Rectangle2D.Double(left, top, step - TICK_WIDTH - 12, PANEL_HEIGHT),
                 x,
-                scaleOf(axisOf(row.get(i).get(0))));
+                scaleOf(row.get(i).get(0)));
         panel.axes(across.title());
 
         panel.curves(row.get(i));

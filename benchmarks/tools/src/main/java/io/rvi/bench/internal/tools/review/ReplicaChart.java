@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The main result as a picture: crashes survived and latency against the replica count. */
@@ -23,6 +22,7 @@ final class ReplicaChart {
   private static final String ID = "replicas";
   private static final String TITLE = "What each replica count survives and costs";
   private static final String CRASHES = "Crashes survived";
+  private static final String TAILS = "Our backends: p99";
 
   /** The number of designs: two protocols, each with and without fsync. */
   private static final int DESIGNS = 4;
@@ -38,7 +38,7 @@ final class ReplicaChart {
     addCrashes(library, Family.ISR, 1, 2);
     addTimes("Protocol alone: median", timed.baselineMedians(), ReplicaChart::rule);
     addTimes("Our backends: median", timed.read("p50"), ReplicaChart::design);
-    addTimes("Our backends: p99", timed.read("p99"), ReplicaChart::design);
+    addTimes(TAILS, timed.read("p99"), ReplicaChart::design);
   }
 
   /** Returns the chart, or empty if no run timed several replica counts of rvi's own backends. */
@@ -51,21 +51,27 @@ final class ReplicaChart {
 
   /** Adds the curve of crashes survived for one protocol. {@code minInSync} is ignored for Raft. */
   private void addCrashes(Library library, Family family, int minInSync, int line) {
-    List<Map.Entry<Integer, Reading>> points =
-        IntStream.rangeClosed(1, ReplicaTable.REPLICAS_MAX)
-            .boxed()
-            .flatMap(
-                replicas ->
-                    library
-                        .crashes()
-                        .filter(one -> one.hasValue() && one.cell().backend().equals(family.key))
-                        .filter(one -> one.cell().replicas() == replicas)
-                        .filter(one -> family == Family.RAFT || one.cell().minInSync() == minInSync)
-                        .limit(1)
-                        .map(one -> Map.entry(replicas, one)))
+    List<Reading> measured =
+        library
+            .crashes()
+            .filter(one -> one.hasValue() && one.cell().backend().equals(family.key))
+            .filter(one -> family == Family.RAFT || one.cell().minInSync() == minInSync)
             .toList();
+    // A line comes from one run: the preferred one among those that cover the most counts.
+    List<Map.Entry<Integer, Reading>> points =
+        Groups.by(measured, Reading::source).stream()
+            .map(ReplicaChart::oneOfEachCount)
+            .max(Comparator.comparingInt(List::size))
+            .orElse(List.of());
     String name = family == Family.RAFT ? family.title : "ISR at min ISR " + minInSync;
     counts.add(new Curve(CRASHES, family.key, name, line, points));
+  }
+
+  private static List<Map.Entry<Integer, Reading>> oneOfEachCount(List<Reading> readings) {
+    return Groups.by(readings, one -> one.cell().replicas()).stream()
+        .map(same -> Map.entry(same.get(0).cell().replicas(), same.get(0)))
+        .sorted(Map.Entry.comparingByKey())
+        .toList();
   }
 
   private void addTimes(String panel, List<Reading> readings, Function<Cell, String> name) {
@@ -131,6 +137,8 @@ final class ReplicaChart {
                 Curve.readings(times).findFirst().orElseThrow().load());
     LinePlot plot = Curve.plot(Stream.concat(counts.stream(), times.stream()).toList(), across);
     plot.axis(CRASHES, new LinePlot.Axis("", false));
+    // One wide interval of a p99 would flatten the medians.
+    plot.axis(TAILS, new LinePlot.Axis("ms", true));
     plot.allowCurves(DESIGNS);
     plot.colourAs(List.of(Family.ISR.key, Family.RAFT.key));
     List<String> counted =

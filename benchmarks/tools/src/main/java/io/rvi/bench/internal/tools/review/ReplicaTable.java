@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** What each replica count survives and costs. Counts that no run measured come from theory. */
 record ReplicaTable(Library library) {
-  static final int REPLICAS_MAX = 5;
+  private static final int REPLICAS_MAX = 5;
 
   /**
    * Returns a protocol's median latencies from the preferred run that timed several replica counts.
