@@ -39,13 +39,14 @@
         <include>20261230T113431Z-e9a96d9b/**</include>
         <include>20261230T131025Z-7753e709/**</include>
         <include>20261230T135159Z-61d5a8ac/**</include>
-        <include>20261230T135718Z-61dee558/**</include>
         <include>20261231T225634Z-198fbcda/**</include>
         <include>20261231T231118Z-aedca3a7/**</include>
         <include>20261231T232713Z-2d34be9a/**</include>
         <include>20261231T234455Z-d4d7edb4/**</include>
         <include>20270101T003230Z-1d65b61e/**</include>
         <include>20270101T004551Z-385bd3f5/**</include>
+        <include>20270101T163305Z-95a98518/**</include>
+        <include>20270101T173250Z-249dc64a/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

@@ -8,10 +8,12 @@ import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.testing.Checkout;
@@ -19,7 +21,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +72,28 @@ final class JmhVerifyTest {
     assertThat(run.code()).as(run.err()).isZero();
 
     assertRefusesRaised(new BundleShelf(temp.resolve("own")).directories().get(0), label);
+  }
+
+  @Test
+  void shouldPoolTheP99OfForksThatAreTooShortForTheirOwn() throws IOException {
+    Path published = Checkout.RESULTS.resolve("20270101T163305Z-95a98518");
+    String cell = "raft-n3-group-1024";
+    List<Long> slowestNs = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(published.resolve("raw/jmh"))) {
+      for (Path file : files.filter(one -> one.endsWith("findings.json")).toList()) {
+        Loads.found(RunFiles.read(Files.readString(file), Findings.class), cell)
+            .forEach(load -> slowestNs.addAll(Objects.requireNonNull(load.slowest()).responseNs()));
+      }
+    }
+    slowestNs.sort(Comparator.reverseOrder());
+    Bundle bundle = Bundle.open(published);
+
+    // Of 6,000 appends, 60 are slower than the p99.
+    assertThat(bundle.figures())
+        .filteredOn(one -> one.id().toString().equals("jmh/" + cell + "/LatencyByReplicas.p99"))
+        .map(CitedFigure::value)
+        .containsExactly(slowestNs.get(60) / 1e6);
+    assertThat(new Rederivation(bundle).verify()).isEmpty();
   }
 
   @Test

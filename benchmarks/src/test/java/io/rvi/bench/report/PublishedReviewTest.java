@@ -1,6 +1,5 @@
 package io.rvi.bench.report;
 
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.internal.analysis.PublishedReports;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,9 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks the review of whichever bundles are currently published.
- */
+/** Checks the review of whichever bundles are currently published. */
 final class PublishedReviewTest {
   private static final Pattern LINK = Pattern.compile("(?<!\\\\)]\\(([^)]+)\\)");
 
@@ -105,12 +103,14 @@ final class PublishedReviewTest {
     assertThat(PublishedReview.get().indexCharts().get(chart))
         .contains("prefers-color-scheme: dark", "{ fill: #17171b }")
         .containsOnlyOnce(">What each replica count survives and costs")
-        .contains("raft-n5-group-1024/LatencyByReplicas.p99", "isr-n4-m2-none-1024/FailuresTolerated.writesResumeAfter")
-        .contains("isr-n5-m2-none-1024/LatencyByReplicas.floor.p50", "A single replica has min ISR 1");
+        .contains(
+            "raft-n5-group-1024/LatencyByReplicas.p99",
+            "isr-n4-m2-none-1024/FailuresTolerated.writesResumeAfter")
+        .contains(
+            "isr-n5-m2-none-1024/LatencyByReplicas.floor.p50", "A single replica has min ISR 1");
     assertThat(Jsoup.parse(PublishedReview.PAGE).select(".finding [data-bundle] svg")).isNotEmpty();
     for (String page : List.of("../README.md", "../docs/results.md")) {
-      assertThat(Files.readString(Path.of(page)).split("
-## ", 2)[0]).contains(chart);
+      assertThat(Files.readString(Path.of(page)).split("\n## ", 2)[0]).contains(chart);
     }
   }
 
