@@ -53,9 +53,9 @@ final class BaselineNode {
         poll(selector, upstream);
       }
     } catch (EOFException e) {
-      return; // A peer has disconnected. Either the run is over, or the client detects the failure
-              // when its
+      // A peer has disconnected. Either the run is over, or the client detects the failure when its
       // connection closes.
+      return;
     }
   }
 

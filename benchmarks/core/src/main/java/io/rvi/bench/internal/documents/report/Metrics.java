@@ -281,16 +281,7 @@ public final class Metrics {
         .summary(Kind.LATENCY);
     row(ALONE + "baseline's p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
         .summary(Kind.BASELINE);
-    row("Share of the median that replication adds", "latency/p50.added-by-replication")
-        .unit("%")
-        .summary();
-    row(ALONE + "share that replication adds", "floor/p50.added-by-replication")
-        .unit("%")
-        .summary(Kind.BASELINE);
-    row("Appends delayed by a disk stall", "latency/append.stalled").unit("%").summary();
-    row(ALONE + "appends delayed by a disk stall", "floor/append.stalled")
-        .unit("%")
-        .summary(Kind.BASELINE);
+    shares();
     row("Median latency", HIGH_RATE + "50").underLoad().summary(Kind.QUEUED_LATENCY);
     row("p99 latency", HIGH_RATE + "99").underLoad().summary(Kind.QUEUED_LATENCY);
     row("Baseline's median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50")
@@ -322,6 +313,19 @@ public final class Metrics {
         .unit("x")
         .summary()
         .onlyIf(one -> !Design.varies(one.run().designs(), Design::waitsForAll));
+  }
+
+  private void shares() {
+    row("Share of the median that replication adds", "latency/p50.added-by-replication")
+        .unit("%")
+        .summary();
+    row(ALONE + "share that replication adds", "floor/p50.added-by-replication")
+        .unit("%")
+        .summary(Kind.BASELINE);
+    row("Appends delayed by a disk stall", "latency/append.stalled").unit("%").summary();
+    row(ALONE + "appends delayed by a disk stall", "floor/append.stalled")
+        .unit("%")
+        .summary(Kind.BASELINE);
   }
 
   private void deployment() {

@@ -26,7 +26,7 @@ final class LeaderWatch implements AutoCloseable {
    */
   @SuppressWarnings(
       "ThisEscapedInObjectConstruction") // The fields that the poller uses are set before it
-                                         // starts.
+  // starts.
   LeaderWatch(Cluster cluster, String topic, long epochBefore, LongSupplier clockNs) {
     this.epochBefore = epochBefore;
     this.looks = PartitionPoller.start(cluster, topic, BETWEEN_LOOKS_MS, clockNs, this::note);
