@@ -87,7 +87,8 @@ final class ReviewAnswersTest {
           --survive zone,crashes=1      | one of 3 zones or any 1 machine is down
           --survive zone+1              | 2+2+2 (broker.rack), controllers 3+3+3
           --zones 2                     | A third site must vote
-          --survive crashes=2           | measured: 2 crashes, 2 disk losses by theory
+          --survive crashes=2           | measured: 2 crashes, 2 disk losses measured on rvi's ISR: 2 crashes
+          --survive crashes=3           | Evidence by theory measured on rvi's ISR: 3 crashes
           --survive crashes=2           | 5, or 9 with separate controllers, as Kafka advises
           --survive crashes=2,disks=0   | a record may have one copy
           --survive zone                | measured on Kafka: a zone (controllers spared)
@@ -123,7 +124,7 @@ final class ReviewAnswersTest {
           --zones 2 --survive crashes=1 | writes stop and records can be lost
           --survive zone,crashes=2 --round-trip 50ms | Raft: A write takes at least 50 ms. No run measured
           --survive power=one --fsync 2ms | with injected stalls: 2ms + 30ms at 0.5%
-          --survive crashes=2           | The p99 was 6.30 ms at 100 appends/s (5 replicas
+          --survive crashes=2           | The p99 was 6.75 ms at 200 appends/s (5 replicas
           --survive zone                | 3, or 6 with separate controllers, as Kafka advises
           --stall 2s                    | A cautious choice is an election timeout of 500 ms. After a leader crash, Raft with failure detection 600ms met the stall limit (1097 ms
           --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft with failure detection 600ms missed
@@ -153,7 +154,7 @@ final class ReviewAnswersTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "--survive crashes=2",
+        "--survive crashes=3",
         "--survive zone,crashes=2",
         "--survive crashes=2,power=all",
         "--survive crashes=2,power=one --p99 5ms",

@@ -24,9 +24,8 @@ final class LeaderWatch implements AutoCloseable {
    * @param epochBefore the epoch before the fault
    * @param clockNs the load's clock
    */
-  @SuppressWarnings(
-      "ThisEscapedInObjectConstruction") // The fields that the poller uses are set before it
-  // starts.
+  // The fields that the poller uses are set before it starts.
+  @SuppressWarnings("ThisEscapedInObjectConstruction")
   LeaderWatch(Cluster cluster, String topic, long epochBefore, LongSupplier clockNs) {
     this.epochBefore = epochBefore;
     this.looks = PartitionPoller.start(cluster, topic, BETWEEN_LOOKS_MS, clockNs, this::note);
