@@ -6,6 +6,7 @@ experiment: rate
 deployments: isr/none, raft/group, kafka/none
 # With five requests in flight, one Kafka producer's requests queue behind each other.
 inFlight: 1
-rates: 1000, 4000, 16000, 64000
+# Up to 10,000 a second, the bundle stores every append's time, which takes megabytes per rate.
+rates: 1000, 12000, 36000, 100000
 rateTime: 30s
 rateSteps: 0
