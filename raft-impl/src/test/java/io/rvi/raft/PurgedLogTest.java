@@ -225,6 +225,8 @@ final class PurgedLogTest {
     Path older = backUp(SECOND);
     cluster.start(SECOND);
     append(1, 3);
+    // A follower learns of a commit only at the leader's next tick.
+    await("the first node to learn of the commits", () -> holders(3).contains(FIRST));
     cluster.stop(FIRST);
     cluster.kill(SECOND);
     restore(SECOND, older);
@@ -326,13 +328,15 @@ final class PurgedLogTest {
   }
 
   private void awaitOnAll(long records) {
-    await(
-        "all replicas to hold " + records,
-        () -> {
-          TopicDescription.Partition now = client.describe("t").join().partitions().get(0);
-          return now.replicaStates().stream().filter(one -> one.highWatermark() == records).count()
-              == cluster.nodes().size();
-        });
+    await("all replicas to hold " + records, () -> holders(records).containsAll(cluster.nodes()));
+  }
+
+  /** Returns the nodes that know exactly this many records to be committed. */
+  private List<NodeId> holders(long records) {
+    return client.describe("t").join().partitions().get(0).replicaStates().stream()
+        .filter(replica -> replica.highWatermark() == records)
+        .map(TopicDescription.ReplicaState::node)
+        .toList();
   }
 
   private void deleteSegments(NodeId node) throws IOException {
