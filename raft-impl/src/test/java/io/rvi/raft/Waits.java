@@ -7,11 +7,15 @@ import io.rvi.api.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Helps tests wait for conditions in clusters that run in this JVM. */
 final class Waits {
   private static final long WAIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  /** The pause between polls. Without it, a wait would take a whole core from the cluster. */
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private Waits() {}
 
@@ -40,7 +44,7 @@ final class Waits {
     long start = System.nanoTime();
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime() - start).as("waiting for %s", what).isLessThan(WAIT_MAX_NANOS);
-      Thread.onSpinWait();
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 }
