@@ -49,7 +49,7 @@ public final class FewRepetitions {
     double[] scaled = arePositive ? Arrays.stream(sorted).map(Math::log).toArray() : sorted;
     DoubleUnaryOperator back = arePositive ? PairedRatio::exp : PairedRatio::rounded;
     double mean = StatUtils.mean(scaled);
-    double margin = student(count - 1) * Math.sqrt(StatUtils.variance(scaled) / count);
+    double margin = meanMargin(scaled);
     return new Interval(
         Math.min(median, back.applyAsDouble(mean - margin)),
         median,
@@ -81,6 +81,11 @@ public final class FewRepetitions {
             Math.max(ratio, PairedRatio.exp(difference + margin))),
         plain.band(),
         plain.a12());
+  }
+
+  /** Returns the half-width of the 95% Student's t interval around the mean of the values. */
+  public static double meanMargin(double[] values) {
+    return student(values.length - 1) * Math.sqrt(StatUtils.variance(values) / values.length);
   }
 
   /** Returns the half-width of a 95% Student's t interval, in standard errors. */

@@ -259,9 +259,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     if (forks.length < FORKS_FOR_INTERVAL) {
       return Figure.of(rounded(mean), unit, sample);
     }
-    double margin =
-        FewRepetitions.student(forks.length - 1)
-            * Math.sqrt(StatUtils.variance(forks) / forks.length);
+    double margin = FewRepetitions.meanMargin(forks);
     return new Figure(
         rounded(mean),
         unit,

@@ -78,8 +78,7 @@ final class StallShares {
                     && slow(limitNs, one) + one.failed() < one.operations())) {
       return Figure.atLeast(PairedRatio.rounded(mean), Share.UNIT, count);
     }
-    double margin =
-        FewRepetitions.student(count - 1) * Math.sqrt(StatUtils.variance(percents) / count);
+    double margin = FewRepetitions.meanMargin(percents);
     return new Figure(
         PairedRatio.rounded(mean),
         Share.UNIT,
