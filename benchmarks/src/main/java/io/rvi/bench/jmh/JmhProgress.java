@@ -45,14 +45,21 @@ final class JmhProgress implements AutoCloseable {
   }
 
   synchronized void showTime() {
-    long seconds = Duration.ofNanos(System.nanoTime() - startNs).toSeconds();
-    String text =
-        String.format(
-            Locale.ROOT, "Running for %d:%02d of %s", seconds / 60, seconds % 60, about(expected));
+    String text = timeText(Duration.ofNanos(System.nanoTime() - startNs), expected);
     if (!timer.isShutdown()) {
       // JMH has not yet ended the line of the running iteration, so start a new line.
       err.printf(replacesLog ? ERASE_LINE + "%s" : "%n# %s%n", text);
     }
+  }
+
+  static String timeText(Duration elapsed, Duration expected) {
+    return String.format(
+        Locale.ROOT,
+        "Running for %d:%02d%s %s",
+        elapsed.toMinutes(),
+        elapsed.toSecondsPart(),
+        elapsed.compareTo(expected) > 0 ? ", longer than the estimate of" : " of",
+        about(expected));
   }
 
   synchronized void forkBegan(BenchmarkParams fork) {

@@ -293,6 +293,12 @@ final class JmhSetupTest {
   }
 
   @Test
+  void shouldSayWhenARunOutlastsItsEstimate() {
+    assertThat(JmhProgress.timeText(Duration.ofSeconds(250), Duration.ofMinutes(2)))
+        .isEqualTo("Running for 4:10, longer than the estimate of about 2 min");
+  }
+
+  @Test
   void shouldRecordEverySettingThatIsNotHonoured() throws Exception {
     Path file =
         Files.writeString(temp.resolve("my.yaml"), "replicas: 5\nflush: none\nnodeHeap: 2GiB");
