@@ -189,7 +189,9 @@ final class ArchitectureTest {
               "..internal.claims..",
               "..internal.tools.attach.report..");
 
-  /** Compiled classes do not show string constants to ArchUnit, so this reads the sources. */
+  /**
+   * Checks that shared code contains no experiment's name. The test reads the sources, because ArchUnit cannot see string constants in compiled classes.
+   */
   @ArchTest
   static void sharedCodeSpellsNoExperimentsName(JavaClasses all) throws IOException {
     Pattern names =
@@ -251,8 +253,7 @@ final class ArchitectureTest {
               "io.rvi.bench.*[.$](ExperimentKind|(Outage|Slow|Rate|Durability|Crash|Loss|Fault)[A-Z].*)");
 
   /**
-   * {@code CellFilter} and {@code RunJson} are exempt, because they only copy the version into
-   * another plan.
+   * Only {@code Rules} may interpret a plan's rules version. {@code CellFilter} and {@code RunJson} may also read it, because they only copy the version into another plan.
    */
   @ArchTest
   static final ArchRule ONLY_RULES_INTERPRETS_THE_RULES_VERSION =
@@ -265,8 +266,7 @@ final class ArchitectureTest {
           .callMethod(Rules.class, "version");
 
   /**
-   * Analysis code shares its packages with trial code, so this rule follows class dependencies
-   * instead of checking packages.
+   * Checks that analysis code never starts a cluster. Analysis code shares its packages with trial code, so the test follows class dependencies instead of checking packages.
    */
   @ArchTest
   static void analysisStartsNoCluster(JavaClasses all) {
@@ -413,7 +413,9 @@ final class ArchitectureTest {
         .noneMatch(type -> type.getPackageName().contains(".internal"));
   }
 
-  /** A public member cannot be withdrawn after a release, so adding one has to be deliberate. */
+  /**
+   * Checks that released types have only the listed public members. A public member cannot be withdrawn after a release, so adding one has to be deliberate.
+   */
   @ArchTest
   static void releasedTypesExposeOnlyTheListedMembers(JavaClasses all) throws IOException {
     assertThat(released(all).map(ArchitectureTest::api).filter(line -> line.contains(" ")))
@@ -422,7 +424,9 @@ final class ArchitectureTest {
             Files.readAllLines(Path.of("src/test/resources/experiment-api.txt")));
   }
 
-  /** A type and its public members, apart from record components and enum constants. */
+  /**
+   * Returns a type's name followed by the names of its public members, except record components and enum constants.
+   */
   private static String api(JavaClass type) {
     return type.getName().substring(type.getPackageName().length() + 1)
         + publicMembers(type)

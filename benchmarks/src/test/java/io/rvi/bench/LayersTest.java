@@ -38,10 +38,14 @@ final class LayersTest {
    * working directory.
    */
   private static final class Table {
-    /** The rows of the table, from the bottom. */
+    /**
+     * The rows of the table, starting with the bottom row.
+     */
     static final List<String> ROWS = rows();
 
-    /** The row of each package or class that the table names. */
+    /**
+     * Maps each package or class in the table to the index of its row.
+     */
     static final Map<String, Integer> LAYERS = layers(ROWS);
 
     static final int TOP = ROWS.size() - 1;
@@ -128,9 +132,7 @@ final class LayersTest {
   }
 
   /**
-   * Returns the layer of code that is not listed as a facade. Code counts as an entry point without
-   * being listed if it is deprecated, or if it is in a higher module than the table gives for its
-   * package.
+   * Returns the layer of code that is not listed as a facade. The code still counts as an entry point, in the top layer, in two cases: it is deprecated, or its module is higher than the module that the table lists for its package.
    */
   private static int unlisted(Code code) {
     int row = tabled(code.name());

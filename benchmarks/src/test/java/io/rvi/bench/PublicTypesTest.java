@@ -13,7 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** A release freezes every public type of the checked jars, so adding one has to be deliberate. */
+/**
+ * Checks that the jars expose exactly the listed public types. A public type cannot be withdrawn after a release, so adding one has to be deliberate.
+ */
 final class PublicTypesTest {
   private static final Path LIST = Path.of("src/test/resources/public-types.txt");
 
@@ -57,7 +59,9 @@ final class PublicTypesTest {
         || !(name.contains(".internal.") || name.contains(".jmh_generated."));
   }
 
-  /** Test classes count as API only if they are in the jar with the contract suite. */
+  /**
+   * Whether a type is shipped to users. A test class is shipped only if it is in the jar that contains the contract test suite.
+   */
   private static boolean isShipped(Class<?> type) {
     String location = location(type);
     return location.equals(location(LogContract.class))

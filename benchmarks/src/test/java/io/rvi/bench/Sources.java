@@ -6,11 +6,15 @@ import com.tngtech.archunit.core.importer.Location;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Tells which module of the harness a class is from. */
+/**
+ * Finds the harness module and the source file of a class.
+ */
 final class Sources {
   private Sources() {}
 
-  /** The module: a directory under {@code benchmarks}, or {@code benchmarks} itself. */
+  /**
+   * Returns the name of a class's module, which is either a directory under {@code benchmarks} or {@code benchmarks} itself.
+   */
   static String module(JavaClass type) {
     String location = type.getSource().orElseThrow().getUri().toString();
     return Stream.of("lab", "core", "experiments", "tools")
@@ -28,7 +32,9 @@ final class Sources {
         type.getName().replace('.', '/') + ".java");
   }
 
-  /** Leaves out tests, including the test-jars that ArchUnit's own option would import. */
+  /**
+   * Excludes test classes. Unlike ArchUnit's built-in option, this one also excludes test jars.
+   */
   static final class MainCode implements ImportOption {
     @Override
     public boolean includes(Location location) {

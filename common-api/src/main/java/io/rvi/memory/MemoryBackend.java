@@ -81,8 +81,7 @@ public final class MemoryBackend implements LogBackend {
   }
 
   /**
-   * All capabilities. {@link Capability#DURABLE} holds only while the directories and this object
-   * exist.
+   * Returns all capabilities. {@link Capability#DURABLE} applies only as long as the data directories and this backend object exist.
    */
   @Override
   public Set<Capability> capabilities() {

@@ -52,7 +52,9 @@ final class MemoryPartition {
    */
   private @Nullable MemoryDisk leader;
 
-  /** Incremented for each new leader; 0 before the first. */
+  /**
+   * The leader epoch. It is 0 before the first election, and is incremented for each new leader.
+   */
   private long epoch;
 
   MemoryPartition(PartitionId id, List<NodeId> assigned, Replication replication) {
@@ -172,7 +174,8 @@ final class MemoryPartition {
           .findFirst()
           .orElse(null);
     }
-    // Ties go to the replica listed last: the order is reversed, and max keeps the first of equals.
+    // A tie goes to the replica listed last, because the order is reversed here and max returns the
+    // first of several equal elements.
     return hasMajority()
         ? candidates
             .sorted(Comparator.comparingInt(disk -> -assigned.indexOf(disk.node())))

@@ -4,7 +4,9 @@ import io.rvi.api.Flush;
 import java.time.Duration;
 import java.util.List;
 
-/** The settings that mean the same on every backend; a fair comparison holds them equal. */
+/**
+ * The settings that mean the same on every backend. A fair comparison gives every backend the same values for them.
+ */
 public final class CommonSettings {
   /** {@code flush}. */
   public static final Setting<Flush> FLUSH =
@@ -137,8 +139,7 @@ public final class CommonSettings {
   }
 
   /**
-   * The effective replication window of a backend that accepts both {@link #REPLICATION_WINDOW} and
-   * its own key, {@code own}.
+   * Returns the effective replication window for a backend that has two keys for it: the common {@link #REPLICATION_WINDOW} and the backend-specific {@code own}.
    *
    * @throws SettingException if both keys are set and disagree
    */

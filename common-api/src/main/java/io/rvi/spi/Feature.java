@@ -42,11 +42,12 @@ public enum Feature {
   /** Nodes that run on other machines than the harness. */
   REMOTE_HOSTS,
   /**
-   * A crashed node still counts toward the size of the quorum. Without this feature, a majority
-   * survives more crashes one after the other than at once.
+   * A crashed node still counts toward the size of the quorum. Without this feature, the quorum shrinks after each crash, so a cluster survives more consecutive crashes than simultaneous ones.
    */
   FIXED_MEMBERSHIP,
-  /** A node under load exits when asked to. */
+  /**
+   * A node shuts down gracefully when asked to, even under load.
+   */
   ORDERLY_STOP;
 
   /** The feature that a flush class needs. */

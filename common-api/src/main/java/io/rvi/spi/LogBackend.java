@@ -47,9 +47,7 @@ public interface LogBackend {
   }
 
   /**
-   * The maximum heap that a replica retains per log entry (one client batch) if the backend indexes
-   * its whole retained log in the heap, and otherwise 0. Run plans use it to warn of loads that
-   * would exhaust the heap or the disk.
+   * The maximum number of heap bytes that a replica retains per log entry (one client batch). It is 0 unless the backend indexes its whole retained log in the heap. Run plans use the value to warn of loads that would exhaust the heap or the disk.
    */
   default int heapBytesPerEntry() {
     return 0;
@@ -111,18 +109,16 @@ public interface LogBackend {
   default void checkRecordSize(Settings settings, int recordBytes) {}
 
   /**
-   * How the backend's own keys change what an acknowledgement guarantees, beyond {@code flush} and
-   * {@code min.insync.replicas}. Citations and reports show each phrase beside the figures.
+   * Describes the backend-specific settings that change what an acknowledgement guarantees, apart from {@code flush} and {@code min.insync.replicas}. Citations and reports show each description beside the figures.
    *
-   * @return a short noun phrase by key, such as {@code unclean leader election}
+   * @return a map from each such key to a short noun phrase, such as {@code unclean leader election}
    */
   default Map<String, String> durabilityChanges(Settings settings) {
     return Map.of();
   }
 
   /**
-   * Maps each of the backend's own keys that has no effect in a benchmark run to the run key that
-   * takes its place. A run prints a note if the two values differ.
+   * Returns the backend-specific keys that have no effect in a benchmark run. Each is mapped to the run's key that replaces it. A run prints a note if the two keys have different values.
    */
   default Map<String, String> supersededKeys() {
     return Map.of();

@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A property that a fair comparison of backends holds equal, or at least discloses. Every backend
- * reports the property in the same form, regardless of what the backend's own keys are called. For
- * an item that corresponds to a common setting, a backend reports the effective value, which its
- * own keys may have overridden.
+ * A property that must be equal across backends for a fair comparison, or must at least be disclosed. Every backend reports the property in the same form, whatever its configuration keys are called. If an item corresponds to a common setting, the backend reports the effective value, because a backend-specific key may override the common one.
  */
 public enum ParityItem {
   /** When a replica's copy counts toward a commit. */
@@ -55,9 +52,7 @@ public enum ParityItem {
    */
   REPLICATION_WINDOW("replicationWindow", true),
   /**
-   * A description of the backend in the form {@code summary: differences}. The summary says what
-   * the backend is, and appears at the top of a report. The differences set the backend apart from
-   * any product that readers may mistake it for.
+   * A description of the backend in the form {@code summary: differences}. The summary says what the backend is, and appears at the top of a report. The second part says how the backend differs from any product that readers may mistake it for.
    */
   IMPLEMENTATION("implementation", true);
 

@@ -226,7 +226,8 @@ public final class PollingConsumer implements LogConsumer {
         } else if (position < start) {
           throw e;
         }
-        // Otherwise the replica's high watermark is behind the position. A later poll retries.
+        // Otherwise the position is ahead of the replica's high watermark, and a later poll retries
+        // the read.
       }
     }
   }

@@ -94,7 +94,8 @@ final class Quantities {
       throw new AdviceException(text, "sizes are in bytes, not bits");
     }
     if (unit.matches("[KMGT]B?")) {
-      // Ambiguous: some tools read these as powers of 1000, others as powers of 1024.
+      // Units such as K and MB are ambiguous: some tools read them as powers of 1000, others as
+      // powers of 1024.
       throw new AdviceException(text, "did you mean " + matcher.group(1) + unit.charAt(0) + "iB?");
     }
     if (unit.startsWith("B")) {

@@ -33,7 +33,9 @@ public record Setting<T>(
   private static final Pattern STANDARD =
       Pattern.compile(" *\\d+ *(us|ms|s|min|h|B|KiB|MiB|GiB) *");
 
-  /** The largest value of each built-in type. The duration fits in a long of nanoseconds. */
+  /**
+   * The largest value of each built-in type. The largest duration is chosen so that its nanoseconds fit in a long.
+   */
   private static final List<String> LARGEST =
       List.of(
           "2562047h",
@@ -63,7 +65,8 @@ public record Setting<T>(
    * LogBackend#derivedSettings}.
    */
   public static Setting<String> passThrough(String meaning) {
-    // JMH carries all settings in one parameter, separated by semicolons.
+    // Values must not contain a semicolon, because all settings are passed to JMH in one
+    // semicolon-separated parameter.
     return new Setting<>(
         ANY_KEY,
         SettingType.TEXT,

@@ -19,7 +19,9 @@ public final class StallDetector {
   private boolean waiting;
   private long sampledAtNanos;
 
-  /** The observed length of the stall, never above its true length; 0 when no work is pending. */
+  /**
+   * The observed length of the current stall, or 0 when no work is pending. It never exceeds the true length.
+   */
   private long stoodStillNanos;
 
   /**

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 /** The lifecycle of a client on a healthy cluster. */
 @Tag("clients")
 abstract class ClientContract extends ContractPart {
-  /** The API's promise of "within seconds", with a margin for a busy machine. */
+  /**
+   * The time limit for an operation that the API promises to finish "within seconds". It includes a margin for a busy machine.
+   */
   private static final Duration SECONDS = Duration.ofSeconds(20);
 
   @Test

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The log stays available while nodes stop and restart one at a time. */
+/**
+ * Tests that the log stays available while nodes stop and restart one at a time.
+ */
 @Tag("crashes")
 abstract class CrashContract extends FaultPart {
   private static final String UNPAUSABLE = "nodes of this topology can't be paused";
@@ -118,7 +120,9 @@ abstract class CrashContract extends FaultPart {
         .containsExactlyElementsOf(acknowledged);
   }
 
-  /** Replication messages have their own size limits, which must fit the largest record. */
+  /**
+   * Replication messages have separate size limits, which must be large enough for the largest record.
+   */
   @Test
   void shouldBringAFollowerLevelThatMissedRecordsOfTheLargestSize() throws Exception {
     // given

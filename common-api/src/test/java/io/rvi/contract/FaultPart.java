@@ -12,8 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Base class of the parts that inject faults. A test that does so has its own cluster with one
- * topic. Deadlines are long, so that a busy machine does not fail an operation that could succeed.
+ * Base class of the parts of the contract test suite that inject faults. Each test that injects a fault gets a private cluster with one topic. Deadlines are long, so that a busy machine does not fail an operation that could succeed.
  */
 @Timeout(240)
 abstract class FaultPart extends ContractPart {
@@ -27,7 +26,7 @@ abstract class FaultPart extends ContractPart {
   }
 
   /**
-   * Returns the leader once it is running and all running replicas are in sync and could take over.
+   * Waits until the leader is running and every running replica is in sync and could take over. Then returns the leader.
    */
   static NodeId leader(ContractCluster cluster, LogClient client) {
     Await.until(

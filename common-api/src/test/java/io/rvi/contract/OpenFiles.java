@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A snapshot of this process's open file descriptors, by their names in {@code /proc}. Each socket
- * has a unique name, but other descriptors can share one, so they are counted per name.
+ * A snapshot of this process's open file descriptors, by their names in {@code /proc}. Each socket has a unique name, but other descriptors can share a name, so the snapshot keeps a count for each name.
  */
 public final class OpenFiles {
   private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
@@ -33,8 +32,7 @@ public final class OpenFiles {
   private static final int INODE = 9;
 
   /**
-   * Files that the JVM opens for itself and keeps open. Loading a class or resource opens its jar
-   * and every jar searched before it. The other entries belong to the JDK.
+   * Name suffixes of the files that the JVM opens for itself and keeps open. Jars are listed because loading a class or resource opens its jar and every jar searched before it. The other files belong to the JDK.
    */
   private static final List<String> FOREIGN =
       List.of(".jar", "/lib/modules", "/dev/random", "/dev/urandom", "/fd");
@@ -65,7 +63,9 @@ public final class OpenFiles {
     return now().counts.keySet().stream().filter(file -> file.startsWith(directory + "/")).toList();
   }
 
-  /** The descriptors opened since an earlier snapshot, with both ports of each socket. */
+  /**
+   * Returns the descriptors opened since an earlier snapshot. Each socket is listed with its local and remote port.
+   */
   List<String> since(OpenFiles then) throws IOException {
     Map<String, Long> added = new TreeMap<>(counts);
     then.counts.forEach((file, count) -> added.merge(file, -count, Long::sum));
@@ -110,7 +110,9 @@ public final class OpenFiles {
     return ends;
   }
 
-  /** The decimal port of a hexadecimal address. A column heading is returned unchanged. */
+  /**
+   * Returns the port of a hexadecimal address, in decimal. Text from the table's header line is returned unchanged.
+   */
   private static String port(String address) {
     int colon = address.lastIndexOf(':');
     return colon < 0

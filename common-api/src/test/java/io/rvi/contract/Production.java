@@ -23,10 +23,14 @@ import java.util.concurrent.locks.LockSupport;
  * sequence number.
  */
 final class Production {
-  /** Large enough to keep some appends in flight at all times. */
+  /**
+   * The limit on appends in flight. It is large enough to keep some in flight at all times.
+   */
   private static final int WINDOW = 32;
 
-  /** Keeps logs short on fast machines. */
+  /**
+   * The pause between appends, which keeps the log short on fast machines.
+   */
   private static final Duration BETWEEN_APPENDS = Duration.ofMillis(1);
 
   private final ReplicatedLog log;
@@ -35,7 +39,9 @@ final class Production {
   private final AtomicBoolean stopping = new AtomicBoolean();
   private final AtomicLong acknowledged = new AtomicLong();
 
-  /** Indexed by sequence number. Written by the producer thread and read after it exits. */
+  /**
+   * The future of each append, indexed by sequence number. The producer thread writes the list, and other threads read it only after that thread exits.
+   */
   private final List<CompletableFuture<Appended>> appends = new ArrayList<>();
 
   private Production(ReplicatedLog log, String producer) {

@@ -209,7 +209,9 @@ abstract class ReadContract extends ContractPart {
         .isEqualTo(ErrorCode.UNKNOWN_PARTITION);
   }
 
-  /** A log of r0 to r9 that its client has seen committed. Shared, since no test modifies it. */
+  /**
+   * Returns a log with the records r0 to r9, which its client has already seen as committed. Tests share this log, because none of them modifies it.
+   */
   private ReplicatedLog logOfTen() throws Exception {
     ReplicatedLog log = ten;
     if (log == null) {

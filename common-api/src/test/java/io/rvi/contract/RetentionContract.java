@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code log.retention.bytes} and {@code log.retention.ms}, on the backends that have them. */
+/**
+ * Tests {@code log.retention.bytes} and {@code log.retention.ms} on the backends that have these settings.
+ */
 @Tag("retention")
 abstract class RetentionContract extends FaultPart {
   private static final String BYTES = "log.retention.bytes";
@@ -41,7 +43,9 @@ abstract class RetentionContract extends FaultPart {
   private static final int RECORD_BYTES = 4 << 10;
   private static final int RECORDS = 100;
 
-  /** With its overhead, a segment of 16 KiB holds three records, or four if it may overflow. */
+  /**
+   * The most records that a 16 KiB segment can hold. With their overhead, three records fit, or four if the backend lets a segment exceed its size.
+   */
   private static final int SEGMENT_RECORDS_MAX = 4;
 
   /** The number of records that fit into 64 KiB. */
@@ -110,7 +114,7 @@ abstract class RetentionContract extends FaultPart {
     append(log, RECORDS, RECORDS + 1);
     awaitLevel(cluster, client);
 
-    // then it can lead, and its files hold the same records
+    // then the follower can become leader, and its files hold the same records
     Outcomes.result(client.transferLeadership(TOPIC, 0, follower));
     append(log, RECORDS + 1, RECORDS + 2);
     assertRetained(log, RECORDS + 2);

@@ -175,7 +175,8 @@ abstract class TopicContract extends ContractPart {
     // when
     Outcomes.result(client.createTopic(topic, 6, 2));
 
-    // then each partition has two distinct replicas; each node holds four and is preferred for two
+    // then each partition has two distinct replicas, and each node holds four replicas and is the
+    // preferred leader of two partitions
     List<TopicDescription.Partition> partitions =
         Outcomes.result(client.describe(topic)).partitions();
     assertThat(partitions.stream().map(TopicDescription.Partition::partition))

@@ -28,7 +28,9 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 @TestTemplate
 @ExtendWith(UndisturbedTest.Tries.class)
 public @interface UndisturbedTest {
-  /** Starts another attempt only if the previous one failed during a pause. */
+  /**
+   * Starts another attempt only if the previous attempt failed and a machine pause was observed during it.
+   */
   final class Tries implements TestTemplateInvocationContextProvider {
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
@@ -51,7 +53,9 @@ public @interface UndisturbedTest {
     private static final int LAST = 3;
     private static final long STEP_NANOS = 5_000_000;
 
-    /** Longer than a normal scheduling delay. */
+    /**
+     * The shortest delay that counts as a machine pause. It is longer than a normal scheduling delay.
+     */
     private static final long PAUSE_NANOS = 50_000_000;
 
     private final int number;

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class BrokenLog implements ReplicatedLog {
   private static final int EACH = 10;
 
-  /** How long an append is held back for another to overtake it. */
+  /**
+   * Releases a held-back append after a short delay, during which another append can overtake it.
+   */
   private static final Executor LATER = CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS);
 
   private final ReplicatedLog log;

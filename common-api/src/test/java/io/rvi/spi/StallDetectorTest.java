@@ -78,7 +78,7 @@ final class StallDetectorTest {
     // given a pending operation
     look(GAP, 7, 8);
 
-    // when the next sample comes after many times the limit
+    // when the next sample comes after a gap much longer than the stall limit
     boolean stalled = look(50 * MAX, 7, 8);
 
     // then

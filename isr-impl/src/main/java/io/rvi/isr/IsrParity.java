@@ -52,7 +52,8 @@ final class IsrParity {
 
   private static String detection(Settings settings) {
     long millis = meanDetection(settings).toMillis();
-    // A shorter lag limit evicts a dead follower before its session expires.
+    // If the lag limit is shorter than the detection time, it evicts a dead follower before the
+    // follower's session expires.
     long lag = settings.get(IsrSettings.LAG_TIME_MAX).toMillis();
     return millis + "ms" + (lag > 0 && lag < millis ? " but " + lag + "ms for followers" : "");
   }

@@ -17,16 +17,14 @@ class IsrContractTest extends LogContract {
   private static final int TICK_MS = 100;
 
   /**
-   * A session with this timeout pings every three seconds, and survives a busy machine's pauses.
+   * The timeout of the {@code pinging} session. It makes the client ping every three seconds, and is long enough to survive the pauses of a busy machine.
    */
   private static final int PINGING_MS = 10_000;
 
   private static LocalZooKeeper zooKeeper;
 
   /**
-   * A session whose pings keep waking the server's selector. While the selector sleeps, a
-   * connection that both ends have closed keeps its file descriptor until any client sends a
-   * request.
+   * An extra session whose pings regularly wake the ZooKeeper server's selector. Without it, the server would keep the file descriptor of a closed connection until some client sent a request.
    */
   private static ZooKeeper pinging;
 

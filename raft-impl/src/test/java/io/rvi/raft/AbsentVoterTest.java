@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * when the voter returns.
  */
 final class AbsentVoterTest {
-  /** With gRPC's own backoff, this many attempts take more than twenty minutes. */
+  /**
+   * The number of connection attempts to wait for. With gRPC's own backoff, this many attempts would take more than twenty minutes.
+   */
   private static final int DIALS = 20;
 
   @ParameterizedTest

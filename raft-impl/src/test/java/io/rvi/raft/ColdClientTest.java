@@ -35,7 +35,7 @@ final class ColdClientTest {
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       classPath.add(Path.of(entry).toUri().toURL());
     }
-    // Left open, because gRPC's threads still load classes while they shut down.
+    // The loader is never closed, because gRPC's threads still load classes while they shut down.
     ColdLoader loader = new ColdLoader(classPath);
     Callable<?> connect =
         (Callable<?>)

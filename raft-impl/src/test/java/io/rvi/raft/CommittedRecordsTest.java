@@ -114,7 +114,7 @@ final class CommittedRecordsTest {
     }
     cluster.start(LAGGING);
     await("the owner to fail", () -> cluster.status(OWNER).state() == NodeStatus.State.FAILED);
-    cluster.kill(LAGGING); // It must learn of the commits from the owner's closed replica.
+    cluster.kill(LAGGING); // It must relearn the commits from OWNER's closed replica.
     if (refusesConnections) {
       toOwner.cut();
     }
@@ -159,7 +159,7 @@ final class CommittedRecordsTest {
 
   @Test
   void shouldAnswerThatItIsOpeningWhileItReadsItsLogs() throws Exception {
-    // given a disk that holds up the first read of a replica's files
+    // given a disk that blocks the first read of a replica's files
     cluster.kill(OWNER);
     Path file = StoredGroups.commitFile(cluster.dataDir(OWNER), "t");
     byte[] stored = Files.readAllBytes(file);

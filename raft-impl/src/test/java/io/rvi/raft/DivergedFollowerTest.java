@@ -53,8 +53,7 @@ final class DivergedFollowerTest {
   }
 
   /**
-   * Each batch can take seconds on a slow link, and the group has no quorum until the last batch
-   * has arrived.
+   * The leader must need few batches, because each can take seconds on a slow link, and the group has no quorum until the last one has arrived.
    */
   @Test
   void shouldReplaceHundredsOfEntriesInAFewBatches() throws Exception {

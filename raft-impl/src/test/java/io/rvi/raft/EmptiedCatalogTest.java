@@ -34,8 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how the catalog treats a node whose data directory was emptied. Unlike a partition, the
- * catalog has no higher-level group to rely on.
+ * Tests how the catalog treats a node whose data directory was emptied. A partition can rely on the catalog in that case, but the catalog has no other group to rely on.
  */
 @Tag("slow")
 final class EmptiedCatalogTest {
@@ -90,7 +89,7 @@ final class EmptiedCatalogTest {
     cluster.start(whole);
     await("the topic to be found again", () -> isKnown("late"));
 
-    // and the emptied node becomes a voter again, which the next majority depends on
+    // and the emptied node becomes a voter again, so it can be part of the next majority
     for (NodeId node : List.of(emptied, behind)) {
       await(node + " to hear that all have votes", () -> voters(node).size() == 3);
     }
@@ -100,7 +99,8 @@ final class EmptiedCatalogTest {
 
   @Test
   void shouldRegainItsVoteAfterACrashHalfwayThroughTheRejoin() throws Exception {
-    // given a wiped node that was removed, and has copied only the log from before its removal
+    // given a wiped node that was removed from the voters, and has since copied only the log
+    // entries that precede its removal
     NodeId other = cluster.nodes().get(0);
     NodeId wiped = cluster.nodes().get(2);
     Path home = cluster.dataDir(wiped);
@@ -136,9 +136,7 @@ final class EmptiedCatalogTest {
   }
 
   /**
-   * Whether the cluster knows a topic. It tries to append to a nonexistent partition. That fails
-   * with {@code UNKNOWN_PARTITION} only if the topic is known. Each call uses a new client, because
-   * clients cache topics.
+   * Returns whether the cluster knows a topic. The check appends to a nonexistent partition, which fails with {@code UNKNOWN_PARTITION} only if the topic is known. Each call uses a new client, because clients cache topics.
    */
   private boolean isKnown(String topic) {
     try (LogClient asking = cluster.connect("asking", Map.of("request.deadline", "2s"))) {

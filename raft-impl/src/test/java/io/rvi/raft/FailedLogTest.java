@@ -83,7 +83,8 @@ final class FailedLogTest {
 
   @Test
   void shouldKeepTheStoredVoteAndSaySoWhenTheNextTermCannotBeStored() throws Exception {
-    // given a replica whose next vote goes to a full device, whether Ratis or rvi writes it
+    // given a replica that will store its next vote on a full device, whether Ratis or rvi writes
+    // the file
     Path full = Path.of("/dev/full");
     assumeTrue(Files.isWritable(full), "needs " + full);
     NodeId leader = leader();

@@ -53,8 +53,7 @@ final class FaultyLinkTest {
   }
 
   /**
-   * If each entry were sent twice, the follower could not keep up with producers that write at half
-   * the speed of its link.
+   * The backlog must be sent only once. If each entry were sent twice, the follower could not keep up with producers that write at half the speed of its link.
    */
   @ParameterizedTest
   @ValueSource(ints = {1_000, 1_000_000})
@@ -69,7 +68,8 @@ final class FaultyLinkTest {
     link.limit(1_500_000);
 
     cluster.start(FAR);
-    // Until the follower has said where its log ends, Ratis sends from a guessed position.
+    // Wait before measuring, because Ratis sends from a guessed position until the follower has
+    // reported where its log ends.
     await("the first part of the backlog", () -> recordsOnFarNode() > 1);
     long missingBytes = (1 + records - recordsOnFarNode()) * recordBytes;
     long before = link.bytes();

@@ -52,7 +52,9 @@ final class FollowerAppendTest {
   private final Transport transport;
   private ScriptedGroup group;
 
-  /** Ratis's log writer waits for these futures before it fsyncs or finishes a truncation. */
+  /**
+   * A state machine that can delay the log. Ratis's log writer waits for these futures before it fsyncs or finishes a truncation.
+   */
   private static final class Disk extends BaseStateMachine {
     volatile CompletableFuture<Void> flush = DONE;
     volatile CompletableFuture<Void> truncation = DONE;
@@ -248,8 +250,7 @@ final class FollowerAppendTest {
   }
 
   /**
-   * A list of entries that stalls an append after its term check, where Ratis has no hook. The list
-   * blocks when Ratis accesses it after releasing the lock under which it checks the term.
+   * A list of entries that stalls an append just after its term check, a point where Ratis has no test hook. Ratis checks the term under a lock, and the list blocks when Ratis accesses it after releasing that lock.
    */
   private final class StallingEntries extends AbstractList<LogEntryProto> {
     private final Object lock;

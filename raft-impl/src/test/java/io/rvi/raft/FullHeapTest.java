@@ -55,7 +55,9 @@ final class FullHeapTest {
     }
   }
 
-  /** Runs in the small JVM. */
+  /**
+   * The entry point of the child JVM, which has a small heap.
+   */
   public static void main(String[] arguments) throws Exception {
     Map<String, String> settings =
         Map.of(
@@ -82,7 +84,9 @@ final class FullHeapTest {
     System.exit(0);
   }
 
-  /** Returns the last acknowledged offset. */
+  /**
+   * Appends records until one is refused, and returns the last acknowledged offset.
+   */
   private static long appendUntilRefused(ReplicatedLog log) throws InterruptedException {
     Semaphore window = new Semaphore(IN_FLIGHT);
     AtomicLong last = new AtomicLong();

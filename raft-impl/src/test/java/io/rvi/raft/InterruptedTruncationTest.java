@@ -63,7 +63,7 @@ final class InterruptedTruncationTest {
       byte[] kept = Files.readAllBytes(SegmentFile.of(home).get(shortened).path());
 
       for (int steps = 0; steps <= 3; steps++) {
-        // when the node has crashed after some of Ratis's steps
+        // when the node has crashed partway through Ratis's truncation
         cluster.kill(DEPOSED);
         DataDirs.deleteTree(home);
         DataDirs.copyTree(copies.resolve("before"), home);

@@ -50,7 +50,9 @@ final class LateCreationTest {
     }
   }
 
-  /** Drops all pre-votes at first, and later those of the preferred leader. */
+  /**
+   * Intercepts a sent request. At first it drops all pre-votes, and later it drops only the pre-votes of the preferred leader.
+   */
   private boolean send(Object sender, Object request) {
     if (request instanceof StartLeaderElectionRequestProto) {
       transferred.set(true);

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 /** Tests how a leadership transfer affects writers. */
 @Tag("slow")
 final class LeadershipTransferTest {
-  /** Ratis refuses all writes during a leadership transfer, even if the target is down. */
+  /**
+   * A transfer to a node that is down must not block writers. Ratis itself refuses all writes during a leadership transfer, even if the target is down.
+   */
   @Test
   void shouldGoOnWritingWhileAReplicaThatIsDownIsAskedToLead() throws Exception {
     try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(3, Map.of())) {

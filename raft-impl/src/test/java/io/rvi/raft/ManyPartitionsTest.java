@@ -27,8 +27,7 @@ final class ManyPartitionsTest {
   private static final int BATCH_BYTES = 1_024;
 
   /**
-   * A partition count that is high enough for groups to share heartbeats, and higher than the
-   * number that a node announces to the catalog at once.
+   * A partition count that is high enough for groups to share heartbeats. It also exceeds the number of partitions that a node announces to the catalog at once.
    */
   private static final int MANY = 36;
 
@@ -57,7 +56,8 @@ final class ManyPartitionsTest {
       cluster.kill(cluster.nodes().get(0));
       assertThat(appendToAll(client)).containsOnly(1L);
 
-      // Every majority now needs the node whose retries were held back.
+      // After this, every majority needs the restarted node. The leaders throttled their retries to
+      // that node while it was down.
       cluster.start(cluster.nodes().get(0));
       cluster.kill(cluster.nodes().get(1));
       assertThat(appendToAll(client)).containsOnly(2L);

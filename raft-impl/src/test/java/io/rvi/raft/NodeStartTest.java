@@ -88,8 +88,7 @@ final class NodeStartTest {
   }
 
   /**
-   * Partition placement depends on the set of nodes. With a different set, a node could delete the
-   * only copy of a partition.
+   * A node must refuse a changed set of cluster nodes, because partition placement depends on that set. With a different set, a node could delete the only copy of a partition.
    */
   @Test
   void shouldRefuseOtherNodesThanTheClusterBeganWith() throws Exception {

@@ -42,11 +42,10 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts nodes on the files that a crash leaves at each step of taking, purging and installing a
- * snapshot, and on purged logs that are damaged. Each state is put together from real files.
+ * Starts nodes on the files that a crash leaves at each step of taking a snapshot, purging the log and installing a snapshot. It also starts nodes on purged logs that are damaged. Each state is assembled from real files.
  */
 @Tag("slow")
-@SuppressWarnings("NullAway.Init") // Each test starts a cluster of its own size.
+@SuppressWarnings("NullAway.Init") // Each test starts its own cluster.
 final class PurgedLogTest {
   private static final NodeId FIRST = new NodeId(1);
   private static final NodeId SECOND = new NodeId(2);
@@ -69,7 +68,9 @@ final class PurgedLogTest {
   private LogClient client;
   private ReplicatedLog log;
 
-  /** Changes the files in a group's directory {@code current}. */
+  /**
+   * A change to the files in a group's {@code current} directory.
+   */
   private interface Step {
     void apply(Path current) throws IOException;
   }
@@ -82,8 +83,8 @@ final class PurgedLogTest {
 
   @Test
   void shouldStartAfterACrashAtAnyStepOfTakingASnapshotAndPurging() throws Exception {
-    // given copies of the files from before and after a purge, which is blocked until the first
-    // copy is taken
+    // given copies of the files from before and after a purge (the purge is blocked until the first
+    // copy is taken)
     start(1);
     Path obstacle = Files.createDirectory(snapshot(FIRST).resolveSibling("snapshot-1.new"));
     append(0, RECORDS);
@@ -331,7 +332,9 @@ final class PurgedLogTest {
     await("all replicas to hold " + records, () -> holders(records).containsAll(cluster.nodes()));
   }
 
-  /** Returns the nodes that know exactly this many records to be committed. */
+  /**
+   * Returns the nodes whose high watermark equals {@code records}.
+   */
   private List<NodeId> holders(long records) {
     return client.describe("t").join().partitions().get(0).replicaStates().stream()
         .filter(replica -> replica.highWatermark() == records)

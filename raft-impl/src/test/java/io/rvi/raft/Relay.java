@@ -84,7 +84,9 @@ final class Relay implements AutoCloseable {
     this.bytesPerSecond = bytesPerSecond;
   }
 
-  /** The bytes that have passed in either direction. */
+  /**
+   * Returns the total number of bytes relayed in both directions.
+   */
   long bytes() {
     return bytes.get();
   }

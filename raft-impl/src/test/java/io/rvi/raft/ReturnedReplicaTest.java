@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests replicas that are reassigned back while they are being removed, when the group may still
- * depend on them.
+ * Tests a replica that is assigned to its partition again while it is still being removed. The group may still depend on the replica at that time.
  */
 @Tag("slow")
 final class ReturnedReplicaTest {

@@ -49,7 +49,9 @@ final class RollbackTest {
     cluster.close();
   }
 
-  /** The lagging node must respect the intact node's commits even though it never restarts. */
+  /**
+   * The lagging node must not help to elect a leader that lacks the intact node's commits, even though the lagging node never restarts.
+   */
   @Test
   void shouldStayOfflineAndSayWhyUntilTheIntactReplicaLeads() throws Exception {
     // given records and a topic that only two nodes have
@@ -60,8 +62,9 @@ final class RollbackTest {
     backUp(RESTORED);
     cluster.start(RESTORED);
     awaitOnAll("old", 1);
-    // Until the restarted node has caught up, its log is in doubt. It would then vote only for a
-    // cut-off leader that has logged the next request.
+    // Until the restarted node has caught up, it suspects that its log was rolled back, and votes
+    // only for the newest log. That log could be on a cut-off leader that has logged the next
+    // request.
     await("the restarted node to catch up in all groups", () -> !nodes.isInDoubt(RESTORED));
     drop((from, to) -> from.equals(LAGGING) || to.equals(LAGGING));
     assertThat(append("old")).isEqualTo(1);
@@ -93,8 +96,7 @@ final class RollbackTest {
   }
 
   /**
-   * The lagging node would vote for the restored node, because the restored log is ahead of its
-   * own.
+   * The restored node must not campaign. If it did, the lagging node would vote for it, because the restored log is ahead of the lagging node's log.
    */
   @Test
   void shouldNotCampaignWhileAPeerHasANewerLog() throws Exception {
@@ -124,7 +126,7 @@ final class RollbackTest {
   }
 
   /**
-   * A node restarts while its peer is muted, as in the rollback tests, but nothing was rolled back.
+   * A node restarts while the messages from one of its peers are dropped, as in the rollback tests. Here, however, nothing was rolled back.
    */
   @Test
   void shouldElectALeaderBesideAMutedPeerWithAnUncommittedTail() throws Exception {

@@ -58,8 +58,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Real Ratis servers with a node's transport, on loopback. They start no election by themselves,
- * and the test sends them the messages of their peers over that transport.
+ * A group of real Ratis servers on loopback that use the same transport as rvi's nodes. The servers start no election by themselves. The test plays their peers by sending them messages over that transport.
  */
 final class ScriptedGroup implements AutoCloseable {
   private static final RaftGroupId GROUP = Names.catalog("scripted");
@@ -161,7 +160,9 @@ final class ScriptedGroup implements AutoCloseable {
     return request;
   }
 
-  /** A request whose only entry, the first of term 1, is a joint configuration. */
+  /**
+   * Builds an append request whose only entry is a joint configuration, at index 0 in term 1.
+   */
   static AppendEntriesRequestProto.Builder configuration(List<RaftPeer> from, List<RaftPeer> to) {
     var request = entries(1, 0, 0, 1);
     request
@@ -173,7 +174,7 @@ final class ScriptedGroup implements AutoCloseable {
   }
 
   /**
-   * Sends a request as node 3, on a new connection. Completes with the acknowledged index, or -1.
+   * Sends an append request from node 3 on a new connection. The future completes with the acknowledged index, or with -1 if the request is refused or fails.
    */
   CompletableFuture<Long> send(int node, AppendEntriesRequestProto.Builder request) {
     return exchange(node, request)
@@ -219,7 +220,9 @@ final class ScriptedGroup implements AutoCloseable {
     return result.orTimeout(30, TimeUnit.SECONDS);
   }
 
-  /** Requests a vote for term 2, for a candidate whose log holds only the first entry of term 1. */
+  /**
+   * Requests a vote in term 2 on behalf of a candidate whose log holds only the first entry of term 1.
+   */
   RequestVoteReplyProto requestVote(int candidate, int voter) throws IOException {
     RequestVoteRequestProto request =
         RequestVoteRequestProto.newBuilder()

@@ -96,7 +96,9 @@ final class SlowFounderTest {
     }
   }
 
-  /** Counts the requests between the two nodes that could elect a leader on their own. */
+  /**
+   * Observes a vote request. It records whether a real election has begun, and counts the pre-votes sent to nodes other than the slow one. Those two nodes could elect a leader on their own.
+   */
   private boolean see(RequestVoteRequestProto request) {
     if (!request.getPreVote()) {
       termBegun.set(true);

@@ -57,8 +57,7 @@ final class StorageFaultsTest {
   private static final String ELECTION = "election";
 
   /**
-   * Long timeouts that keep the leader stable. A leader steps down if it hears from no follower in
-   * time, even if the machine was merely paused, and the next term would start a new segment file.
+   * Long timeouts that keep the leader stable. A leader steps down if no follower replies in time, even if the machine was merely paused. The next term would then start a new segment file.
    */
   private static final Map<String, String> STEADY =
       Map.of("failureDetection", "4s", "raft.client.rpc.request.timeout", "2s");
@@ -570,11 +569,13 @@ final class StorageFaultsTest {
     assertThat(log.append(new byte[1]).get().offset()).isEqualTo(RECORDS + 1);
   }
 
-  /** Ratis refuses a transfer from a leader that has committed nothing in its term. */
+  /**
+   * This case is special because Ratis refuses a leadership transfer from a leader that has committed nothing in its term.
+   */
   @Test
   @Tag(ELECTION)
   void shouldReplaceALeaderWhoseDiskHangsBeforeItsFirstCommit() throws Exception {
-    // given a node with a hung disk that wins the election, because the only other running node
+    // given a node that has a hung disk but wins the election, because the only other running node
     // lacks a record
     NodeId hung = leader();
     List<NodeId> others = cluster.nodes().stream().filter(node -> !node.equals(hung)).toList();

@@ -142,7 +142,8 @@ final class TcpIsolationTest {
       int expected = Math.min(i, 3);
       await(expected + " batches", () -> batches.get() >= expected);
     }
-    // If the heartbeats went unanswered, the leader would step down before it had sent this many.
+    // Wait for ten more heartbeats. If they went unanswered, the leader would step down before it
+    // had sent that many.
     int before = heartbeats.get();
     await("further heartbeats", () -> heartbeats.get() >= before + 10);
 

@@ -36,7 +36,7 @@ final class UnreadableLogTest {
   void startCluster() throws Exception {
     cluster =
         EmbeddedClusters.of(new RaftBackend())
-            .withSetting("failureDetection", "4s") // Only the leader reads the damaged segment.
+            .withSetting("failureDetection", "4s") // Keeps the damaged node the leader.
             .create(
                 3, Map.of("request.deadline", "30s", "raft.server.log.segment.size.max", "1MiB"));
     client = cluster.connect("client", Map.of());
@@ -49,7 +49,7 @@ final class UnreadableLogTest {
 
   @Test
   void shouldServeTheReadFromAnotherReplicaAndNameTheFile() throws Exception {
-    fill(2); // Too few replicas for the damaged one to be replaced.
+    fill(2); // With two replicas, the damaged one is not replaced.
     NodeId damaged = leader();
     Path file = flipBit(damaged);
 
@@ -97,7 +97,9 @@ final class UnreadableLogTest {
     await("all to have the records", () -> holdingAll() == replicas);
   }
 
-  /** Damages the first record. Its segment has long been evicted from the cache. */
+  /**
+   * Flips a bit in the first record on disk, and returns the damaged file. That segment was evicted from the cache long ago.
+   */
   private Path flipBit(NodeId node) throws IOException {
     try (Stream<Path> groups = Files.list(cluster.dataDir(node).resolve("groups"))) {
       for (Path group : groups.toList()) {

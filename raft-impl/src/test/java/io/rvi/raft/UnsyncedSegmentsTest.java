@@ -24,7 +24,9 @@ final class UnsyncedSegmentsTest {
 
   @TempDir private Path scratch;
 
-  /** The names of a partition's files, and the name that each had whenever it was synced. */
+  /**
+   * The names of a partition's files, and for each fsync, the name that the synced file had at that time.
+   */
   private record Syncs(List<String> files, List<String> synced) {}
 
   @Test

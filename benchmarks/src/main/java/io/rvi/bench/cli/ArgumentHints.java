@@ -30,8 +30,7 @@ final class ArgumentHints {
   }
 
   /**
-   * Suggests a subcommand by edit distance. picocli compares pairs of letters, which misses two
-   * swapped letters in a short name.
+   * Suggests the subcommand with the smallest edit distance to the argument. picocli's suggestions compare pairs of letters, so they fail when two letters of a short name are swapped.
    */
   private static Optional<String> subcommand(CommandSpec command, List<String> unmatched) {
     return unmatched.stream()

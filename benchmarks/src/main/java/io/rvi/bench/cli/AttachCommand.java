@@ -42,7 +42,9 @@ import picocli.CommandLine.Parameters;
 final class AttachCommand implements Callable<Integer> {
   private static final Duration WATCH_MIN = Duration.ofSeconds(5);
 
-  /** After Ctrl-C, the process waits this long for the heal command and the deletion of topics. */
+  /**
+   * How long the process waits after Ctrl-C for the run to clean up. The cleanup runs the command that heals the injected fault, and deletes the run's topics.
+   */
   private static final long CLEAN_UP_MINUTES_MAX = 8;
 
   @Parameters(paramLabel = "FILE", description = "YAML file of the target clusters and of keys.")
@@ -164,7 +166,9 @@ final class AttachCommand implements Callable<Integer> {
     }
   }
 
-  /** A signal interrupts the run, and the process ends only after the run has cleaned up. */
+  /**
+   * Runs the measurement and returns the exit code. A signal such as Ctrl-C interrupts the run, and the process waits for the cleanup before it exits.
+   */
   private int run(AttachSession session) throws StartException, IOException, InterruptedException {
     Thread runner = Thread.currentThread();
     CompletableFuture<Boolean> cleanedUp = new CompletableFuture<>();

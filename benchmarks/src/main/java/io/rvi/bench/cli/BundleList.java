@@ -39,8 +39,7 @@ final class BundleList {
 
   private record Row(Catalog.Entry entry, String standing) {
     /**
-     * Returns the row's table cells. Experiments are shown only for current bundles, because the
-     * status text of other bundles leaves no room for them.
+     * Returns the row's table cells. The experiments are listed only for a current bundle. Other bundles have a longer status text, which leaves no room for the list.
      */
     List<String> cells() {
       Bundle bundle = entry.bundle();
@@ -90,8 +89,7 @@ final class BundleList {
   }
 
   /**
-   * Prints each group, sorted by bundle name. If several bundles share a name, the bundle that the
-   * name resolves to comes first.
+   * Prints each group, sorted by bundle name. If several bundles share a name, the first one listed is the one that commands select by that name.
    */
   void print(Terminal terminal) {
     groups.forEach(

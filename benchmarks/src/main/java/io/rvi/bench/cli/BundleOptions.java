@@ -18,7 +18,9 @@ import picocli.CommandLine.Option;
 
 /** The option that selects the results directory, and the lookup of bundles in it. */
 final class BundleOptions {
-  /** The launcher sets this to the directory of the bundles that come with rvi. */
+  /**
+   * The system property that gives the directory of the bundles shipped with rvi. The launcher sets it.
+   */
   static final String PUBLISHED_PROPERTY = "rvi.published";
 
   @Option(
@@ -31,8 +33,7 @@ final class BundleOptions {
   private final Terminal terminal;
 
   /**
-   * The bundles that have passed their check, so that a bundle is checked only once even if a
-   * command names it many times.
+   * The bundles that have passed the integrity check, by directory. This cache avoids repeating the check when a command names the same bundle several times.
    */
   private final Map<Path, Bundle> intact = new HashMap<>();
 
@@ -52,7 +53,9 @@ final class BundleOptions {
     return root != null;
   }
 
-  /** The bundles of {@link #root} and the published ones. */
+  /**
+   * Returns the catalog, which lists the bundles in {@link #root} and the published bundles.
+   */
   Catalog catalog() {
     if (catalog == null) {
       String published = System.getProperty(PUBLISHED_PROPERTY, "");
@@ -79,8 +82,7 @@ final class BundleOptions {
   }
 
   /**
-   * Finds a bundle that is to be changed or verified. Short names are not accepted, because one
-   * could resolve to a published bundle when the user meant their own damaged bundle.
+   * Finds a bundle that is to be changed or verified. Short names are not accepted: if the user's bundle is damaged, its short name could select a published bundle instead.
    */
   Bundle findExactly(String name) throws BundleException, NoSuchBundleException {
     return shelf().find(bundleName(name));
@@ -101,12 +103,16 @@ final class BundleOptions {
     return id.bundle();
   }
 
-  /** Finds a bundle and returns a view that rejects files which were modified. */
+  /**
+   * Finds a bundle and returns a view of it that refuses to read modified files.
+   */
   Bundle findIntact(String name) throws BundleException, NoSuchBundleException {
     return intact(find(name));
   }
 
-  /** Returns a view of an already open bundle that rejects files which were modified. */
+  /**
+   * Returns a view of an open bundle that refuses to read modified files.
+   */
   Bundle intact(Bundle bundle) throws BundleException {
     Bundle checked = intact.get(bundle.directory());
     if (checked == null) {

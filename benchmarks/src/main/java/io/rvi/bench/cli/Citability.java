@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Decides before a run whether its times can be cited, and which settings would allow it. */
+/**
+ * Decides before a run whether the times that it measures can be cited, and which settings would make them citable.
+ */
 final class Citability {
   private Citability() {}
 
@@ -58,8 +60,8 @@ final class Citability {
     List<String> usual = Experiments.KEY.parse(Experiments.KEY.defaultText());
     if (List.of(Preset.SMOKE, Preset.BRIEF, Preset.QUICK).contains(config.preset())
         && usual.containsAll(config.value(Experiments.KEY))) {
-      // No other preset yields confidence intervals sooner, and the published figures use the same
-      // load.
+      // Suggest the standard preset. It is the fastest preset that yields confidence intervals, and
+      // it uses the same load as the published figures.
       keys.add("preset=standard");
       keys.addAll(experiments(run, given));
       String counts =
@@ -82,8 +84,7 @@ final class Citability {
   }
 
   /**
-   * Returns the settings that limit the {@code standard} preset to the times that the preview
-   * measures.
+   * Returns the settings that restrict the {@code standard} preset to the same timing measurements as the given preview run.
    */
   private static List<String> experiments(PlannedRun run, List<String> given) {
     RunConfig config = run.config();

@@ -51,7 +51,8 @@ final class Cli {
     CommandLine commandLine = commandLine(first);
     Terminal terminal = context.terminal();
     List<String> rest = words.stream().skip(1).toList();
-    // These commands have their own option syntax, so their arguments are not parsed here.
+    // The jmh command and the backends' commands have their own option syntax, so pass their
+    // arguments on unparsed.
     try {
       if (first.equals(JMH)) {
         return withExamples(JMH, rest, new JmhLauncher(context).run(rest));
@@ -66,7 +67,8 @@ final class Cli {
       }
       return commandLine.execute(arguments.toArray(new String[0]));
     } catch (RuntimeException | Error e) {
-      // picocli passes exceptions to ErrorReporter itself, but not errors such as a missing class.
+      // picocli sends an Exception to ErrorReporter, but not an Error such as a missing class.
+      // Report those here.
       return new ErrorReporter(terminal).report(e, arguments.contains(VERBOSE));
     }
   }
@@ -75,7 +77,9 @@ final class Cli {
     return options.contains("--help") || options.contains("-h");
   }
 
-  /** Appends examples to the help that a command printed itself, and returns its exit code. */
+  /**
+   * Prints a command's examples if the command has just printed its help. Returns {@code exitCode} unchanged.
+   */
   private int withExamples(String command, List<String> options, int exitCode) {
     if (exitCode == ExitCode.FINE && asksForHelp(options)) {
       context.terminal().out().print(HelpExamples.section(command));
@@ -110,8 +114,7 @@ final class Cli {
   }
 
   /**
-   * Builds the parser. Building a subcommand is slow, so if the first argument names one, the
-   * others are left out.
+   * Builds the parser. If the first argument names a subcommand, the other subcommands are left out, because building them is slow.
    */
   CommandLine commandLine(String first) {
     Terminal terminal = context.terminal();
@@ -161,7 +164,9 @@ final class Cli {
         + group(help, rest, "Servers and tools", List.copyOf(rest.keySet()));
   }
 
-  /** Lists the named commands, and removes them from {@code rest}. */
+  /**
+   * Formats the named commands as one section of the help, and removes them from {@code rest}.
+   */
   private static String group(
       CommandLine.Help help, Map<String, CommandLine.Help> rest, String title, List<String> names) {
     Map<String, CommandLine.Help> group = new LinkedHashMap<>();
@@ -169,7 +174,9 @@ final class Cli {
     return group.isEmpty() ? "" : "%n%s:%n%s".formatted(title, help.commandList(group));
   }
 
-  /** A placeholder that only appears in the list of commands. */
+  /**
+   * Creates a placeholder subcommand, whose only purpose is to appear in the help's list of commands.
+   */
   private static CommandSpec described(String summary) {
     CommandSpec spec = CommandSpec.create();
     spec.usageMessage().description(summary.replace("%", "%%"));

@@ -12,8 +12,7 @@ import java.util.Locale;
  * The result of {@code compare}.
  *
  * @param rows the figures paired by id, or the two figures that the user named
- * @param counterparts the pairs of counterpart figures; empty unless the comparison matches
- *     counterparts
+ * @param counterparts pairs of figures that give the same measurement for different backends; empty unless {@code match} is {@code COUNTERPARTS}
  */
 record Compared(
     Bundle a,
@@ -23,7 +22,9 @@ record Compared(
     List<Row> rows,
     List<Row> counterparts) {
 
-  /** Which measurements are compared. */
+  /**
+   * How the figures of the two bundles are paired for comparison.
+   */
   enum Match {
     IDS,
     COUNTERPARTS,

@@ -40,8 +40,7 @@ final class ComparisonText {
   private static final Pattern WORKLOAD = Pattern.compile("(partitions|producers|consumers): .*");
 
   /**
-   * Matches the other conditions that are most likely to explain a change. They are listed after
-   * the workload.
+   * Matches differences in the conditions, other than the workload, that are most likely to explain a changed figure. These differences are listed after the workload differences.
    */
   private static final Pattern MAIN_CONDITION =
       Pattern.compile(
@@ -49,7 +48,9 @@ final class ComparisonText {
               + "|optimizingCompiler|compileThresholdPercent"
               + "|machine/processor.*|(backendPath|disk|plan)/.*): .*");
 
-  /** Metrics that say how much was measured rather than how a backend behaved. */
+  /**
+   * Matches the metrics that describe the sample size rather than a backend's behaviour.
+   */
   private static final Pattern SAMPLE_SIZE =
       Pattern.compile("(.*\\.)?(trials|acked|checked|max95)");
 
@@ -70,8 +71,7 @@ final class ComparisonText {
   }
 
   /**
-   * Returns one screen of output, with as many of the largest changes as fit once long lines have
-   * wrapped.
+   * Returns one screen of output. It lists the largest changes, as many as fit after line wrapping.
    */
   List<String> screen(int columns) {
     List<Row> ranked = ranked();
@@ -95,8 +95,7 @@ final class ComparisonText {
   }
 
   /**
-   * Returns all rows, starting with the ranked ones. A figure that has a counterpart is not listed
-   * again as absent.
+   * Returns all rows, starting with those that are ranked by the size of their change. A figure that was paired with another backend's figure is not also listed as missing from the other bundle.
    */
   private List<Row> everyRow() {
     Set<FigureId> paired =

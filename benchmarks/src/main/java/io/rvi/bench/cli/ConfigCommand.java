@@ -51,7 +51,8 @@ final class ConfigCommand implements Callable<Integer> {
     List<Assignment> all = EffectiveSettings.of(config);
     MAIN_KEYS.forEach(
         key -> all.stream().filter(one -> one.key().equals(key)).forEach(this::print));
-    // On a terminal, the whole list would scroll the main keys off the screen.
+    // On a terminal, list only the main keys and those that the user set, unless --verbose is
+    // given. The whole list would scroll the main keys off the screen.
     boolean isWhole = root.isVerbose() || !context.terminal().isInteractive();
     all.stream()
         .filter(one -> !MAIN_KEYS.contains(one.key()) && (isWhole || one.origin().isUsers()))

@@ -124,8 +124,7 @@ final class ConfigOptions {
   }
 
   /**
-   * Returns the configuration file as the first {@link #read} found it, so that it can be stored in
-   * the bundle.
+   * Returns the content that the configuration file had at the first call of {@link #read}, so that it can be stored in the bundle.
    */
   @Nullable ConfigFile file() {
     return content;

@@ -55,8 +55,7 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
   }
 
   /**
-   * Redacts every argument that follows a secret's key. If the user types a space instead of an
-   * equals sign, the secret becomes a separate argument, which the error message may quote.
+   * Redacts every argument that follows the key of a secret setting. If the user types a space instead of an equals sign, the secret becomes a separate argument, which the error message may quote.
    */
   private static String withoutSecrets(String text, String[] arguments) {
     String hidden = text;
@@ -69,8 +68,7 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
   }
 
   /**
-   * Converts an argument to a path. picocli's own converter would quote the exception in its error
-   * message.
+   * Converts an argument to a path. This replaces picocli's converter, whose error message would include the raw exception.
    */
   static Path path(String text) {
     try {
@@ -122,7 +120,9 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
     return ExitCode.INTERNAL;
   }
 
-  /** A lab failure is attributed to the machine, unless its cause says otherwise. */
+  /**
+   * Returns the exit code for a lab failure. The code is {@code MACHINE}, unless the failure was caused by an interruption or by an invalid configuration.
+   */
   private static int exitCodeOfLab(LabException e) {
     Throwable cause = e.getCause();
     if (cause instanceof InterruptedException) {

@@ -22,7 +22,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the figures that match all search words in their id, meaning, cell or bundle. */
+/**
+ * Searches for figures. A figure matches if every search word occurs in its id, its description, its cell or its bundle's name.
+ */
 final class FigureSearch {
   /**
    * Orders matches by relevance. Figures whose ids contain the search words come first. Next,
@@ -38,7 +40,9 @@ final class FigureSearch {
           .thenComparingInt(match -> match.figure().id().metric().length())
           .thenComparing(match -> !match.figure().id().cell().contains("-n3-"));
 
-  /** A figure that has all the words; {@code text} is its value with the unit in words. */
+  /**
+   * A figure that matches all search words. {@code text} is the figure's value, with the unit spelled out.
+   */
   record Match(
       Bundle bundle,
       String name,
@@ -69,8 +73,7 @@ final class FigureSearch {
   }
 
   /**
-   * Searches the current bundles, using only the preferred bundle of each name unless a search word
-   * identifies another. Figures of single trials are left out.
+   * Searches the current bundles. If several bundles share a name, only the preferred one is searched, unless a search word is the id or key of another one. Figures of single trials are left out.
    */
   List<Match> in(BundleOptions options) throws BundleException, NoSuchBundleException {
     List<Match> matches = new ArrayList<>();
@@ -91,8 +94,7 @@ final class FigureSearch {
   }
 
   /**
-   * Adds the marks and labels that older bundles do not store. Deriving them takes time for each
-   * match.
+   * Returns the matches with their warning marks and labels, which older bundles do not store. This is a separate step because deriving them for each match takes time.
    */
   static List<Match> withLimits(List<Match> matches) throws BundleException {
     Map<String, Match> byId = new LinkedHashMap<>();

@@ -17,15 +17,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scenario's latencies, including the overheads that a bundle measured. {@code predict --json}
- * prints this record directly, so the names of its components are part of the API.
+ * A scenario's latencies, including the overheads that a bundle measured. {@code predict --json} prints this record directly, so the names of its components are part of the API.
  *
  * @param bundle the bundle's key, {@code rvi:<hex>}
  * @param standing the bundle's validity, and any caveats that apply to all its latencies
  * @param ratePerSecond the rate at which the overheads were measured
- * @param latencies sorted by replica count, and then by ascending median
- * @param unmeasuredReplicas the scenario's replica counts for which the bundle measured no overhead
- *     in the scenario's flush class
+ * @param latencies the predicted latencies, sorted by replica count, and then by ascending median
+ * @param unmeasuredReplicas the scenario's replica counts for which the bundle measured no overhead in the scenario's flush class
  */
 record FittedLatency(
     String bundle,
@@ -37,10 +35,10 @@ record FittedLatency(
   /**
    * The latency of one backend at one replica count.
    *
-   * @param p50Ms the median; null, like {@code p99Ms}, if the rate cannot be sustained
-   * @param atLeast see {@link Estimate#atLeast}
+   * @param p50Ms the median; this and {@code p99Ms} are null if the rate cannot be sustained
+   * @param atLeast whether the latencies are only lower bounds; see {@link Estimate#atLeast}
    * @param cell the cell in which the overhead was measured
-   * @param marks the marks of the measured percentiles
+   * @param marks the warning marks on the measured percentiles
    */
   record Row(
       String backend,
@@ -86,8 +84,8 @@ record FittedLatency(
   }
 
   private static Row row(Overhead overhead, Scenario scenario) {
-    // A scenario only says whether fetches are pipelined. If they are, it sets no limit on the
-    // number in flight.
+    // A scenario says only whether fetches are pipelined, not how many may be in flight. If they
+    // are pipelined, assume no limit.
     boolean isPipelined =
         overhead.protocol() == Protocol.IN_SYNC_SET && scenario.delays().isFetchPipelined();
     Optional<Estimate> estimate =

@@ -10,8 +10,7 @@ import java.util.Optional;
  */
 final class Heartbeat {
   /**
-   * The longest silence before a heartbeat is due. A run promises a line at least every 30 s, and
-   * this leaves room for the polling interval.
+   * The longest time without output before a heartbeat line is due. A run must print a line at least every 30 s, and this value leaves a margin for the polling interval.
    */
   static final Duration SILENCE_MAX = Duration.ofSeconds(25);
 
@@ -39,7 +38,9 @@ final class Heartbeat {
     lastLineNs = nowNs;
   }
 
-  /** The line to print now, if the run has been silent for too long. */
+  /**
+   * Returns a heartbeat line if the run has been silent for too long, or empty otherwise.
+   */
   synchronized Optional<String> due(long nowNs) {
     if (nowNs - lastLineNs < SILENCE_MAX.toNanos()) {
       return Optional.empty();

@@ -16,12 +16,13 @@ final class HelpExamples {
 
   private HelpExamples() {}
 
-  /** A command line, without the program's name, and what it is for. */
+  /**
+   * One example: a command line without the program's name, and the purpose of that command line.
+   */
   private record Example(String arguments, String purpose) {}
 
   /**
-   * Returns the examples of a subcommand, or of {@code rvi} itself. Commands that third parties add
-   * have none.
+   * Returns the examples of a subcommand, or of {@code rvi} itself. Third-party commands have no examples.
    */
   private static List<Example> of(String command) {
     return read()

@@ -18,8 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Writes the index of a directory of bundles. If the directory has published bundles, it also
- * writes their pages.
+ * Writes the index of a directory of bundles. If the directory contains published bundles, this command also writes their review page and reports.
  */
 @Command(description = "Rebuild the index of a results directory, or mark bundles as superseded.")
 final class IndexCommand implements Callable<Integer> {
@@ -81,8 +80,8 @@ final class IndexCommand implements Callable<Integer> {
     ResultsPage.write(options.root());
     bundles.forEach(bundle -> BundleText.warnIfUnusable(bundle, context.terminal()));
     context.terminal().say(bundles.stream().filter(Bundle::isComplete).count() + " bundles listed");
-    // If a bundle's successor was removed, the bundle stays marked as superseded, because only the
-    // user knows which bundle should replace it.
+    // Report any bundle that is marked as superseded by a bundle that no longer exists. The mark is
+    // kept, because only the user knows which bundle should be the successor instead.
     List<String> problems = index.verify();
     problems.forEach(context.terminal()::complain);
     return problems.isEmpty() ? ExitCode.FINE : ExitCode.VERIFICATION;

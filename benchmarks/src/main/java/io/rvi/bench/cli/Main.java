@@ -21,8 +21,9 @@ public final class Main {
     String command =
         Stream.of(arguments).filter(word -> !word.startsWith("-")).findFirst().orElse("");
     if (command.equals("attach")) {
-      // The JDK reads its network and security properties only once, and opening a file can trigger
-      // that, so apply them first. The command itself reports any ignored options.
+      // Apply KAFKA_OPTS before anything else. The JDK reads its network and security properties
+      // only once, and even opening a file can make it read them. The attach command reports any
+      // ignored options later.
       KafkaOptions.apply(System.getenv(), note -> {});
     }
     if (command.equals("node") || command.equals("zookeeper")) {
@@ -32,15 +33,16 @@ public final class Main {
           .putIfAbsent("logback.configurationFile", "io/rvi/bench/lab/server-logback.xml");
     }
     if (!Path.of(System.getProperty("user.home", "")).isAbsolute()) {
-      // A user id without a passwd entry has the home directory "?", which JNA would create in the
-      // working directory.
+      // Unpack native libraries in the temporary directory. If the user id has no passwd entry,
+      // Java reports the home directory as "?", and JNA would create a directory of that name in
+      // the working directory.
       NativeLibraries.unpackIn(Path.of(System.getProperty("java.io.tmpdir")));
     }
     // Libraries that use java.util.logging would otherwise print into the progress display.
     Logger.getLogger("").setLevel(Level.SEVERE);
     if (arguments.length > 0 && List.of("cite", "show").contains(arguments[0])) {
-      // These commands log nothing, and starting Logback for the schema validator would take a
-      // tenth of their run time.
+      // Disable logging. These commands log nothing, but the schema validator would start Logback,
+      // which would take a tenth of their run time.
       System.setProperty("slf4j.provider", NOP_FallbackServiceProvider.class.getName());
       System.setProperty("slf4j.internal.verbosity", "WARN");
     }

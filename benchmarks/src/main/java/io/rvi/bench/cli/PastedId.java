@@ -33,8 +33,8 @@ record PastedId(String bundle, String figure) {
   private static final Pattern PAGE = Pattern.compile(".*\\.(html|md)(\\?.*)?");
 
   static PastedId parse(String typed) {
-    // A published report is stored outside its bundle. Rewrite its path to that of the report
-    // inside the bundle, because both identify the same bundle.
+    // A published report is stored outside its bundle. Rewrite its path to look like a report
+    // inside the bundle, so that the code below finds the bundle in either case.
     String text =
         PUBLISHED_REPORT
             .matcher(unwrapped(withoutBibtex(decoded(typed.strip()))))
@@ -57,8 +57,7 @@ record PastedId(String bundle, String figure) {
   }
 
   /**
-   * Returns the bundle that a location refers to. A report's path gives the bundle's directory. For
-   * a web address or a link from the manual, only the bundle's id is usable.
+   * Returns the bundle that a path or link refers to. For the local path of a report, this is the bundle's directory. For a web address or a link from the manual, it is only the bundle's id.
    */
   private static String bundleOf(String place) {
     Matcher report = REPORT.matcher(place);
@@ -89,7 +88,9 @@ record PastedId(String bundle, String figure) {
     return isEncoded ? URLDecoder.decode(text.replace("+", "%2B"), UTF_8) : text;
   }
 
-  /** Restores an id from the form that it has in the key or in a field of a BibTeX citation. */
+  /**
+   * Converts an id from a BibTeX citation back to its normal form. The id may come from the citation key or from a field.
+   */
   private static String withoutBibtex(String name) {
     if (name.matches("rvi-[0-9a-f]{" + ResultId.HEX_DIGITS + "}(:.+)?")) {
       return name.replace(':', '#').replaceFirst("-", ":").replace('+', '=');

@@ -27,7 +27,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Shows what a run would do, in which order, and what theory expects of it. */
+/**
+ * Shows the steps of a run in order, and the results that theory predicts, without running anything.
+ */
 @Command(description = "Print how long a run takes, what can be cited, and its steps.")
 final class PlanCommand implements Callable<Integer> {
   @Mixin private ConfigOptions options = new ConfigOptions();

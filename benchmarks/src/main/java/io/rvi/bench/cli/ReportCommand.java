@@ -93,8 +93,8 @@ final class ReportCommand implements Callable<Integer> {
   private void renew(Bundle bundle) throws IOException {
     Renewal.of(bundle);
     BundleText.warnIfUnusable(bundle, context.terminal());
-    // If someone saved a file in report/ during the run, the manifest listed it and the renewal has
-    // removed it.
+    // Report the files that the renewal removed. For example, a file that someone saved in report/
+    // during the run is listed in the manifest, but is not regenerated.
     note("removed", bundle.files("").stream().filter(path -> !bundle.has(path)).toList());
     // Also update the index of the bundle's parent directory, because a path or a link can name a
     // bundle outside the directory that -o selects.

@@ -91,8 +91,7 @@ final class RequirementOptions {
   private @Nullable String recordBytes;
 
   /**
-   * Builds the requirements from the options. The number of zones defaults to that in {@code
-   * usual}, unless an option describes the network.
+   * Builds the requirements from the options. If no option describes the network, the number of zones is taken from {@code usual}.
    */
   Requirements read(Requirements usual) {
     Map<String, Integer> counts = new HashMap<>();

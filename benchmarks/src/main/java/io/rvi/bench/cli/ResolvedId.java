@@ -22,14 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   /**
-   * The most ids that an error message suggests. A message is one line, which has room for this
-   * many full ids.
+   * The maximum number of ids that an error message suggests. No more than this many full ids fit in the one-line message.
    */
   private static final int CHOICES_MAX = 4;
 
   /**
-   * A current bundle that contains the requested figure, for an id that has no digest to identify
-   * its bundle.
+   * A current bundle that contains the requested figure. Such bundles are the candidates when an id names a figure but no bundle.
    */
   private record Holder(Catalog.Entry entry, CitedFigure figure) {
     String choice() {
@@ -80,8 +78,7 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   }
 
   /**
-   * Looks for a figure in all current bundles. Bundles also list figures that they did not measure,
-   * and such entries must not make an id ambiguous.
+   * Looks for a figure in all current bundles. A bundle may list a figure that it did not measure. Such an entry is ignored if another bundle has a value for the figure, so that it does not make the id ambiguous.
    */
   private static ResolvedId inAnyBundle(BundleOptions options, String id)
       throws BundleException, NoSuchBundleException {
@@ -111,8 +108,7 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   }
 
   /**
-   * Suggests a similar id. A figure without a value is suggested only if no figure with a value has
-   * a similar id.
+   * Suggests a similar id, preferring figures that have a value.
    */
   private static String advice(String id, List<CitedFigure> figures) {
     return Stream.of(figures.stream().filter(one -> one.value() != null).toList(), figures)

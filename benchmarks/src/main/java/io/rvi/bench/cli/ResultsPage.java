@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The review page and the current reports of a directory of published bundles. */
+/**
+ * Writes the review page and the current reports for a directory of published bundles.
+ */
 final class ResultsPage {
   static final String NAME = "index.html";
 
@@ -31,8 +33,8 @@ final class ResultsPage {
     if (new BundleIndex(root).published().isEmpty()) {
       return;
     }
-    // Notes can be ignored: the index has just been written or checked, so the catalog will not
-    // skip any bundle.
+    // Discard the catalog's notes about skipped bundles. The index has just been written or
+    // checked, so no bundle will be skipped.
     List<Catalog.Entry> published =
         new Catalog(root, null, note -> {})
             .current().stream().filter(Catalog.Entry::isPublished).toList();
@@ -57,7 +59,9 @@ final class ResultsPage {
     }
   }
 
-  /** Removes any chart that a report no longer has. */
+  /**
+   * Deletes the files in a report's directory that are not in {@code current}, such as charts that the report no longer has.
+   */
   private static void removeStale(Path root, Path report, Set<String> current) throws IOException {
     if (!Files.isDirectory(report, LinkOption.NOFOLLOW_LINKS)) {
       return;

@@ -20,7 +20,7 @@ final class Resumption {
   private Resumption() {}
 
   /**
-   * Finds a bundle as the other commands do, or by its journal.
+   * Finds the bundle to resume. The user may name it as in any other command, or give the path of its journal file.
    *
    * @param root the directory in which ids are looked up
    */

@@ -81,7 +81,7 @@ final class ReviewCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, NoSuchBundleException {
-    // Bad options are refused before the bundles are read, which takes seconds.
+    // Validate the options first, because reading the bundles takes seconds.
     requirements.read(Requirements.USUAL);
     Review review = StoredReview.of(names.isEmpty() ? current() : named());
     if (review.isEmpty()) {
@@ -113,9 +113,7 @@ final class ReviewCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the estimated duration of a suggested run. If this installation cannot run it, for
-   * example because Kafka is missing, this returns the reason, because the suggestion is still
-   * valid.
+   * Returns the estimated duration of a suggested run. If this installation cannot execute the run, for example because Kafka is missing, returns the reason instead. That is not an error, because the suggestion is still valid.
    */
   private String duration(List<String> settings) {
     try {
@@ -142,8 +140,7 @@ final class ReviewCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the current bundles. A bundle that cannot be opened ends the command, because leaving
-   * it out could change the answer.
+   * Returns the current bundles. Throws if a bundle cannot be opened, because leaving that bundle out could change the answer.
    */
   private List<Catalog.Entry> current() throws BundleException {
     List<Catalog.Entry> entries = new ArrayList<>();

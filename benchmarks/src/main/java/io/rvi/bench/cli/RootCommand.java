@@ -22,7 +22,9 @@ import picocli.CommandLine.ScopeType;
       "7 run invalid, 8 verification failed, 130 interrupted."
     })
 final class RootCommand {
-  /** Read by {@link ErrorReporter} from the parsed arguments. */
+  /**
+   * Whether {@code --verbose} was given. {@link ErrorReporter} reads this option from the parsed arguments, not from this field.
+   */
   @Option(
       names = "--verbose",
       scope = ScopeType.INHERIT,

@@ -28,8 +28,8 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
   }
 
   private boolean hasResults(RunVerdict verdict) {
-    // An installation check shows no times, so it may omit problems that affect only times. Any
-    // other problem must be shown.
+    // An installation check shows no times, so it can hide the results if the only problems affect
+    // times. If there is any other problem, the results must be shown.
     return !isInstallationCheck()
         || verdict.failure().isPresent()
         || verdict.problems().stream()
@@ -77,7 +77,9 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
     return ShellCommand.of(arguments);
   }
 
-  /** Suggests the next run, which measures what this preview did not. */
+  /**
+   * Suggests a longer run that measures what this run left out. Returns empty unless the preset is {@code smoke} or {@code brief}.
+   */
   private Optional<String> next() {
     return Optional.ofNullable(
         switch (config.preset()) {

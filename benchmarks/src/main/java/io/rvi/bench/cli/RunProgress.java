@@ -12,15 +12,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reports progress on standard error, with one line per trial. On a terminal, a status line below
- * those lines is redrawn every second. Without a terminal, a heartbeat line is printed instead.
- * Baselines are many and short, so they get a line only if they fail.
+ * Reports progress on standard error, with one line per trial. On a terminal, a status line below those lines is redrawn every second. Without a terminal, a heartbeat line is printed instead. Baseline trials are numerous and short, so a line is printed for them only if they fail.
  */
 final class RunProgress implements AutoCloseable {
   private static final String CLEAR_LINE = "\r\u001b[K";
 
-  // Turns off line wrapping. If the window is made narrower, a status line that wrapped could not
-  // be erased.
+  // Turns off line wrapping. Otherwise the status line would wrap when the window is made narrower,
+  // and could then not be erased.
   private static final String WRAP_OFF = "\u001b[?7l";
   private static final String WRAP_ON = "\u001b[?7h";
 
@@ -80,13 +78,17 @@ final class RunProgress implements AutoCloseable {
     line.phase(activity);
   }
 
-  /** Names the phase of the current trial. It prints nothing, so a terminal cannot block it. */
+  /**
+   * Sets the name of the current trial's phase. This method prints nothing, so a blocked terminal cannot stall the caller.
+   */
   void phase(String phase) {
     heartbeat.phase(phase);
     line.phase(phase);
   }
 
-  /** The width of everything that a run prints. */
+  /**
+   * Returns the line width for all output of a run.
+   */
   static int width(Terminal terminal) {
     return Math.min(WIDTH_MAX, terminal.columns());
   }
@@ -109,8 +111,8 @@ final class RunProgress implements AutoCloseable {
   void ended(Trial trial, String summary, boolean hasFailed) {
     line.ended();
     String prefix = position(trial) + ": ";
-    // Print the whole line for a failed trial, and for a trial without a step, whose results might
-    // appear in no table.
+    // Print the whole summary if the trial failed. Do the same for a trial that is not a step of
+    // the plan, because its results might not appear in any table.
     if (trial.step() == null || hasFailed) {
       say(prefix + summary);
     } else if (!(trial.step() instanceof Step.FloorStep)) {
@@ -122,7 +124,9 @@ final class RunProgress implements AutoCloseable {
     return String.format(Locale.ROOT, "[%2d/%d] %s", number, of, trial.name());
   }
 
-  /** Drops whole clauses from the end, so that no figure is separated from its marks. */
+  /**
+   * Shortens a summary to the given width. Only whole clauses are dropped from the end, so that no figure loses its warning marks.
+   */
   private static String shorten(String summary, int width) {
     if (summary.length() <= width) {
       return summary;
@@ -131,7 +135,9 @@ final class RunProgress implements AutoCloseable {
     return end < 0 ? "finished" : summary.substring(0, end) + "; ...";
   }
 
-  /** Prints a line that does not belong to a step. */
+  /**
+   * Prints a permanent line of text, unless output has been silenced.
+   */
   synchronized void say(String text) {
     if (!silent) {
       heartbeat.printed(System.nanoTime());
@@ -148,7 +154,9 @@ final class RunProgress implements AutoCloseable {
     silent = true;
   }
 
-  /** Erases the redrawn line, so that others can print. Closing again does nothing. */
+  /**
+   * Erases the status line, so that other code can print to the terminal. A second call does nothing.
+   */
   @Override
   public synchronized void close() {
     timer.shutdownNow();

@@ -101,7 +101,9 @@ final class RunSession {
     }
   }
 
-  /** Like {@link #run}, for the trials that an interrupted run did not finish. */
+  /**
+   * Like {@link #run}, but runs only the trials that an interrupted run did not finish.
+   */
   int resume(Fleet fleet, Journal journal, boolean json)
       throws IOException, StartException, InterruptedException, NoSuchBundleException {
     workPlace.open();
@@ -323,7 +325,8 @@ final class RunSession {
     }
     ending.verdict(verdict, writer.directory());
     if (lost != null) {
-      // The command is printed separately, because a long error message would be truncated.
+      // Print the resume command on a separate line, because a long error message would be
+      // truncated.
       context.terminal().say(Resumption.command(planned, writer.directory(), json));
       throw new CliException(
           ExitCode.MACHINE,

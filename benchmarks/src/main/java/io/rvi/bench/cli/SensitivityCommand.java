@@ -102,7 +102,8 @@ final class SensitivityCommand implements Callable<Integer> {
   private RunConfig config(String variation) {
     List<String> keys = new ArrayList<>();
     if (!options.read(context, List.of()).origin(OneJvm.KEY).isUsers()) {
-      // Otherwise some variations would run in one JVM, and others in separate processes.
+      // Use separate processes for every variation. By default, some variations would run in one
+      // JVM and others in separate processes.
       keys.add(OneJvm.KEY.key() + "=false");
     }
     if (!variation.equals(AS_CONFIGURED)) {
@@ -110,7 +111,7 @@ final class SensitivityCommand implements Callable<Integer> {
     }
     RunConfig config = options.read(context, keys);
     if (config.preset() == Preset.QUICK && !config.origin(CommonSettings.FLUSH).isUsers()) {
-      // Keep only the main flush class, because the default preset adds a second one at three
+      // Keep only the main flush class. The default preset would add a second flush class for three
       // replicas.
       keys.add("flush=" + CommonSettings.FLUSH.type().writer().apply(config.grid().mainFlush()));
       config = options.read(context, keys);
@@ -142,7 +143,9 @@ final class SensitivityCommand implements Callable<Integer> {
     }
   }
 
-  /** A context that discards standard output. Each run's decision table is still in its bundle. */
+  /**
+   * Returns a context that discards standard output. The decision table that a run would print there is also stored in the run's bundle.
+   */
   private Context quiet() {
     Terminal terminal = context.terminal();
     PrintStream nowhere =

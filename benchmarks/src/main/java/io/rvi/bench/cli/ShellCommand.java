@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class ShellCommand {
   private ShellCommand() {}
 
-  /** The line that runs rvi with these arguments in this process's working directory. */
+  /**
+   * Returns a command line that runs rvi with the given arguments from this process's working directory.
+   */
   static String of(List<String> arguments) {
     return line(program(), arguments);
   }
@@ -56,7 +58,9 @@ final class ShellCommand {
         .collect(Collectors.joining(" "));
   }
 
-  /** Returns the launcher as the user invoked it, because {@code rvi} is often not on the PATH. */
+  /**
+   * Returns the words that start rvi. They name the launcher as the user invoked it, because {@code rvi} is often not on the PATH.
+   */
   private static List<String> program() {
     String launcher = System.getProperty("rvi.launcher", "");
     if (!launcher.isEmpty()) {

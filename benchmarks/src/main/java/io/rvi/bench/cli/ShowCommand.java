@@ -32,13 +32,17 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Lists bundles, shows one or one of its figures, or searches the figures. */
+/**
+ * Lists the bundles, shows one bundle or one figure, or searches the figures.
+ */
 @Command(description = "List bundles, show one bundle or figure, or search the figures by words.")
 final class ShowCommand implements Callable<Integer> {
 
   private static final int RAW_FILES_MAX = 3;
 
-  /** The most search results to show. At two lines each, this many fit on one screen. */
+  /**
+   * The maximum number of search results to show. Each result takes two lines, so this many fit on one screen.
+   */
   private static final int MATCHES_MAX = 10;
 
   @Mixin private final BundleOptions options;
@@ -95,8 +99,8 @@ final class ShowCommand implements Callable<Integer> {
   }
 
   private int list() throws BundleException {
-    // Scripts may renew or delete the bundles that they list, so JSON output must not include
-    // bundles from another directory.
+    // With --json, list only the bundles in the selected directory, because a script may renew or
+    // delete every bundle in the list.
     boolean isOneDirectory = json || options.isRootGiven();
     BundleList list =
         new BundleList(

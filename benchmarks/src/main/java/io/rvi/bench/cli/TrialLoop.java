@@ -14,9 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Runs the trials that are not yet in the journal, and records and reports each one. An early table
- * shows the results of the failure trials before the load trials run, because those take much
- * longer.
+ * Runs the trials that are not yet in the journal, and records and reports each one. If {@code printsEarlyTable} is true, it prints the results of the failure trials before it starts the load trials, which take much longer.
  */
 record TrialLoop(
     TrialRunner runner,
@@ -26,7 +24,9 @@ record TrialLoop(
     Journal journal,
     boolean printsEarlyTable) {
 
-  /** Returns the findings, which are incomplete if a host was lost or the process is ending. */
+  /**
+   * Runs the remaining trials and returns the findings. The findings are incomplete if a host was lost or the process is shutting down.
+   */
   Findings run(List<Trial> trials) throws InterruptedException {
     progress.expect(trials);
     for (int i = journal.finished().size(); i < trials.size(); i++) {

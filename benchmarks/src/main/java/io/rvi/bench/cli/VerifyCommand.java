@@ -19,10 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Implements {@code rvi verify}, which checks the integrity and derived values of bundles.
- *
- * <p>The numbers and marks that stored sentences quote are checked too. If a figure is removed from
- * a file, {@code verify} notices only because the file's hash has changed, or because {@code
- * basis.json} still lists the figure.
+ * <p>It also checks the numbers and warning marks that are quoted in a bundle's stored text. If a figure is removed from a file, {@code verify} detects that in only two ways: the file's hash has changed, or {@code basis.json} still lists the figure.
  */
 @Command(
     description = {
@@ -93,7 +90,9 @@ final class VerifyCommand implements Callable<Integer> {
     findings.forEach(finding -> context.terminal().print(name + ": " + finding));
   }
 
-  /** A bundle that cannot be opened is reported as failing verification, not as a command error. */
+  /**
+   * Verifies a bundle and returns its problems. If the bundle cannot be opened, that is returned as a problem instead of ending the command.
+   */
   private List<String> findings(String name) throws NoSuchBundleException {
     try {
       Bundle bundle = options.findExactly(name);

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 
 /** The directory for the nodes' data. It is removed after the run if the run created it. */
 final class WorkDirectory {
-  /** How long the shutdown hook waits for the lab's own hook to empty the directory. */
+  /**
+   * How long the shutdown hook waits for the directory to become empty. The lab empties it in a separate shutdown hook.
+   */
   private static final int EMPTY_WAIT_MS = 5_000;
 
   private static final int POLL_MS = 20;
@@ -49,14 +51,16 @@ final class WorkDirectory {
     }
   }
 
-  /** Like {@link #close}, but first waits for the directory to be emptied. For shutdown hooks. */
+  /**
+   * Like {@link #close}, but first waits for the directory to be emptied. Shutdown hooks use this method.
+   */
   void closeOnceEmpty() {
     try {
       for (int waitedMs = 0; made && waitedMs < EMPTY_WAIT_MS && !isGone(); waitedMs += POLL_MS) {
         Thread.sleep(POLL_MS);
       }
     } catch (IOException e) {
-      made = false; // Leave it. The process is exiting, and the lab reports its leftovers.
+      made = false; // Leave the directory. The lab reports leftover files on exit.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -75,7 +75,9 @@ public class AgainstFloor {
   /** The durations of the warm-up and the measurements. */
   @State(Scope.Benchmark)
   public static class Length {
-    /** Warm-up time in seconds; -1 warms up until a steady state, for at most eight minutes. */
+    /**
+     * Warm-up time in seconds. With -1, the warm-up lasts until the cluster reaches a steady state, but at most eight minutes.
+     */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 

@@ -42,7 +42,9 @@ import org.openjdk.jmh.annotations.Warmup;
 @Threads(1)
 @State(Scope.Benchmark)
 public class AppendThroughput extends LayoutParams {
-  /** Sizes the window, then warms up the cluster with a full window until a steady state. */
+  /**
+   * Sets the window size, then warms up the cluster with a full window until it reaches a steady state.
+   */
   @Setup(Level.Trial)
   public void warm(LogUnderTest under, Window window) {
     window.spreadDepth = Layouts.inFlight(window.depth, layout(), under.cell());

@@ -20,36 +20,33 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** How long a JMH command is likely to take on an idle two-core machine. */
+/**
+ * Estimates how long a JMH command takes on an idle two-core machine.
+ */
 final class ExpectedTime {
 
   /** The time to start and stop a fork's JVM. */
   private static final double FORK_S = 2;
 
   /**
-   * The time for one event: settling, a trial without a fault, the event itself, and the restart of
-   * the affected node.
+   * The time for one failover event, in seconds. It includes waiting for the cluster to settle, a trial without a fault, the event itself, and the restart of the affected node.
    */
   private static final double EVENT_S = 7;
 
   /**
-   * The number of loads in a baseline comparison: one on the cluster, and one on the baseline both
-   * before and after it.
+   * The number of loads in a baseline comparison: the baseline, then the cluster, then the baseline again.
    */
   private static final int LOADS_AROUND_BASELINE = 3;
 
   /**
-   * The minimum number of nodes in crash trials for a class archive. With fewer, the archive takes
-   * longer to build than it saves.
+   * A class data sharing archive is built only if the crash trials start at least this many nodes in total. With fewer nodes, building the archive takes more time than it saves.
    */
   private static final int NODES_FOR_ARCHIVE = 10;
 
   private ExpectedTime() {}
 
   /**
-   * Whether to archive the servers' classes first, because crash trials spend most of their time
-   * starting servers. This is false with {@code -jvm}, because a different JVM could not use the
-   * archive.
+   * Whether to build a class data sharing archive for the servers before the benchmarks run. The archive helps crash trials, which spend most of their time starting servers. Returns false if {@code -jvm} is given, because a different JVM could not use the archive.
    */
   static boolean sharesClasses(JmhOptions options, Selection selection) {
     int nodes = 0;
@@ -77,7 +74,7 @@ final class ExpectedTime {
   }
 
   /**
-   * Returns the number of forks of a combination over all benchmark modes, including warm-up forks.
+   * Returns the total number of forks for a parameter combination, summed over all benchmark modes and including warm-up forks.
    */
   static int forks(JmhOptions options, Combination one) {
     Collection<Mode> modes = options.getBenchModes();
@@ -85,7 +82,9 @@ final class ExpectedTime {
     return runs * (one.forks() + options.getWarmupForkCount().orElse(0));
   }
 
-  /** The seconds of JMH's own warm-up; 0 unless the iterations have a fixed length. */
+  /**
+   * Returns the total length of JMH's warm-up iterations in seconds, or 0 if the iterations have no fixed length.
+   */
   static double warmUpIterations(JmhOptions options, BenchmarkListEntry entry) {
     if (!options.isTimed(entry)) {
       return 0;

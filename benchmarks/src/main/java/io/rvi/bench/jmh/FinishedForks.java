@@ -30,14 +30,15 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   private final Map<BenchmarkParams, List<BenchmarkResult>> finished = new TreeMap<>();
   private final List<IterationResult> iterations = new ArrayList<>();
 
-  /** The forks of the running benchmark that have begun, including warm-up forks. */
+  /**
+   * The number of forks that the running benchmark has started, including warm-up forks.
+   */
   private int begun;
 
   private volatile boolean isStopped;
 
   /**
-   * Takes ownership of the log stream and the progress display. Call it from the thread that will
-   * run JMH.
+   * Creates the collector, which takes ownership of the log stream and the progress display. Call this constructor from the thread that will run JMH.
    */
   FinishedForks(JmhOptions options, PrintStream log, JmhProgress progress) {
     this.progress = progress;
@@ -47,7 +48,9 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
             stream, options.verbosity().orElse(Defaults.VERBOSITY));
   }
 
-  /** Returns the results so far. From now on, JMH's results are ignored and it starts no fork. */
+  /**
+   * Stops collecting and returns the results so far. After this call, further results are ignored and JMH starts no more forks.
+   */
   synchronized List<RunResult> stop() {
     isStopped = true;
     progress.close();
@@ -65,7 +68,8 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
 
   @Override
   public synchronized void iteration(BenchmarkParams benchmark, IterationParams kind, int number) {
-    // A benchmark that only warms up the fork, as with -wmb, has no measurement iterations.
+    // Detect the first iteration of a fork. Ignore a benchmark without measurement iterations,
+    // which runs only to warm up the fork, as with -wmb.
     if (number == 1
         && benchmark.getMeasurement().getCount() > 0
         && (kind.getType() == IterationType.WARMUP || benchmark.getWarmup().getCount() == 0)) {
@@ -77,8 +81,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   }
 
   /**
-   * Records an iteration's result. A fork's last iteration includes its teardown, and therefore the
-   * check of its records.
+   * Records an iteration's result. The last iteration of a fork includes the teardown, so when its result arrives, the fork's acknowledged records have already been checked.
    */
   @Override
   public synchronized void iterationResult(

@@ -25,17 +25,13 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 
 /**
- * Tells a fork the paths of the list of SSH hosts, the bundle, the class archive and the list of
- * losses. These paths differ between runs of the same command, so they cannot be JMH parameters,
- * which tools use to identify a series of results. They are passed as a profiler's options instead,
- * because JMH sends those to forks but keeps them out of its results.
+ * Passes four paths to a fork: the list of SSH hosts, the bundle, the class archive, and the file for reporting lost records. The paths cannot be JMH parameters, because they differ between runs of the same command, and tools use the parameters to identify a series of results. They are passed as the options of this profiler instead. JMH sends profiler options to forks but leaves them out of its results.
  */
 public final class ForkFiles implements InternalProfiler {
   private static final String SEPARATOR = "\n";
 
   /**
-   * The paths for the running iteration. The field is static for the same reason as in {@link
-   * TrialFigures}.
+   * The paths for the running iteration. As in {@link TrialFigures}, the field is static because JMH gives the benchmark no reference to the profiler.
    */
   private static volatile Places current = Places.NONE;
 
@@ -45,11 +41,10 @@ public final class ForkFiles implements InternalProfiler {
   private final Places places;
 
   /**
-   * The paths that a fork needs. A path is empty if there is no such file. This record is
-   * serializable because JMH serializes the options that contain it.
+   * The paths that a fork needs. A path is empty if there is no such file. This record is serializable because JMH serializes the options that contain it.
    *
    * @param raw the bundle's directory for raw files
-   * @param losses see {@link #noteLoss}
+   * @param losses the file in which {@link #noteLoss} reports lost records
    * @param fsyncDelay the delay of the disk that the fork simulates
    */
   record Places(String hosts, String raw, String classes, String losses, String fsyncDelay)
@@ -76,13 +71,17 @@ public final class ForkFiles implements InternalProfiler {
       return new Places(hosts, raw, classes, losses, delay);
     }
 
-    /** The profiler's options. */
+    /**
+     * Encodes this record as the profiler's option string.
+     */
     String text() {
       return String.join(SEPARATOR, hosts, raw, classes, losses, fsyncDelay);
     }
   }
 
-  /** Called reflectively by JMH, with {@link Places#text}. */
+  /**
+   * Creates the profiler. JMH calls this constructor reflectively, with the option string from {@link Places#text}.
+   */
   public ForkFiles(String options) {
     String[] paths = options.split(SEPARATOR, 5);
     places = new Places(paths[0], paths[1], paths[2], paths[3], paths[4]);
@@ -96,7 +95,9 @@ public final class ForkFiles implements InternalProfiler {
     return current.hosts();
   }
 
-  /** Opens a lab whose servers use the command's class archive, if it has one. */
+  /**
+   * Opens a lab. If the command has built a class archive, the lab's servers use it.
+   */
   static Lab openLab(Path base, Testbed testbed) throws StartException {
     Lab lab = Lab.open(base, testbed);
     if (!current.classes().isEmpty()) {
@@ -106,8 +107,7 @@ public final class ForkFiles implements InternalProfiler {
   }
 
   /**
-   * Copies a trial's raw files to the next free {@code f<NN>/<name>} of the bundle. Does nothing if
-   * there is no bundle.
+   * Copies a trial's raw files to the bundle's directory {@code f<NN>/<name>}, where NN is the next unused number. Does nothing if there is no bundle.
    */
   static void keep(Path trial, String name) throws IOException {
     if (current.raw().isEmpty()) {
@@ -129,8 +129,7 @@ public final class ForkFiles implements InternalProfiler {
   }
 
   /**
-   * Tells the command that a cell lost acknowledged records. JMH drops the results of warm-ups, and
-   * with {@code -foe false} it drops a fork's exception too.
+   * Tells the parent command, through a file, that a cell lost acknowledged records. A file is needed because JMH discards the results of warm-ups, and with {@code -foe false} it also discards a fork's exception.
    */
   static void noteLoss(String cell) {
     if (current.losses().isEmpty()) {
@@ -146,7 +145,9 @@ public final class ForkFiles implements InternalProfiler {
     }
   }
 
-  /** The losses that forks have noted in a file. */
+  /**
+   * Reads the file in which forks have reported lost records.
+   */
   static Losses losses(Path file) throws IOException {
     return new Losses(Losses.VERSION, Files.readAllLines(file).stream().distinct().toList());
   }
@@ -156,7 +157,9 @@ public final class ForkFiles implements InternalProfiler {
     return "Locations of the files that forks share";
   }
 
-  /** JMH calls this before the first iteration's setup methods, including those of the trial. */
+  /**
+   * Makes the paths available to the benchmark. JMH calls this before any setup method runs, including the trial-level ones.
+   */
   @Override
   public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
     Map<String, String> params =

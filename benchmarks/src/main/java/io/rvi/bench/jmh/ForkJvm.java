@@ -37,7 +37,9 @@ record ForkJvm(String name, String version, String vendor) {
         property(lines, "java.vm.vendor"));
   }
 
-  /** Describes the JVM for a citation, where its path would mean nothing to the reader. */
+  /**
+   * Describes the JVM by version and vendor. Citations use this description, because the JVM's path would mean nothing to a reader.
+   */
   String inWords() {
     return "Java " + version + " by " + vendor;
   }

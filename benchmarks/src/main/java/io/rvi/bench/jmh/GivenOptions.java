@@ -26,21 +26,25 @@ import org.openjdk.jmh.util.Optional;
  */
 final class GivenOptions {
 
-  /** Where rvi reports an option. Each level includes the levels before it. */
+  /**
+   * Where rvi reports an option. Each constant also implies the constants before it.
+   */
   private enum Reach {
     /** The option changes no figure, but belongs in the command that repeats the run. */
     REPEATED,
-    /** The option sets the amount of measurement, so {@code compare} shows a difference in it. */
+    /**
+     * The option sets how much is measured, so {@code compare} reports it if it differs between two bundles.
+     */
     COMPARED,
     /** The option changes what is measured, so citations name it. */
     CITED
   }
 
   /**
-   * An option, named without its hyphen.
+   * One JMH option. Its name omits the leading hyphen.
    *
-   * @param typed its value on the command line
-   * @param shown its value for a reader
+   * @param typed the option's value as written on the command line
+   * @param shown the option's value as displayed to a reader
    */
   private record Option(String name, String typed, String shown, Reach reach) {}
 
@@ -99,7 +103,8 @@ final class GivenOptions {
   private <T> void add(String name, Optional<T> value, Function<T, String> text, Reach reach) {
     if (value.hasValue()) {
       String typed = text.apply(value.get());
-      // An empty -jvmArgs keeps the forks from inheriting this JVM's flags.
+      // Record an option even if its value is empty: an empty -jvmArgs stops the forks from
+      // inheriting this JVM's flags.
       given.add(new Option(name, typed, typed.isEmpty() ? "''" : withoutHome(typed), reach));
     }
   }
@@ -156,12 +161,16 @@ final class GivenOptions {
         : flag;
   }
 
-  /** Each option and its value, as arguments of a command. */
+  /**
+   * Returns the options and their values as command-line arguments.
+   */
   List<String> arguments() {
     return given.stream().flatMap(one -> Stream.of("-" + one.name(), one.typed())).toList();
   }
 
-  /** The values that {@code compare} checks, by the options' names. */
+  /**
+   * Returns the option values that {@code compare} checks, keyed by option name.
+   */
   Map<String, String> compared() {
     Map<String, String> values = new TreeMap<>();
     given.stream()
@@ -170,7 +179,9 @@ final class GivenOptions {
     return values;
   }
 
-  /** The conditions that citations name, the most important first. */
+  /**
+   * Returns the options that a citation must state, with the most important first.
+   */
   List<String> cited() {
     return given.stream()
         .filter(one -> one.reach() == Reach.CITED)

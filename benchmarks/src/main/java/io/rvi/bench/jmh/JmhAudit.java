@@ -27,7 +27,9 @@ final class JmhAudit {
     round = audit.begin();
   }
 
-  /** Adds a warning label to the iteration's results if a replica dropped out. */
+  /**
+   * Ends the audit of an iteration. If a replica dropped out, adds a warning label to the iteration's results.
+   */
   void endIteration() {
     try (LoadAudit.Round ended = Objects.requireNonNull(round)) {
       reportDropouts(ended.finish());
@@ -57,7 +59,9 @@ final class JmhAudit {
     return found.lost() > 0 || !found.violations().isEmpty();
   }
 
-  /** Fails the fork if a history shows a violation, or records that could not be read back. */
+  /**
+   * Fails the fork if the history shows a violated guarantee, or if some records could not be read back.
+   */
   static void requireRecords(String cell, AckAudit found) {
     if (isViolated(found)) {
       ForkFiles.noteLoss(cell);

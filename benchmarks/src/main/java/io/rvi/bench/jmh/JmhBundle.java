@@ -109,7 +109,9 @@ final class JmhBundle {
     return directory().resolve("raw/" + LOG);
   }
 
-  /** Opens the file for JMH's log, which lists the flags that forks inherit. */
+  /**
+   * Opens the file for JMH's log. JMH logs the JVM flags that forks inherit, so the returned stream filters out the launcher's flags, which contain the user's paths.
+   */
   PrintStream openLog() throws IOException {
     List<String> hidden =
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -124,8 +126,7 @@ final class JmhBundle {
   }
 
   /**
-   * Records the forks' JVM in the bundle's environment file. It replaces the entry for this JVM,
-   * which takes no measurements.
+   * Records the JVM that runs the forks in the bundle's environment file. This replaces the entry for the current JVM, which takes no measurements.
    */
   void measureWith(ForkJvm jvm) throws IOException {
     ObjectNode environment =
@@ -138,7 +139,9 @@ final class JmhBundle {
     writer.add(Section.ENV, "environment.json", Json.text(environment));
   }
 
-  /** Stores JMH's results, and returns their file. */
+  /**
+   * Stores JMH's results in the bundle, and returns the path of the results file.
+   */
   Path store(Collection<RunResult> results, Losses losses) throws IOException {
     if (!losses.cells().isEmpty()) {
       writer.add(Section.RAW, Losses.FILE, RunFiles.write(losses));

@@ -59,7 +59,9 @@ public final class JmhCell {
     this(work, forks, warmUpMax, ImpliedTestbed.get());
   }
 
-  /** Creates a runner for the harness's own commands, whose forks use the same hosts and disk. */
+  /**
+   * Creates a runner whose forks use the hosts and the disk of the given testbed. The harness's commands use this constructor.
+   */
   public JmhCell(Path work, int forks, Duration warmUpMax, Testbed testbed) {
     this.testbed = testbed;
     this.warmUpMax = warmUpMax;

@@ -86,7 +86,7 @@ public final class JmhCommand {
   }
 
   /**
-   * Creates a command. On a terminal, the command writes JMH's own output to the bundle.
+   * Creates a command. On a terminal, JMH's log is written to the bundle instead of the screen.
    *
    * @param columns the terminal's width, or 0 if there is no terminal
    * @param launcher how the user started rvi or the jar, for suggested commands
@@ -109,7 +109,7 @@ public final class JmhCommand {
   }
 
   /**
-   * Like {@link #run}, and also checks parity and writes a result bundle.
+   * Like {@link #run}, but also checks that the backends have equivalent settings, and writes a result bundle.
    *
    * @param version the version of rvi, which is recorded in the bundle
    */
@@ -255,7 +255,9 @@ public final class JmhCommand {
     return first.toString().lines().findFirst().orElse("");
   }
 
-  /** Reports a mistake on the command line, as opposed to one in the configuration. */
+  /**
+   * Reports a mistake on the command line and returns the {@code USAGE} exit code. Mistakes in the configuration are not reported here.
+   */
   private int refuse(ConfigException e) {
     e.problems().forEach(problem -> err.println("error: " + problem));
     return ExitCode.USAGE;

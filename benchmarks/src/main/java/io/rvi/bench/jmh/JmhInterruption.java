@@ -5,9 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Decides which thread finishes a JMH command: the command's own thread, or a shutdown hook after
- * Ctrl-C. The signal also makes the running fork fail, so both threads may try. The second thread
- * waits for the first.
+ * Decides which thread finishes a JMH command: the command's own thread, or a shutdown hook after Ctrl-C. The signal also makes the running fork fail, so both threads may try to finish the command. The thread that comes second waits for the first.
  */
 final class JmhInterruption implements AutoCloseable {
   private static final int WAIT_MAX_S = 60;
@@ -39,7 +37,7 @@ final class JmhInterruption implements AutoCloseable {
    * successful claim, a shutdown waits for {@link #close}.
    */
   boolean claim() {
-    // Removing a hook that was never added shows whether shutdown has begun.
+    // Detect a shutdown by removing a dummy hook. The removal throws once shutdown has begun.
     if (remove(new Thread(() -> {})) && isClaimed.compareAndSet(false, true)) {
       return true;
     }

@@ -56,7 +56,7 @@ final class JmhOptions extends CommandLineOptions {
   static final String OUTPUT = "output";
 
   /**
-   * Maps each list parameter of a paired benchmark to the ordinary parameter whose values it lists.
+   * Maps each list parameter to the ordinary parameter that it corresponds to, such as {@code backends} to {@code backend}. Paired benchmarks use list parameters to measure several values in one fork.
    */
   static final Map<String, String> LISTS =
       Map.of(Combination.BACKENDS, "backend", Combination.REPLICA_COUNTS, "replicas");
@@ -73,13 +73,16 @@ final class JmhOptions extends CommandLineOptions {
   private boolean hasFile;
   private boolean failsOnFirstError;
 
-  /** Transient because only the bundle needs the deviations, and forks do not write the bundle. */
+  /**
+   * The configured settings that do not take effect as written. The field is transient because only the bundle needs it, and forks do not write the bundle.
+   */
   private transient List<Deviation> deviations = List.of();
 
   JmhOptions(List<String> arguments) throws CommandLineOptionException {
     super(withDefaults(arguments));
     runsDefaultBenchmark = selectsNothing(new CommandLineOptions(arguments.toArray(String[]::new)));
-    // JMH cannot list the parameter names that it parsed, so look up each argument as a name.
+    // JMH cannot list the parameter names that it parsed, so test each argument to see whether it
+    // names a parameter.
     for (String argument : arguments) {
       String name = argument.replaceFirst("^--?p=?", "").split("=", 2)[0];
       if (!explicit(name).isEmpty() && runKeys().noneMatch(name::equals)) {
@@ -174,7 +177,9 @@ final class JmhOptions extends CommandLineOptions {
     return parameters.warnings();
   }
 
-  /** Returns the names of the fork and iteration options that were given on the command line. */
+  /**
+   * Returns the names of the command-line options that were given to set the number of forks, or the number or length of iterations.
+   */
   private Set<String> typedCounts() {
     Map<String, Optional<?>> options =
         Map.of(
@@ -285,7 +290,9 @@ final class JmhOptions extends CommandLineOptions {
     places = places.withHosts(file);
   }
 
-  /** Makes the servers that forks start load their classes from a shared class archive. */
+  /**
+   * Makes forks start their servers with the given class data sharing archive.
+   */
   void shareClasses(Path archive) {
     places = places.withClasses(archive);
   }
@@ -300,7 +307,9 @@ final class JmhOptions extends CommandLineOptions {
     places = places.withLosses(file);
   }
 
-  /** Overrides {@code -foe false}. */
+  /**
+   * Makes JMH stop at the first error, even if the user gave {@code -foe false}.
+   */
   void failOnFirstError() {
     failsOnFirstError = true;
   }
@@ -322,12 +331,16 @@ final class JmhOptions extends CommandLineOptions {
     return verbosity().hasValue() || !givenProfilers().isEmpty() || !forks();
   }
 
-  /** Whether the benchmarks run in JVMs of their own; with {@code -f 0} they run in this one. */
+  /**
+   * Whether the benchmarks run in forked JVMs. With {@code -f 0} they run in the current JVM.
+   */
   boolean forks() {
     return getForkCount().orElse(1) > 0;
   }
 
-  /** Whether options for the forks' JVM were given although there are no forks. */
+  /**
+   * Whether the user gave JVM options for the forks, but also disabled forking.
+   */
   boolean ignoresJvmOptions() {
     return !forks()
         && Stream.of(
@@ -345,7 +358,9 @@ final class JmhOptions extends CommandLineOptions {
         .toList();
   }
 
-  /** The names given with {@code -p}. */
+  /**
+   * Returns the names of the benchmark parameters that were given with {@code -p}.
+   */
   Set<String> explicitNames() {
     return explicitNames;
   }
@@ -381,7 +396,9 @@ final class JmhOptions extends CommandLineOptions {
     return values == null ? super.getParameter(name) : Optional.of(values);
   }
 
-  /** Without forks, JMH would name this JVM in its results although it never starts it. */
+  /**
+   * Returns the JVM given with {@code -jvm}, or none if forking is disabled. Otherwise JMH's results would name a JVM that was never started.
+   */
   @Override
   public Optional<String> getJvm() {
     return forks() ? expand(super.getJvm()) : Optional.none();

@@ -49,7 +49,9 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.util.UnCloseablePrintStream;
 import org.openjdk.jmh.util.Utils;
 
-/** Runs JMH with checked options, prints what it found, and returns the exit code. */
+/**
+ * Runs JMH with validated options, prints the results, and returns the exit code.
+ */
 final class JmhSession {
 
   /** How long an interrupted fork may take to stop its nodes. */
@@ -137,7 +139,8 @@ final class JmhSession {
 
   private int execute() throws IOException, RunnerException, StartException, InterruptedException {
     Path losses = Files.createTempFile("rvi-jmh-losses", ".txt");
-    // Unlike a finally block, this also runs after the shutdown hooks.
+    // Use deleteOnExit instead of a finally block, so that the shutdown hook can still read the
+    // file.
     losses.toFile().deleteOnExit();
     options.noteLossesIn(losses);
     boolean hidesLog = bundle != null && terminal.isInteractive() && !options.needsOwnOutput();
@@ -155,7 +158,7 @@ final class JmhSession {
         Losses lost = ForkFiles.losses(losses);
         keep(forks.stop(), lost, "it failed: " + JmhCommand.cause(e));
         if (!(e.getCause() instanceof BenchmarkException)) {
-          // Another command may have taken the lock since it was checked.
+          // Another command may have taken JMH's lock since the first check, so check it again.
           if (e instanceof RunnerException) {
             JmhPaths.checkLock();
           }
@@ -184,8 +187,7 @@ final class JmhSession {
   }
 
   /**
-   * Runs JMH with its output sent to {@code log}. JMH copies the output of forks to this process's
-   * standard streams rather than to its own log.
+   * Runs JMH with all its output sent to {@code log}. This process's standard streams are redirected too, because JMH copies the output of forks to those streams instead of to its log.
    */
   private Collection<RunResult> measureInto(PrintStream log, FinishedForks forks)
       throws RunnerException, StartException, InterruptedException {
@@ -232,7 +234,7 @@ final class JmhSession {
       var unused = bundle.store(results, losses);
       verdict = bundle.close(report -> show(report.summary(terminal.columns())), err::println);
     }
-    // Without a bundle, there is no report that lists the other problems.
+    // Without a bundle there is no report to refer to, so print every problem.
     List<String> problems =
         bundle == null
             ? verdict.problems().stream().map(problem -> "! " + problem.text()).distinct().toList()
@@ -240,7 +242,7 @@ final class JmhSession {
     problems.forEach(verdict.failure().isPresent() ? err::println : this::say);
     if (bundle != null) {
       if (!terminal.isInteractive() || options.isSilent()) {
-        // Scripts take the bundle from the last line of standard output.
+        // Scripts read the bundle's path from the last line of standard output.
         out.println(bundle.directory());
       }
       if (!results.isEmpty()) {
@@ -255,7 +257,9 @@ final class JmhSession {
     return ExitCode.of(verdict);
   }
 
-  /** Handles an interruption of the command. Runs in a shutdown hook. */
+  /**
+   * Stops the running fork and saves the results so far. A shutdown hook calls this when the command is interrupted.
+   */
   private void interrupted(FinishedForks forks, Path losses) {
     List<RunResult> finished = forks.stop();
     endFork();
@@ -282,7 +286,9 @@ final class JmhSession {
     }
   }
 
-  /** Saves what a command measured before it failed or was interrupted, and says where it is. */
+  /**
+   * Saves the results that a command measured before it failed or was interrupted, and prints where they are stored.
+   */
   private void keep(List<RunResult> finished, Losses losses, String reason) throws IOException {
     List<String> places = new ArrayList<>();
     if (bundle != null && !(finished.isEmpty() && losses.cells().isEmpty())) {
@@ -308,7 +314,9 @@ final class JmhSession {
     losses.cells().forEach(cell -> err.println("error: acknowledged records were lost in " + cell));
   }
 
-  /** Writes what {@code -rf} or {@code -rff} asks for, as JMH does at the end of a command. */
+  /**
+   * Writes the result file that {@code -rf} or {@code -rff} requests, as JMH does at the end of a command.
+   */
   private Optional<String> writeResultFile(List<RunResult> results) {
     if (!options.getResult().hasValue() && !options.getResultFormat().hasValue()) {
       return Optional.empty();
@@ -323,7 +331,7 @@ final class JmhSession {
   }
 
   /**
-   * Creates one class archive for all forks, because creating it takes as long as a small trial.
+   * Creates one class data sharing archive for all forks. The forks share it because creating an archive takes as long as a small trial.
    */
   private void shareClasses(Lab lab) throws InterruptedException {
     try {

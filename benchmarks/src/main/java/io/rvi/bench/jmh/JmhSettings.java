@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the settings of a JMH command to the forms in which a bundle stores a run's settings.
+ * Converts the settings of a JMH command to the formats that a bundle uses for the settings of a run.
  */
 final class JmhSettings {
 
@@ -54,8 +54,7 @@ final class JmhSettings {
   private final Map<String, List<String>> values = new TreeMap<>();
 
   /**
-   * One configuration for each value of the {@code settings} parameter with which at least one
-   * cluster can start.
+   * The run configurations, one for each value of the {@code settings} parameter. A value is skipped if no cluster can start with it.
    */
   private final List<RunConfig> configs = new ArrayList<>();
 
@@ -90,7 +89,9 @@ final class JmhSettings {
     }
   }
 
-  /** Leaves out the replica counts whose min ISR was {@linkplain Combinations#fitted lowered}. */
+  /**
+   * Returns the cells that use min ISR as the user gave it. Replica counts for which min ISR was {@linkplain Combinations#fitted lowered} are left out.
+   */
   private static List<Cell> withGivenMinInSync(List<Cell> cells, String settings) {
     int largestLowered =
         cells.stream()
@@ -139,8 +140,8 @@ final class JmhSettings {
     if (cells.stream().allMatch(cell -> cell.topology() == Topology.EMBEDDED)) {
       keys.add("topology=embedded");
     }
-    // Allow every parity difference: JMH runs backends with unequal settings, and the bundle marks
-    // their results.
+    // Allow every difference between the backends' settings. A JMH command runs the backends even
+    // if their settings differ, and the bundle marks the results with a warning.
     keys.add(
         "allow="
             + join(
@@ -177,8 +178,7 @@ final class JmhSettings {
   }
 
   /**
-   * Merges the rows of one key. Each backend's values stay in order, so that a difference under any
-   * one value of {@code settings} is still a difference in the merged row.
+   * Merges the rows for one key by joining each backend's values. The values stay in order, so if the backends differ under any value of {@code settings}, they also differ in the merged row.
    */
   private static ParitySheet.Row merge(List<ParitySheet.Row> all) {
     List<ParitySheet.Row> rows = all.stream().distinct().toList();
@@ -264,7 +264,9 @@ final class JmhSettings {
         Stream.concat(options.deviations().stream(), unhonoured().stream()).toList());
   }
 
-  /** The backends' own keys that do not take effect as written. */
+  /**
+   * Returns the backend-specific settings that do not take effect as written.
+   */
   List<Deviation> unhonoured() {
     return configs.stream()
         .flatMap(
@@ -282,7 +284,9 @@ final class JmhSettings {
     return config.grid().backends().stream().anyMatch(backend -> key.startsWith(backend + "."));
   }
 
-  /** The command that repeats the run, without its directories and hosts. */
+  /**
+   * Returns the command that repeats the run. The command omits the run's directories and hosts.
+   */
   private String command() {
     List<String> words = new ArrayList<>(List.of("./rvi", "jmh"));
     options.getIncludes().forEach(pattern -> words.add(ShellWords.quoted(pattern)));
@@ -292,8 +296,8 @@ final class JmhSettings {
     names.addAll(Set.of("backend", "replicas"));
     for (String name : names) {
       Collection<String> texts = options.getParameter(name).orElse(List.of());
-      // JMH would split a value at its commas, so such a value can only be given in the
-      // configuration file.
+      // Skip a parameter if any of its values contains a comma. JMH would split such a value, so it
+      // can only be given in the configuration file.
       if (!texts.isEmpty() && texts.stream().noneMatch(text -> text.contains(","))) {
         words.add("-p " + ShellWords.quoted(name + "=" + String.join(",", texts)));
       }

@@ -17,8 +17,7 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
 /** Rejects the JMH options that would make a benchmark's figures misleading. */
 final class OptionChecks {
   /**
-   * The trial benchmarks that report only means, and so stay correct if one iteration runs a batch
-   * of trials.
+   * The benchmarks that run a whole trial per call and report only means. Their results stay correct if one iteration runs several trials.
    */
   private static final Set<String> AVERAGED =
       Set.of(
@@ -41,8 +40,7 @@ final class OptionChecks {
   }
 
   /**
-   * Checks the options, and returns a warning for each one that is overridden. Call this after the
-   * parameters have been normalized.
+   * Checks the options, and returns a warning for each option that rvi overrides. Call this after the parameters have been normalized.
    */
   static List<String> check(JmhOptions options, Selection selection, Problems problems) {
     OptionChecks checks = new OptionChecks(options, problems);
@@ -95,8 +93,7 @@ final class OptionChecks {
   }
 
   /**
-   * Checks the options of a benchmark that is a whole trial. JMH averages the trials within an
-   * iteration, so minimums, totals and counts are correct only with one trial per iteration.
+   * Checks the options of a benchmark that runs a whole trial per call. JMH averages the trials within an iteration, so minimums, totals and counts are correct only with one trial per iteration.
    */
   private void checkTrial(BenchmarkListEntry entry) {
     String trial = Selection.name(entry) + " is a whole trial and ";
@@ -113,8 +110,7 @@ final class OptionChecks {
   }
 
   /**
-   * Checks that JMH counts operations correctly. JMH counts {@code -bs} calls as {@code -opi}
-   * operations, but each call performs exactly one operation.
+   * Checks that JMH's operation count will be correct. JMH counts each batch of {@code -bs} calls as {@code -opi} operations. Each call performs exactly one operation, so the two options must be equal.
    */
   private void checkCounting(BenchmarkListEntry entry) {
     int operations = options.getOperationsPerInvocation().orElse(1);

@@ -14,17 +14,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 
-/** A shorter variant of a long JMH command, which gives a first look at the same results. */
+/**
+ * A shorter variant of a long JMH command. It gives a quick preview of the same results.
+ */
 record QuickerCommand(List<String> arguments, Duration expected) {
   private static final Duration LONG = Duration.ofMinutes(10);
 
   /**
-   * The separator before each argument in the text that a shortcut edits. No argument can contain
-   * this character.
+   * The character that marks the start of each argument when the arguments are joined into one string for editing. No argument can contain this character.
    */
   private static final String START = "\0";
 
-  /** The ways to shorten a command. Those with the least effect on what is measured come first. */
+  /**
+   * The ways to shorten a command, ordered from least to most effect on what is measured.
+   */
   private static final List<Shortcut> SHORTCUTS =
       List.of(
           Shortcut.ofOptions("f|wf", "-f", "1"),
@@ -71,7 +74,8 @@ record QuickerCommand(List<String> arguments, Duration expected) {
     List<String> forJmh = new ArrayList<>(changed);
     Path file = JmhOptions.removeFile(forJmh);
     if (file != null && Files.exists(file) && !Files.isRegularFile(file)) {
-      // The configuration file may be a pipe, which cannot be read a second time.
+      // The configuration file is not a regular file. It may be a pipe, which cannot be read a
+      // second time.
       return this;
     }
     try {

@@ -37,8 +37,7 @@ final class SettingsParameter {
   }
 
   /**
-   * Appends each command-line value to each configured value. If a min ISR on the command line
-   * overrides a configured sweep, the steps of the sweep become equivalent and only one is kept.
+   * Combines each configured value of {@code settings} with each command-line value. Combinations with the same effect are kept only once. For example, a min ISR on the command line makes all steps of a configured min ISR sweep equivalent.
    */
   static List<String> cross(List<String> configured, List<String> typed) {
     Map<List<Object>, String> byMeaning = new LinkedHashMap<>();
@@ -93,8 +92,8 @@ final class SettingsParameter {
     } else if (distinct.get(0).startsWith("flush=")) {
       warnings.add("-p settings: " + typed + ": not used; set it with -p flush");
     }
-    // A pass-through key is not among its backend's declared settings, so it must keep the backend
-    // prefix to be recognized.
+    // A key that is passed through to a backend is not one of that backend's declared settings.
+    // Such a key is recognized only if it keeps the backend prefix.
     boolean isListed = names.values().stream().noneMatch(own -> own.passesThrough(key));
     return distinct.size() == 1
             && byBackend.keySet().containsAll(selected)

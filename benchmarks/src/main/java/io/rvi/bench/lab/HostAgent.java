@@ -28,8 +28,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The process that ssh or kubectl starts on a host. It serves the harness on its standard streams,
- * and removes its processes, firewall table and files when its lease ends.
+ * The process that ssh or kubectl starts on a host. It answers the harness's requests over standard input and output. When its lease ends, it removes the processes, firewall table and files that it created.
  */
 final class HostAgent {
   private HostAgent() {}
@@ -69,8 +68,8 @@ final class HostAgent {
       Path work, String owner, InetAddress address, boolean sudo, PrintStream out)
       throws IOException, StartException, InterruptedException {
     requireNativeLibraries(work);
-    // Hosts may share a home directory, so each uses its own subdirectory. Otherwise one host would
-    // mistake the runs of another for stale ones.
+    // Hosts may share a home directory, so each host uses a separate subdirectory. Otherwise one
+    // host would treat another host's run directories as stale.
     Path base = work.resolve(owner);
     StaleResources.clear(base);
     try (RunDirectory run = RunDirectory.create(base);

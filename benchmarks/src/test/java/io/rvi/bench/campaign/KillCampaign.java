@@ -37,12 +37,13 @@ public final class KillCampaign {
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
   /**
-   * How long after its deadline an operation may end. This allows for a process that is scheduled
-   * late under load, but not for a hung operation.
+   * How long after its deadline an operation may end. This margin tolerates scheduling delays under load, but still detects a hung operation.
    */
   private static final Duration DEADLINE_SLACK = Duration.ofSeconds(2);
 
-  /** The time between kills, which includes restarting a process and its return to the ISR. */
+  /**
+   * The time between kills. It includes the time for the killed process to restart and rejoin the ISR.
+   */
   private static final Duration EVERY = Duration.ofSeconds(5);
 
   private static final Duration LOAD_AFTER = Duration.ofSeconds(60);

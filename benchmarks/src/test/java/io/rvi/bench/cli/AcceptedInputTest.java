@@ -111,7 +111,7 @@ final class AcceptedInputTest {
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void shouldReadEveryExampleAsWindowsSavesIt(String charset) throws IOException {
     Path copy = temp.resolve("copy.yaml");
-    // Examples may use any backend.
+    // Use Shell, which loads every backend, because the examples may use any of them.
     Shell shell = new Shell();
     try (Stream<Path> examples = Files.list(Path.of("src/main/resources/examples"))) {
       for (Path example : examples.toList()) {

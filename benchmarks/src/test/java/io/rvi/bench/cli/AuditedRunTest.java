@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests how the audit of a load affects a run's exit code, bundle and citations. */
 @Tag("slow")
 final class AuditedRunTest {
-  /** A run with several partitions measures no baseline, which makes these tests faster. */
+  /**
+   * The settings that all tests share. They use several partitions because such a run measures no baseline, which makes the tests faster.
+   */
   private static final String COMMON =
       "preset=smoke topology=embedded replicas=3 crashes=false duration=1s warmup=100ms"
           + " rates=4500 rateTime=1s rateSteps=0 partitions=2 ";

@@ -196,8 +196,7 @@ final class CompareCommandTest {
   }
 
   /**
-   * Writes the bundle of a sample-mode benchmark in the first format of {@code config/jmh.json},
-   * which kept the benchmark's own time unit.
+   * Writes the bundle of a sample-mode benchmark. The bundle uses the first format version of {@code config/jmh.json}, which kept times in the benchmark's unit.
    */
   private Path jmh(int forks, double time, String unit) throws IOException {
     String benchmark = "io.rvi.bench.jmh.AppendLatency.append";

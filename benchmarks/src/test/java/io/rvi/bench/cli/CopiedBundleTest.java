@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests a released bundle after git, a file manager or an archiver has handled it. */
+/**
+ * Tests that a released bundle still works after git, a file manager or an archiver has copied it.
+ */
 final class CopiedBundleTest {
   private static final String ID = "20261220T125532Z-5922653b";
 

@@ -161,7 +161,8 @@ final class DeploymentRunTest {
                 + " -P failureDetection=2s -P resumeMax=30s -P linkDelay=10ms");
     assertThat(bundle.read("report/report.html")).contains(Conditions.LINK_OVERHEAD);
 
-    // Assert only lower bounds that follow from the protocols, whatever the machine's speed.
+    // Assert only the lower bounds that the protocols imply, because those hold on a machine of any
+    // speed.
     JsonNode found = Json.parse(bundle.read("raw/" + cell + "/f00/deployment.json"));
     assertThat(found.at("/load/serviceP50Ns").asLong()).isGreaterThanOrEqualTo(20_000_000);
     assertThat(value(bundle, cell, "cross-zone.servers")).isGreaterThan(1);

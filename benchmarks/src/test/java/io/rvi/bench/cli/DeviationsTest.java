@@ -30,8 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that every user setting that a run does not honour produces a note and is recorded in the
- * bundle.
+ * Checks that if a run does not honour a user's setting, it prints a note and records that in the bundle.
  */
 final class DeviationsTest {
   @TempDir private Path temp;

@@ -60,7 +60,8 @@ final class DistanceRunTest {
         "backend=isr,raft | isr-n3-m2-none raft-n3-group | isr-n3-m2-none",
         "flush=none | isr-n3-m2-none kafka-n3-m2-none raft-n3-none | isr-n3-m2-none",
         "replicas=5 | isr-n5-m2-none kafka-n5-m2-none raft-n5-group | isr-n5-m2-none",
-        // At this rate, Raft's client window fills too.
+        // At this rate, Raft's client window also fills up, so Raft is measured with matched
+        // windows too.
         "ratePerSecond=1000 | isr-n3-m2-none kafka-n3-m2-none raft-n3-group | isr-n3-m2-none raft-n3-group"
       })
   void shouldPairTheDeployedDesignsWithinAHundredMinutes(
@@ -111,7 +112,8 @@ final class DistanceRunTest {
     rvi(0, "verify -o " + results);
     Bundle bundle = Bundle.open(new BundleShelf(results).directories().get(0));
 
-    // Assert only lower bounds that follow from the delays, whatever the machine's speed.
+    // Assert only the lower bounds that the injected delays imply, because those hold on a machine
+    // of any speed.
     assertThat(DistanceFigures.of(run(bundle)))
         .satisfiesExactly(
             near -> assertMedianAbove(0.3, near, bundle),
@@ -148,8 +150,7 @@ final class DistanceRunTest {
   }
 
   /**
-   * Asserts a lower bound on the median. If a machine stall saturates a load, its figure is
-   * withheld, but its recorded times are still available.
+   * Asserts a lower bound on the median latency. The median is taken from the load's recorded times, because the bundle withholds the figure if a machine stall saturates the load.
    */
   private static void assertMedianAbove(double ms, DistanceFigures row, Bundle bundle)
       throws Exception {

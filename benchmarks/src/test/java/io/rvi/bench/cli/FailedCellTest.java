@@ -37,7 +37,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** When one of several cells fails, its row remains and says so, and the run fails. */
+/**
+ * Checks that when one of several cells fails, the table keeps that cell's row and marks it as failed, and the run fails.
+ */
 final class FailedCellTest {
   @Test
   void shouldKeepTheRowOfACellThatFailedAndEndTheRunAsInvalid() {

@@ -59,7 +59,9 @@ final class GuideCommandsTest {
         .allSatisfy(sample -> assertThat(printed).containsIgnoringWhitespaces(sample));
   }
 
-  /** The README's sample table needs clusters, so {@code .ci/install readme} checks it. */
+  /**
+   * Only plans the README's example. Producing its sample table needs clusters, so {@code .ci/install readme} checks the table.
+   */
   @Test
   void shouldPlanTheReadmesQuestion() throws IOException {
     String readme = Files.readString(Page.ROOT.resolve("README.md"));
@@ -100,7 +102,9 @@ final class GuideCommandsTest {
     return DocumentedCommand.on(page).stream().filter(one -> QUICK.contains(one.name())).distinct();
   }
 
-  /** Requires exit code 0, and keeps the files that the command writes out of the repository. */
+  /**
+   * Runs a command and requires exit code 0. Any files that the command writes are redirected to a directory outside the repository.
+   */
   private String run(DocumentedCommand command) {
     List<String> arguments = new ArrayList<>(command.options());
     int to = arguments.indexOf("--to");

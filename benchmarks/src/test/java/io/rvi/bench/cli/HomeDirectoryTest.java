@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A path may start with {@code ~/} where no shell expands it. */
+/**
+ * Checks that a leading {@code ~/} in a path is expanded even where a shell would not expand it.
+ */
 final class HomeDirectoryTest {
   @TempDir private Path home;
 

@@ -36,7 +36,8 @@ final class KafkaOptionsTest {
 
   @Test
   void shouldApplyThemBeforeTheJdkReadsItsSettings(@TempDir Path directory) throws Exception {
-    // A file in place of the output directory ends the command before it connects.
+    // Put a file where the output directory should be, so that the command fails before it
+    // connects.
     Files.writeString(directory.resolve("results"), "");
     Files.writeString(directory.resolve("a.properties"), "bootstrap.servers=127.0.0.1:1");
     Files.writeString(directory.resolve("targets.yaml"), "targets: {a: {client: a.properties}}");

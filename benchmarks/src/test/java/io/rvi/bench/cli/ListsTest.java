@@ -45,7 +45,9 @@ final class ListsTest {
     assertThat(cells(experiment, "4KiB, 100")).containsExactlyInAnyOrderElementsOf(apart);
   }
 
-  /** The cells of all trials, each as often as it is measured. */
+  /**
+   * Returns the cells of all planned trials. A cell appears once for each trial that measures it.
+   */
   private static List<Cell> cells(String experiment, String sizes) {
     List<String> keys =
         List.of(

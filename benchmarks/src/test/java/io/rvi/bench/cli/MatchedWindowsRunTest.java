@@ -39,7 +39,8 @@ final class MatchedWindowsRunTest {
             "RVI_EXPERIMENT", "slow",
             "RVI_SLOW_DELAYS", "50ms",
             "RVI_SLOW_TIME", "3s",
-            // Long enough that a busy machine causes no eviction.
+            // This timeout is long enough that a busy machine does not cause a follower to be
+            // evicted from the ISR.
             "RVI_FAILURE_DETECTION", "2s",
             "RVI_WARMUP", "500ms",
             "RVI_OUTPUT", temp.resolve("results").toString(),

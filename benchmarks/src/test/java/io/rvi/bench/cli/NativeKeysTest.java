@@ -12,7 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys that pass through to Kafka are checked against its own definitions before a run. */
+/**
+ * Checks that keys which are passed through to Kafka are validated against Kafka's configuration definitions before a run.
+ */
 final class NativeKeysTest {
   private final Shell shell = new Shell();
 

@@ -35,8 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks that backends which differ in a parity item are either rejected, or flagged in every
- * output that compares them.
+ * Checks runs in which the backends differ in a setting that must be equal for a fair comparison. Such a run must either be rejected, or be flagged in every output that compares the backends.
  */
 @Tag("slow")
 final class ParityGateTest {
@@ -107,8 +106,7 @@ final class ParityGateTest {
   }
 
   /**
-   * These presets use a product's own defaults, which differ from the other backend's settings.
-   * Each preset must allow exactly those differences.
+   * These presets use Kafka's or Ratis's default settings, which differ from the other backend's settings. Each preset must allow exactly those differences.
    */
   @ParameterizedTest
   @CsvSource(
@@ -147,7 +145,8 @@ final class ParityGateTest {
     assertThat(sheet.rows())
         .contains(new ParitySheet.Row("replicationWindow", Map.of("isr", isr, "raft", raft), true));
     assertThat(sheet.differences()).isEmpty();
-    // Derived values are read back from the settings that the nodes receive.
+    // The config command must show the derived values, which it reads from the settings that the
+    // nodes receive.
     assertThat(rvi(Map.of(), "config", "-P", property)).isEqualTo(ExitCode.FINE);
     assertThat(out.toString(UTF_8))
         .contains(

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** In these cases, KEY stands for a digest and FIG for a figure's id. */
+/**
+ * Tests the extraction of ids from pasted text. In the test cases, KEY stands for a bundle's digest and FIG for a figure's id.
+ */
 final class PastedIdTest {
   @ParameterizedTest
   @CsvSource(

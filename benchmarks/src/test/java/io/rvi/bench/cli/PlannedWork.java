@@ -23,22 +23,20 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists the parts of each preset's plan that determine its result ids, one per line, as in {@code
- * standard outage isr-n3-none-1024 leader-kill}. Numbers of trials and their order are left out.
- *
- * <p>{@code .ci/compat} also compiles this file alone against every release. It therefore reads
- * only the JSON of {@code rvi plan} and {@code rvi config}, which a release cannot change either.
+ * Lists the parts of each preset's plan that determine its result ids, one per line, as in {@code standard outage isr-n3-none-1024 leader-kill}. Numbers of trials and their order are left out.
+ * <p>{@code .ci/compat} also compiles this file alone against every release. This class therefore reads only the JSON output of {@code rvi plan} and {@code rvi config}, which stays compatible across releases.
  */
 final class PlannedWork {
-  /** Stands for a run without a preset. */
+  /**
+   * The preset name that is listed for a run without a preset.
+   */
   private static final String DEFAULT = "default";
 
   /** The minimum number of appends for a p99. */
   private static final int P99_APPENDS = 2_990;
 
   /**
-   * From this rules version on, loads are paired, and a verdict needs five repetitions instead of
-   * ten.
+   * The first version of the analysis rules in which loads are paired and a verdict needs five repetitions instead of ten.
    */
   private static final int PAIRED_RULES = 7;
 
@@ -55,7 +53,8 @@ final class PlannedWork {
     }
     config = json("config", options);
     if (values("experiment").contains("durability")) {
-      // A preset leaves out power losses on a machine without loop devices, unless they are named.
+      // Name the events explicitly. Otherwise the preset would leave out power losses on a machine
+      // without loop devices.
       options.add("-PdurabilityEvents=" + String.join(",", values("durabilityEvents")));
     }
     plan = json("plan", options);
@@ -66,7 +65,9 @@ final class PlannedWork {
     Files.write(Path.of(arguments[0]), all());
   }
 
-  /** The sorted lines of a plain run and of every preset. */
+  /**
+   * Returns the sorted lines for the default run and for every preset.
+   */
   static Set<String> all() {
     Set<String> all = new TreeSet<>();
     Stream.concat(Stream.of(DEFAULT), Stream.of(Preset.values()).map(Preset::label))
@@ -119,8 +120,8 @@ final class PlannedWork {
     }
     if (repetitions >= (plan.path("rules").asInt(1) >= PAIRED_RULES ? 5 : 10)) {
       add("verdict", cell, "p50");
-      // From rules version 10 on, releases also write these ids for a pooled p99, although without
-      // a value.
+      // From rules version 10 on, a release also writes the id of the p99 verdict when the p99 is
+      // pooled over repetitions, although that id has no value.
       if (appends >= P99_APPENDS || plan.path("rules").asInt(1) >= 10) {
         add("verdict", cell, "p99");
       }
@@ -128,8 +129,7 @@ final class PlannedWork {
   }
 
   /**
-   * Adds the lines for one step. Only the steps say which of a plan's events and levels apply to a
-   * cell.
+   * Adds the lines for one step. The steps are the only part of a plan that says which events and which slow-follower settings apply to a cell.
    */
   private void step(JsonNode step) {
     if (step.has("spec")) {

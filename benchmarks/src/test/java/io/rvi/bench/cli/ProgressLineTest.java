@@ -88,7 +88,7 @@ final class ProgressLineTest {
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void shouldNeverGoBackOrReachTheEndHoweverWrongThePlanIs(long seed) {
     Random random = new Random(seed);
-    // JMH's steps come last and have no estimate.
+    // The last step has no time estimate, like the JMH steps at the end of a real run.
     expect(IntStream.concat(random.ints(8, 0, 60), IntStream.of(0)).toArray());
     List<Integer> shown = new ArrayList<>();
     int now = 0;

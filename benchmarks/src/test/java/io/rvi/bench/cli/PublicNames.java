@@ -54,8 +54,7 @@ final class PublicNames {
   }
 
   /**
-   * Takes {@code commands} or {@code bundles}, and the directory to write to. Each bundle gets a
-   * file of its own, so that a newer bundle cannot supply a name that an older release has lost.
+   * Writes the lists of names. The first argument is {@code commands} or {@code bundles}, and the second is the output directory. Each bundle's names go to a separate file, so that a name in a newer bundle cannot hide the loss of that name from an older bundle.
    */
   public static void main(String[] arguments) throws Exception {
     PublicNames list = new PublicNames();
@@ -130,7 +129,8 @@ final class PublicNames {
         "replicas: 3\nlinkRtt: {p50: 1ms, p99: 3ms}\nfsync: {p50: 1ms, p99: 3ms}\n");
     json("predict predict.yaml");
     fields("doctor ", Json.parse(run("doctor --json", 0, 6)));
-    // simulate parses its own flags, so picocli does not list them.
+    // picocli does not list the flags of simulate, which parses them itself. Check them by using
+    // them.
     json("simulate --seed 1 --walks 1 --replicas 3 --faults all --truncation leader-epoch");
     json("simulate --schedule all");
     run("simulate --schedule S1 --legacy --trace", 4);
@@ -156,7 +156,8 @@ final class PublicNames {
 
   private void renew(Path bundle) throws IOException {
     Set<String> ids = ids(bundle);
-    // Renewal makes this build write the fields and ids of every experiment without running it.
+    // Renew the bundle, so that this build writes each experiment's fields and ids without running
+    // the experiment.
     run("report --renew " + bundle, 0);
     ids.retainAll(ids(bundle));
     ids.forEach(id -> names.add("id " + id));

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plans that pair the modified Ratis with the unmodified one. */
+/**
+ * Tests plans that compare the modified Ratis with the unmodified one.
+ */
 final class RatisPlanTest {
   private final Shell shell = new Shell();
 

@@ -46,7 +46,9 @@ final class ResumeTest {
   private static final long SEED = 42;
   private static final Duration WAIT = Duration.ofMinutes(2);
 
-  /** A journal has two lines before its first trial. */
+  /**
+   * The number of lines in a journal before its first trial.
+   */
   private static final int HEADER = 2;
 
   private static final String CONFIG =
@@ -80,7 +82,8 @@ final class ResumeTest {
     Map<String, String> early = hashes(bundle, "raw/memory-n1-none-1024/f00/crash");
     assertRefusesAnotherRun(bundle);
     for (int kill = 0; kill < 2; kill++) {
-      // The first new line is the interruption, and the second a finished trial.
+      // A resumed run first adds a journal line for the interruption, and then one line per
+      // finished trial. Wait for one new line in the first round, and for two in the second.
       int lines = journal().size() + 1 + kill;
       Process next = start(resume(bundle));
       awaitLines(next, lines);
@@ -113,7 +116,9 @@ final class ResumeTest {
         .startsWith(MeaningFiles.PROBLEMS);
   }
 
-  /** A run that loses a host closes its bundle in the same way as this test does. */
+  /**
+   * Resumes a bundle that is already closed. The test closes the bundle in the same way as a run that has lost a host.
+   */
   @Test
   void shouldContinueAClosedBundleInACopyAfterCtrlC() throws Exception {
     Process first = start(newRun());
@@ -179,8 +184,7 @@ final class ResumeTest {
   }
 
   /**
-   * Checks that a version 1 journal opens. That version does not store where paths resolve to, so
-   * its paths are compared as text.
+   * Checks that a version 1 journal can be opened. Version 1 does not store resolved paths, so paths are compared as text.
    */
   private void assertOpensAsVersion1(Path bundle) throws IOException {
     String journal = Files.readString(journalFile());

@@ -18,7 +18,9 @@ import tools.jackson.databind.JsonNode;
 
 /** Checks the answers to common design questions, using the published bundles. */
 final class ReviewAnswersTest {
-  /** Each answer is the protocol, replicas, min ISR, fsync, coordinators and machines. */
+  /**
+   * Each expected answer lists the protocol, the replica count, min ISR, whether fsync is used, the number of coordinators and the number of machines.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The last lines of a run. */
+/**
+ * Tests the last lines that a run prints.
+ */
 final class RunEndingTest {
   @TempDir Path temp;
 

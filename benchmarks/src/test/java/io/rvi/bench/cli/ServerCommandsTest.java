@@ -75,8 +75,8 @@ final class ServerCommandsTest {
   void shouldExitWhenTheHeapRunsOut(String command) throws Exception {
     Process server = start(command, command.equals("node") ? node() : zooKeeper());
 
-    // Exhaust the heap by sending a request line of the heap's size. This works however the server
-    // limits its log.
+    // Exhaust the heap by sending a request line as large as the heap. This works regardless of how
+    // the server limits its log.
     assertThatIOException()
         .isThrownBy(() -> server.getOutputStream().write(new byte[HEAP_MIB << 20]));
 
@@ -122,7 +122,9 @@ final class ServerCommandsTest {
     return server;
   }
 
-  /** Lays out a distribution whose jar points at this class path, and returns its launcher. */
+  /**
+   * Creates an rvi installation whose jar refers to this test's class path, and returns the path of its launcher.
+   */
   private Path install() throws IOException {
     Manifest manifest = new Manifest();
     Attributes attributes = manifest.getMainAttributes();

@@ -27,9 +27,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the table states every configuration key that can change a figure. */
+/**
+ * Checks that the table that {@code cite} prints states every configuration key that can change a figure.
+ */
 final class StatedSettingsTest {
-  /** A published run with latencies and stalls, whose settings these tests replace. */
+  /**
+   * The id of a published bundle that contains latencies and stalls. These tests replace its settings.
+   */
   private static final String DESIGNS = "20261230T062655Z-fd431d2f";
 
   private static final List<String> EVERYTHING =
@@ -39,7 +43,9 @@ final class StatedSettingsTest {
           "backend=isr,raft,ratis",
           "experiment=latency,tolerance,outage,slow,rate,durability,detection,deployment,distance");
 
-  /** Keys that only add or remove rows, columns or trials, each with a value that does so. */
+  /**
+   * The keys that only add or remove rows, columns or trials. Each key is listed with an example value that has this effect.
+   */
   private static final List<String> SELECTING =
       List.of(
           "backend=isr,raft",
@@ -81,8 +87,7 @@ final class StatedSettingsTest {
           "jmh=true");
 
   /**
-   * Keys whose values the tables take from the trials and cells instead of the configuration.
-   * {@link #shouldStateTheLoadAsMeasured} covers them.
+   * The keys that the tables report from the measured trials and cells, not from the configuration. {@link #shouldStateTheLoadAsMeasured} tests these keys.
    */
   private static final Set<String> AS_MEASURED =
       Set.of("recordBytes", "ratePerSecond", "outageRatePerSecond", "isr.min.insync.replicas");
@@ -106,8 +111,8 @@ final class StatedSettingsTest {
       }
     }
 
-    // Path keys only locate the machine and its disk. The stated conditions describe the machine
-    // and the disk themselves instead.
+    // Keys that hold paths are exempt, because they only select a machine and a disk. The table
+    // describes that machine and that disk instead of their paths.
     assertThat(silent)
         .filteredOn(key -> !RunKeys.isPath(key) && !key.equals("topology"))
         .filteredOn(key -> !AS_MEASURED.contains(key) && !INDIRECT.contains(key))
@@ -175,7 +180,9 @@ final class StatedSettingsTest {
     return new RunConfigReader(Lab.backends()).read(new ConfigSources(null, Map.of(), keys));
   }
 
-  /** What {@code cite} would print if the run had stored these settings. */
+  /**
+   * Returns the table that {@code cite} would print if the run had stored the given settings.
+   */
   private static String table(ReportData run, RunConfig config, List<Assignment> settings) {
     Conditions conditions =
         Conditions.of(run.conditions().standing(), ConfigJson.writePublic(settings), "{}");

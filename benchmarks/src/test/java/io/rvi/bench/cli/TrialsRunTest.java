@@ -51,7 +51,8 @@ final class TrialsRunTest {
         .contains("memory-n3-none-1024,leader-kill,100,1");
     assertThat(bundle.read("derived/outage-overheads.csv"))
         .containsPattern("memory-n3-none-1024,leader-kill,.*,leader timeout,100");
-    // The in-memory backend sends nothing over links, so no level can take effect.
+    // The in-memory backend sends nothing over links, so neither a link delay nor a link cut has
+    // any effect.
     assertThat(bundle.read("derived/slow.csv"))
         .contains("memory-n3-none-1024,delay-1ms,DELAY,1,1,0,1,2,")
         .contains("memory-n3-none-1024,link-cut,LINK_CUT,1000,1,0,1,0,");

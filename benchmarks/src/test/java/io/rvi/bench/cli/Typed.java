@@ -18,8 +18,7 @@ import tools.jackson.databind.JsonNode;
 /** The outcome of one command, run in this process. */
 record Typed(int code, String out, String err) {
   /**
-   * The built-in backends. The test backends are left out, because they repeat the keys of the
-   * built-in ones.
+   * The built-in backends. The test backends are left out, because their configuration keys duplicate those of the built-in backends.
    */
   private static final List<LogBackend> BACKENDS =
       Stream.of("isr", "memory", "raft").map(Lab::backend).toList();
@@ -51,7 +50,9 @@ record Typed(int code, String out, String err) {
     return new Typed(code, out.toString(UTF_8), err.toString(UTF_8));
   }
 
-  /** The output of a command that must have succeeded. */
+  /**
+   * Asserts that the command succeeded, and returns its standard output parsed as JSON.
+   */
   JsonNode json() {
     assertThat(code).as(err).isZero();
     return Json.parse(out);

@@ -20,12 +20,16 @@ public record DocumentedCommand(
               + WORD
               + ")+)");
 
-  /** The commands of all pages. */
+  /**
+   * Returns the commands shown on all documentation pages.
+   */
   public static List<DocumentedCommand> all() throws IOException {
     return Page.all().stream().flatMap(page -> on(page).stream()).toList();
   }
 
-  /** The commands of one page. */
+  /**
+   * Returns the commands shown on the given page.
+   */
   public static List<DocumentedCommand> on(Page page) {
     return page.code()
         .map(COMMAND::matcher)
@@ -61,8 +65,7 @@ public record DocumentedCommand(
   }
 
   /**
-   * The arguments after the subcommand. A configuration file of the repository gets its absolute
-   * path; one that the reader is to write, such as {@code -c my.yaml}, is left out.
+   * Returns the arguments after the subcommand. If a configuration file is in the repository, its path is made absolute. If the reader is meant to write the file, as in {@code -c my.yaml}, the option is left out.
    */
   public List<String> options() {
     List<String> options = new ArrayList<>(arguments.subList(1, arguments.size()));

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Relative links lead to existing files and headings. External links are not fetched. */
+/**
+ * Checks that relative links lead to existing files and headings. External links are not fetched.
+ */
 final class LinksTest {
   private static final Pattern MANUAL_PATH = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
 

@@ -32,7 +32,9 @@ public record Page(Path file, String text) {
   private static final List<String> MODULES =
       List.of("common-api", "isr-impl", "raft-impl", "reference-impl", "benchmarks");
 
-  /** The project's own pages, without the reviews and notes that a user keeps in the checkout. */
+  /**
+   * Returns the project's Markdown pages, without any reviews and notes that a user keeps in the checkout.
+   */
   public static List<Page> all() throws IOException {
     return ofCheckout(ROOT);
   }
@@ -109,7 +111,9 @@ public record Page(Path file, String text) {
     return anchors;
   }
 
-  /** Code spans and the lines of code blocks, with shell continuation lines joined. */
+  /**
+   * Returns the page's code spans and the lines of its code blocks. Shell continuation lines are joined.
+   */
   Stream<String> code() {
     return Stream.concat(
         nodes(Code.class).map(Code::getLiteral),

@@ -20,7 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Fails when a generated table is stale, or rewrites it when {@code UPDATE_DOCS} is set. */
+/**
+ * Fails if a generated table in the manual is stale. If {@code UPDATE_DOCS} is set, it rewrites the table instead.
+ */
 final class ReferencePagesTest {
   private static final String UPDATE =
       "UPDATE_DOCS=1 mvn -B test -pl benchmarks -am -Dtest=ReferencePagesTest"
@@ -32,8 +34,7 @@ final class ReferencePagesTest {
   private static final String NEVER_JUDGED = "C(17|2[2-7]|29|3[0-2])";
 
   /**
-   * One paragraph for each section of configuration.md: its heading, and then its keys. The main
-   * keys are those that {@code rvi config} lists first.
+   * The sections of configuration.md. Each paragraph gives a section's heading and then its keys. The main keys are those that {@code rvi config} lists first.
    */
   private static final String KEY_GROUPS =
       """
@@ -94,7 +95,7 @@ final class ReferencePagesTest {
     List<String> grouped = groups.stream().flatMap(group -> group.keys().stream()).toList();
     ConfigSources defaults = new ConfigSources(null, Map.of(), List.of());
     List<Assignment> all = new RunConfigReader(Lab.backends()).read(defaults).assignments();
-    // A backend's own page lists its keys, so they need no group here.
+    // Backend keys need no group here, because each backend's page lists them.
     List<Assignment> settings =
         all.stream()
             .filter(one -> grouped.contains(one.key()) || !one.key().matches("(isr|raft)\\..*"))

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole runs of preset {@code brief} on in-memory backends. */
+/**
+ * Tests whole runs of the preset {@code brief} on in-memory backends.
+ */
 @Tag("slow")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 final class BriefRunTest {

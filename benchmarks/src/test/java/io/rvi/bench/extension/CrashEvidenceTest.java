@@ -88,7 +88,8 @@ final class CrashEvidenceTest {
 
     assertThat(run.faults().writesResume()).isEqualTo(new DecisionTable.Tolerance(1, 1, 1, ""));
     assertThat(run.crash().earlier()).isNull();
-    // The backend's own timer is the lower bound, so this does not depend on the machine's speed.
+    // The backend's recovery timer sets this lower bound, so the check does not depend on the
+    // machine's speed.
     long recoveryNs = RecoveringBackends.RECOVERY.minusMillis(100).toNanos();
     assertThat(run.crash().kills().get(0).outageNs()).isGreaterThan(recoveryNs);
     assertThat(Objects.requireNonNull(run.crash().follower()).outageNs()).isGreaterThan(recoveryNs);

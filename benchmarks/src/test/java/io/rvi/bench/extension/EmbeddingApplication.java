@@ -31,8 +31,7 @@ import java.util.TreeSet;
 import java.util.logging.Logger;
 
 /**
- * The application of {@link EmbeddingTest}. A failed check or an uncaught exception ends it with
- * exit code 1.
+ * The application that {@link EmbeddingTest} runs. It exits with code 1 after a failed check or an uncaught exception.
  */
 final class EmbeddingApplication {
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
@@ -50,7 +49,9 @@ final class EmbeddingApplication {
 
   private EmbeddingApplication() {}
 
-  /** Takes a backend's name, a directory, ZooKeeper's address and an address for each node. */
+  /**
+   * Runs the application. The arguments are a backend name, a directory, the ZooKeeper address and one address for each node.
+   */
   public static void main(String[] args) throws Exception {
     Thread.UncaughtExceptionHandler own = (thread, failure) -> fail(failure);
     Thread.setDefaultUncaughtExceptionHandler(own);
@@ -103,7 +104,7 @@ final class EmbeddingApplication {
     try (LogClient client = backend.connect(new ClientSpec("c", "app", peers, settings));
         LogConsumer consumer = client.consumer("orders")) {
       client.createTopic("orders", 1, peers.size()).join();
-      // To lead, a node must be reachable by the client and by the other nodes.
+      // Let each node lead once, which proves that the client and the other nodes can reach it.
       for (NodeId node : peers.keySet()) {
         client.transferLeadership("orders", 0, node).join();
         client.open("orders", 0).append(new byte[1]).join();
@@ -113,9 +114,12 @@ final class EmbeddingApplication {
     nodes.forEach(LogNode::close);
   }
 
-  /** The system properties, MBeans, shutdown hooks and root logging configuration. */
+  /**
+   * Returns the JVM's global state: system properties, MBeans, shutdown hooks and the root logging configuration.
+   */
   private static Set<String> jvmState() throws ReflectiveOperationException {
-    // These calls come first, because the JDK adds a property and a hook on their first use.
+    // Read the time zone and the logger first, because the JDK adds a property and a shutdown hook
+    // when they are first used.
     Set<String> state = new TreeSet<>(Set.of("zone " + ZoneId.systemDefault()));
     Logger root = Logger.getLogger("");
     state.add("logging " + root.getLevel() + " " + List.of(root.getHandlers()));

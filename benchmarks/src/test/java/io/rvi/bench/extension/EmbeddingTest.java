@@ -50,7 +50,7 @@ final class EmbeddingTest {
               .redirectOutput(output.toFile())
               .start();
 
-      // then its checks pass, and no thread keeps it from ending
+      // then the application's checks pass, and no thread prevents its JVM from exiting
       try {
         boolean ended = application.waitFor(100, TimeUnit.SECONDS);
         String printed = Files.readString(output);

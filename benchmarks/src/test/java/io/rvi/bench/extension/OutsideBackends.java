@@ -20,11 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The ISR backend under other names. Only the jars that tests build register these. */
+/**
+ * Copies of the ISR backend under other names. They are registered only in the jars that tests build.
+ */
 public final class OutsideBackends {
   private OutsideBackends() {}
 
-  /** Declares its protocol, and one experiment that it cannot run. */
+  /**
+   * A backend that declares its protocol, and declares one experiment as unsupported.
+   */
   public static final class Declared extends Copy {
     @Override
     public String name() {
@@ -42,7 +46,9 @@ public final class OutsideBackends {
     }
   }
 
-  /** Implements only what the first release required. */
+  /**
+   * A backend that implements only the methods that the first release required.
+   */
   public static final class Undeclared extends Copy {
     @Override
     public String name() {
@@ -50,7 +56,9 @@ public final class OutsideBackends {
     }
   }
 
-  /** Takes the name of a built-in backend. */
+  /**
+   * A backend that has the same name as a built-in backend.
+   */
   public static final class Duplicate extends Copy {
     @Override
     public String name() {

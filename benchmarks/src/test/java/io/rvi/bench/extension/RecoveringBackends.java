@@ -110,7 +110,9 @@ public final class RecoveringBackends {
       return proxy(LogClient.class, super.connect(spec));
     }
 
-    /** Delays what {@code append} returns, on every log that a client opens. */
+    /**
+     * Wraps a client or a log so that every {@code append} completes late. The logs that a wrapped client opens are wrapped too.
+     */
     private static <T> T proxy(Class<T> type, T real) {
       InvocationHandler handler =
           (proxy, method, arguments) -> {

@@ -19,9 +19,13 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** The command line in a JVM of its own, whose class path lacks the test classes. */
+/**
+ * Runs the rvi command line in a separate JVM, whose class path does not include the test classes.
+ */
 record Rvi(Path directory, List<Path> extraClassPath) {
-  /** Runs space-separated arguments, checks the exit code and returns both output streams. */
+  /**
+   * Runs rvi with space-separated arguments, checks its exit code, and returns its standard output and standard error.
+   */
   String run(int exitCode, String arguments) throws Exception {
     String classPath =
         Stream.concat(

@@ -45,14 +45,12 @@ class CatchUpTest {
   private static final int IN_FLIGHT = 512;
 
   /**
-   * The number of appends that the steady load starts at once. Waking the sender for each append
-   * would take a whole CPU from the cluster.
+   * The number of appends that the steady load starts at once. Appends are grouped because waking the sender for each one would take a whole CPU from the cluster.
    */
   private static final int GROUP = 64;
 
   /**
-   * The limit on groups in flight. Beyond it, a producer skips appends, because queueing them would
-   * take CPU time from the cluster just when it is short of it.
+   * The maximum number of append groups in flight. Beyond this limit, a producer skips appends, because queueing them would take CPU time from a cluster that is already short of it.
    */
   private static final int GROUPS_MAX = 128;
 
@@ -72,15 +70,18 @@ class CatchUpTest {
 
   /** Why the follower is behind. */
   private enum Away {
-    /** Its process was paused. */
+    /**
+     * The follower's process was paused.
+     */
     PAUSED,
-    /** Its process was killed and restarted, so its JVM is cold. */
+    /**
+     * The follower's process was killed and restarted, so its JVM is cold.
+     */
     KILLED
   }
 
   /**
-   * Arguments: a backend, the MiB that the follower misses, a directory, {@code PAUSED} or {@code
-   * KILLED}; then settings, {@code key=value}.
+   * Runs one measurement. The arguments are a backend, the MiB that the follower misses, a directory, {@code PAUSED} or {@code KILLED}, and any settings as {@code key=value}.
    */
   public static void main(String[] args) throws Exception {
     Map<String, String> settings = new HashMap<>();
@@ -97,11 +98,9 @@ class CatchUpTest {
    *
    * @param saturatedPerSecond the saturation rate of 1 KiB appends with all replicas up
    * @param missedMiB the payload that the follower lacked when it returned
-   * @param caughtUpMiBps the rate at which it fetched payload, from its first new record until it
-   *     had caught up
+   * @param caughtUpMiBps the rate at which the follower fetched payload, from its first new record until it had caught up
    * @param copiedMiBps the rate of a file copy under the same load
-   * @param aloneRate the share of scheduled appends that committed before the follower returned;
-   *     they are scheduled at half of the saturation rate
+   * @param aloneRate the share of scheduled appends that committed before the follower returned; they are scheduled at half of the saturation rate
    * @param keptRate the share of scheduled appends that committed while the follower caught up
    */
   private record Result(
@@ -187,7 +186,7 @@ class CatchUpTest {
       long begunNs = load.loop().elapsedNs();
       long committedBefore = committed.sum();
       long missed = partition(cluster).logEnd() - first;
-      // Caught up means lagging by less than a tenth of a second of appends.
+      // The follower counts as caught up once it lags by less than a tenth of a second of appends.
       Waits.until(
           "the follower is level",
           () -> partition(cluster).logEnd() - logEnd(cluster, away) < rate / 10);
@@ -226,7 +225,9 @@ class CatchUpTest {
     return (records * RECORD_BYTES) >> 20;
   }
 
-  /** The partition as its leader reports it, retrying if the leader does not respond in time. */
+  /**
+   * Returns the partition's state as its leader reports it. Retries if the leader does not respond in time.
+   */
   private static TopicDescription.Partition partition(Cluster cluster) throws Exception {
     TopicDescription.Partition[] last = {described(cluster)};
     Waits.until(
@@ -244,7 +245,9 @@ class CatchUpTest {
     return cluster.describe(TOPIC).orElseThrow().partitions().get(0);
   }
 
-  /** Waits until a replica's log end offset is above the given offset, and returns it. */
+  /**
+   * Waits until a replica's log end offset is above the given offset, and returns the log end offset.
+   */
   private static long awaitEnd(Cluster cluster, NodeId node, long above) throws Exception {
     long[] end = {0};
     Waits.until(

@@ -29,7 +29,9 @@ class IdleClusterTest {
   private static final String TOPIC = "idle";
   private static final int CLIENTS = 1_000;
 
-  /** The time that the JVMs need after their start to compile an idle node's code. */
+  /**
+   * The time that a newly started JVM needs to compile the code that an idle node runs.
+   */
   private static final Duration SETTLING = Duration.ofSeconds(70);
 
   private static final Duration MEASURED = Duration.ofSeconds(20);

@@ -179,7 +179,9 @@ final class PartitionsBench {
     }
   }
 
-  /** An append, with one retry so that a recovery longer than the deadline is still timed. */
+  /**
+   * Appends one record. It retries once, so that a recovery that outlasts the request deadline is still timed.
+   */
   private static CompletableFuture<?> served(ReplicatedLog log) {
     return log.append(RECORDS.stamped(0))
         .exceptionallyCompose(failure -> log.append(RECORDS.stamped(0)));

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Node processes with the default heap, a size limit on their logs, and one partition. */
+/**
+ * A cluster of node processes with one partition and a size limit on its log. The nodes use the default heap size.
+ */
 record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
   private static final String TOPIC = "retained";
   private static final int IN_FLIGHT = 512;
@@ -45,7 +47,8 @@ record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
       settings.put(parts[0], parts[1]);
     }
     List<String> flags = new ArrayList<>(JvmSpec.DEFAULT.flags());
-    // Otherwise most full collections leave up to 5 % of the old generation as filler objects.
+    // Without this flag, most full collections leave up to 5 % of the old generation as filler
+    // objects.
     flags.add("-XX:MarkSweepAlwaysCompactCount=1");
     Cluster cluster =
         lab.start(
@@ -78,7 +81,9 @@ record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
     return most;
   }
 
-  /** Unlike {@code Files.walk}, this tolerates files that are deleted meanwhile. */
+  /**
+   * Returns the total size of a file or directory. Unlike {@code Files.walk}, this tolerates files that are deleted meanwhile.
+   */
   private static long size(File file) {
     File[] children = file.listFiles();
     return children == null

@@ -31,12 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Warm-up, latency and throughput of several three-node clusters, measured in interleaved rounds
- * and printed as ratios to the last cluster. Records are 1 KiB and the flush class is {@code none}.
- *
- * <p>Arguments: {@code ROUNDS DIRECTORY PARTITIONS BACKEND[,key=value|,-JvmFlag...]...}. With more
- * than one partition, throughput is also measured on a topic of that size. The clusters warm up in
- * the order given, so a later one may find its client's code compiled.
+ * Measures the warm-up, latency and throughput of several three-node clusters in interleaved rounds, and prints them as ratios to the last cluster. Records are 1 KiB and the flush class is {@code none}.
+ * <p>Arguments: {@code ROUNDS DIRECTORY PARTITIONS BACKEND[,key=value|,-JvmFlag...]...}. With more than one partition, throughput is also measured on a topic of that size. The clusters warm up in the order given, so the client code of a later cluster may already be compiled.
  */
 final class SideBySideBench {
   private static final int NODES = 3;
@@ -48,8 +44,7 @@ final class SideBySideBench {
       new WarmUpLimits(Duration.ZERO, Duration.ofMinutes(5));
 
   /**
-   * The number of initial rounds that are not counted. A different load reaches new code, which is
-   * compiled during these rounds.
+   * The number of initial rounds that are not counted. Each kind of load runs new code, which the JIT compiles during these rounds.
    */
   private static final int UNCOUNTED_ROUNDS = 3;
 
@@ -106,7 +101,7 @@ final class SideBySideBench {
 
   private static Subject warm(Lab lab, String name) throws Exception {
     String[] words = name.split(",", -1);
-    // Long enough that a saturated machine causes no failover.
+    // These timeouts are long enough that a saturated machine causes no failover.
     Map<String, String> settings =
         new HashMap<>(Map.of("flush", "none", "failureDetection", "3s", "request.deadline", "60s"));
     // Disable leader balancing, because a new leader would run code that is not compiled yet.

@@ -9,7 +9,9 @@ import java.util.LongSummaryStatistics;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
-/** What one cluster did in one period of a soak. An append belongs to the period it was due in. */
+/**
+ * The measurements of one cluster in one period of a soak test. An append belongs to the period in which it was due.
+ */
 final class SoakPeriod {
   static final String HEADER =
       "until s  heap MiB: mean   peak  disk MiB: mean   peak   p50 ms    p99 ms  acknowledged"
@@ -26,7 +28,9 @@ final class SoakPeriod {
   private long refused;
   private long failed;
 
-  /** One condition of a soak, and whether it held. */
+  /**
+   * One condition that a soak test checks, and whether it was met.
+   */
   record Check(boolean holds, String text) {
     @Override
     public String toString() {
@@ -71,16 +75,14 @@ final class SoakPeriod {
   }
 
   /**
-   * Returns the mean heap use. There are too few samples to catch the peak of the heap's sawtooth
-   * pattern.
+   * Returns the mean heap use. The peak is not used, because there are too few samples to catch the top of the heap's sawtooth pattern.
    */
   private synchronized double heapMiB() {
     return heap.getAverage() / MIB;
   }
 
   /**
-   * Returns the peak disk use. A period covers only a few cycles of the disk's sawtooth pattern, so
-   * the mean would depend on where the period begins.
+   * Returns the peak disk use. The mean is not used: a period covers only a few cycles of the disk's sawtooth pattern, so the mean would depend on where the period begins.
    */
   private synchronized double diskMiB() {
     return disk.getMax() / MIB;

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a fork's messages, which end up in a bundle's JMH log, reveal no host name. */
+/**
+ * Checks that the messages of a JMH fork reveal no host name, because they end up in a bundle's JMH log.
+ */
 final class ClusterParamsTest {
   @Test
   void shouldGiveOnlyTheNeutralNameOfAnUnusableHost() {

@@ -25,8 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that each configuration key either has the same effect on a JMH command as on {@code rvi
- * run}, or is reported as not having it.
+ * Checks that each configuration key has the same effect on a JMH command as on {@code rvi run}, or else that rvi reports the difference.
  */
 final class ConfiguredJmhTest {
   /** Values to try for a key. Each type of key accepts at least one of them. */
@@ -116,7 +115,7 @@ final class ConfiguredJmhTest {
           .filter(key -> !CommonSettings.all().contains(key))
           .forEach(key -> keys.put(backend + "." + key.key(), key));
     }
-    // The run's own "flush" key replaces this backend setting.
+    // Skip this backend setting, because the run's "flush" key replaces it.
     keys.remove(CommonSettings.FLUSH.key());
 
     assertPassedOrReported(keys, "FailuresTolerated");

@@ -10,9 +10,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The JMH commands in the manual parse, and name benchmarks and parameters that exist. */
+/**
+ * Checks that the JMH commands in the manual can be parsed, and that their benchmarks and parameters exist.
+ */
 final class DocumentedJmhTest {
-  /** The published run by replica count has one replica, which rvi must warn about. */
+  /**
+   * The arguments of the published run that compares replica counts. It combines one replica with min ISR 2, so rvi must print a warning.
+   */
   private static final List<String> FROM_ONE_REPLICA =
       List.of("replicas=1,2,3,4,5", "settings=min.insync.replicas=2");
 

@@ -31,12 +31,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** How a JMH command ends on in-memory backends, with a bundle and without one. */
+/**
+ * Tests how a JMH command ends on in-memory backends, both with and without a result bundle.
+ */
 @Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class JmhEndingTest {
   /**
-   * Runs a fixed number of appends, so that even a slow machine reaches the append that is lost.
+   * A command that runs a fixed number of appends, so that even a slow machine reaches the append that the backend loses.
    */
   private static final String APPENDS = "AppendLatency -p replicas=1 -wi 0 -bm ss -bs 30 -opi 30";
 
@@ -119,7 +121,7 @@ final class JmhEndingTest {
         writesBundle ? incompleteBundle().resolve("raw/jmh.json") : Path.of("jmh-result.json");
     JsonNode forks =
         Json.parse(Files.readString(temp.resolve(kept))).at("/0/primaryMetric/rawData");
-    // If the signal was late, further forks have finished.
+    // If the signal arrived late, more forks may have finished.
     long begun = rest.lines().filter(line -> line.startsWith("# Fork: ")).count();
     assertThat(forks.size()).isBetween(1, 2 + (int) begun);
     assertThat(forks).allMatch(iterations -> iterations.size() == 2);

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a file, variables and JMH's own options combine. */
+/**
+ * Tests how a configuration file, environment variables and JMH's options are combined.
+ */
 final class JmhOptionsTest {
   private final List<String> warnings = new ArrayList<>();
 

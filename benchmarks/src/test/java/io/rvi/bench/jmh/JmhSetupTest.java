@@ -242,7 +242,7 @@ final class JmhSetupTest {
 
   @Test
   void shouldNameTheDefaultDirectoriesInOneLineIfTheWorkingOneIsUnwritable() throws Exception {
-    // Permissions do not stop root, but a file in place of the directory does.
+    // Use a file in place of the directory, because missing permissions would not stop root.
     Path base = Files.createFile(temp.resolve("file"));
     JmhOptions options = options("AppendLatency");
 

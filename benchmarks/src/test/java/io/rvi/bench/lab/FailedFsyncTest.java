@@ -79,10 +79,12 @@ class FailedFsyncTest {
       assertThat(status.state()).as("%s", status).isEqualTo(NodeStatus.State.FAILED);
       assertThat(status.detail()).containsAnyOf("No space left on device", "Input/output error");
 
-      // and records acknowledged before the disk filled are on the disk. Later records may be
-      // missing, because Linux 6 reports the first lost bytes one fsync late.
+      // and the records that were acknowledged before the disk filled up are on the disk. Later
+      // records may be missing, because Linux 6 reports the first lost write only at the following
+      // fsync.
       cluster.kill(node);
-      // Until a remount, Linux serves the lost blocks from memory or refuses to read them.
+      // Remount first. Until then, Linux serves the lost blocks from memory or refuses to read
+      // them.
       cluster.zooKeeper().ifPresent(FailedFsyncTest::killAll);
       volumes.disk().remount();
       try (OfflineLog left = cluster.backend().readOffline(cluster.dataDir(node), "t", 0)) {

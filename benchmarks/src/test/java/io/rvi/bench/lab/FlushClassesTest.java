@@ -49,7 +49,8 @@ class FlushClassesTest {
       client.createTopic("t", 1, 3).get(1, TimeUnit.MINUTES);
       ReplicatedLog log = client.open("t", 0);
       assertThat(log.append(new byte[100]).get(1, TimeUnit.MINUTES).offset()).isZero();
-      // Otherwise a write could wait for a file system journal commit that is in progress.
+      // Sync first. Otherwise a write could wait for a file system journal commit that is in
+      // progress.
       Commands.run("sync", "-f", volumes.disk().mountPoint().toString());
 
       // when

@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A harness in its own process, for tests of what happens when a harness dies. It starts a cluster
- * of two nodes, pauses the second, prints the pids of its children and waits until its input ends.
+ * A harness in a separate process, for tests of what happens when a harness dies. It starts a cluster of two nodes, pauses the second node, prints the pids of its children, and waits until its standard input is closed.
  */
 final class HarnessProcess {
   private HarnessProcess() {}
@@ -21,7 +20,7 @@ final class HarnessProcess {
   /**
    * Runs the harness.
    *
-   * @param arguments its base directory, the {@link Volumes} to use, and the backend
+   * @param arguments the base directory, the {@link Volumes} to use, and the backend
    */
   public static void main(String[] arguments) throws Exception {
     Lab lab = Lab.open(Path.of(arguments[0]));

@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the garbage collection before a load. {@code LatencyRunTest} covers nodes that run in their
- * own processes.
+ * Tests the garbage collection that runs before a load. {@code LatencyRunTest} covers nodes that run in separate processes.
  */
 final class HeapsTest {
   @Test

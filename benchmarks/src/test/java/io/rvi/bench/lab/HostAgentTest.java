@@ -13,15 +13,17 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the agent in its own process, started in the same way as by ssh. */
+/**
+ * Runs the host agent in a separate process, which is started in the same way as ssh would start it.
+ */
 @EnabledOnOs(OS.LINUX)
 final class HostAgentTest {
   @TempDir private Path temp;
 
   @Test
   void shouldLeaveNoFileWhenItCannotLoadNativeLibraries() throws Exception {
-    // A damaged library fails to load at the same point as a library on a noexec mount, and
-    // creating one needs no privileges.
+    // Use a damaged library. It fails to load at the same point as a library on a noexec mount, but
+    // creating it needs no privileges.
     Path jar = temp.resolve("damaged.jar");
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
       zip.putNextEntry(new ZipEntry("com/sun/jna/damaged/libjnidispatch.so"));

@@ -27,7 +27,9 @@ final class JavaExampleTest {
   private static final String MANUAL = "docs/reference/java-api.md";
   private static final String JMH_GUIDE = "docs/guide/jmh.md";
 
-  /** Calls a benchmark as JMH would. Java's source launcher runs the first class of a file. */
+  /**
+   * The source of a class that calls a benchmark as JMH would. It must come first in the file, because Java's source launcher runs the first class.
+   */
   private static final String BENCHMARK_DRIVER =
       """
       class Driver {
@@ -69,8 +71,7 @@ final class JavaExampleTest {
   }
 
   /**
-   * Runs the benchmark from its source. {@code .ci/install library} builds it with its {@code
-   * pom.xml}.
+   * Runs the benchmark directly from its source. The build with the example's {@code pom.xml} is tested by {@code .ci/install library}.
    */
   @Test
   void shouldRunTheBenchmarkOfTheGuide() throws Exception {
@@ -86,7 +87,9 @@ final class JavaExampleTest {
     assertThat(run(source, arguments).lines()).contains("offset 0: hello");
   }
 
-  /** Requires the program to exit with code 0, and returns what it printed. */
+  /**
+   * Runs a program, requires it to exit with code 0, and returns what it printed.
+   */
   private String run(Path source, List<String> arguments) throws Exception {
     Path output = directory.resolve("output.txt");
     List<String> command = new ArrayList<>();

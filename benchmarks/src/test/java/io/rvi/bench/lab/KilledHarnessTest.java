@@ -26,8 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Ends a fault campaign's harness halfway, while nodes, mounts and networks exist and the load
- * runs. Its leftovers must be gone at the latest when the next harness starts.
+ * Kills the harness of a fault campaign halfway, while nodes, mounts and networks exist and the load is running. Everything that the harness leaves behind must be gone once the next harness has started.
  */
 @Tag("clusters")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -103,7 +102,7 @@ class KilledHarnessTest {
             .start();
     harness = started;
     Path history = directory.resolve("isr-1.history");
-    // The history is opened once every node serves, right before the load starts.
+    // The history file is created once all nodes are serving, right before the load starts.
     Waits.until("all nodes up", () -> started.isAlive() && Files.exists(history));
     Path run = onlyRun();
     List<Long> processes = started.descendants().map(ProcessHandle::pid).toList();
@@ -115,7 +114,7 @@ class KilledHarnessTest {
     if (wiring == Wiring.NAMESPACES) {
       assertThat(NetworkNames.ofRun(run)).hasSizeGreaterThanOrEqualTo(9);
     }
-    // Ports inside a namespace disappear with it.
+    // Ports inside a network namespace need no check, because they disappear with the namespace.
     List<Integer> ports = wiring == Wiring.PROXIED ? ports(run) : List.of();
     assertThat(ports.isEmpty()).isEqualTo(wiring != Wiring.PROXIED);
     return new Remains(started, run, processes, ports);
@@ -150,7 +149,8 @@ class KilledHarnessTest {
           .noneMatch(pid -> ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isPresent());
       assertThat(Mounts.under(run)).isEmpty();
       assertThat(NetworkNames.ofRun(run)).isEmpty();
-      // The harness that created the base directory removes it, unless it was killed.
+      // The base directory may remain: the harness that created it removes it only if that harness
+      // was not killed.
       assertThat(run.getParent())
           .satisfiesAnyOf(
               base -> assertThat(base).doesNotExist(), base -> assertThat(base).isEmptyDirectory());

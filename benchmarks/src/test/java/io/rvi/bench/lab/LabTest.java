@@ -40,7 +40,7 @@ class LabTest {
       // when a node is killed
       cluster.kill(N2);
 
-      // then it is gone, and returns on its old port and data
+      // then the node is gone, and it restarts with its old port and data
       assertThat(cluster.status(N2).state()).isEqualTo(NodeStatus.State.STOPPED);
       assertThat(ask(cluster, N1, "relay 2 hello")).startsWith("failed");
       cluster.start(N2);
@@ -55,7 +55,9 @@ class LabTest {
     assertThat(remains()).isEmpty();
   }
 
-  /** A JVM archives only classes from jars, and this test's classes are in directories. */
+  /**
+   * Class sharing is unavailable here, because a JVM archives only classes from jars, and this test's classes are in directories.
+   */
   @Test
   void shouldStartServersAsEverWhereClassesCannotBeShared() throws Exception {
     try (Lab lab = Lab.open(base)) {

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Checks that servers that are not JVMs end when their harness is killed. */
+/**
+ * Checks that native (non-JVM) servers exit when their harness is killed.
+ */
 final class NativeServers {
   private NativeServers() {}
 
@@ -53,7 +55,9 @@ final class NativeServers {
     }
   }
 
-  /** Starts three servers, pauses one, and waits until its input ends. */
+  /**
+   * A harness that starts three servers, pauses one, and waits until its standard input is closed.
+   */
   static final class Harness {
     private Harness() {}
 

@@ -4,11 +4,15 @@ import io.rvi.bench.lab.internal.host.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A file system whose image is on another one, so that faults can be injected below it. */
+/**
+ * A file system whose image is stored on a second file system, so that faults can be injected below the first.
+ */
 record StackedVolume(LoopVolume below, LoopVolume disk) implements AutoCloseable {
   private static final int DISK_MIB = 384;
 
-  /** Skips the test if the host cannot create loop volumes. */
+  /**
+   * Creates the two volumes, or skips the test if the host cannot create loop volumes.
+   */
   static StackedVolume create(Path directory) throws IOException {
     Waits.assume(LoopVolume.unavailable(directory));
     LoopVolume below = LoopVolume.create(directory.toRealPath().resolve("below"), 2 * DISK_MIB);
@@ -27,7 +31,8 @@ record StackedVolume(LoopVolume below, LoopVolume disk) implements AutoCloseable
    */
   static StackedVolume withoutJournal(Path directory) throws IOException {
     StackedVolume volumes = create(directory);
-    // A journal that cannot be written makes the file system reject all further writes.
+    // Remove the journal, because a journal that cannot be written makes the file system reject all
+    // further writes.
     String mountPoint = volumes.disk.mountPoint().toString();
     Mounts.unmount(volumes.disk.mountPoint());
     Commands.run("tune2fs", "-O", "^has_journal", mountPoint + ".img");

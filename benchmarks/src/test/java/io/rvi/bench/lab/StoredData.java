@@ -27,16 +27,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Writes a cluster's data with the released jar, or checks it with the current one. Run by {@code
- * .ci/compat}, which also bounds its time.
+ * Writes a cluster's data with the released jar, or checks that data with the current jar. {@code .ci/compat} runs this class with a time limit.
  */
 final class StoredData {
   private static final String NAME = "compat";
   private static final int PARTITIONS = 2;
   private static final int RECORDS = 60;
 
-  // The port is fixed because Raft logs store their peers' addresses. It is below the range of
-  // PortPool.
+  // The ZooKeeper address. Ports are fixed here because Raft logs store the addresses of their
+  // peers. They are below the range that PortPool uses.
   private static final Endpoint ZOOKEEPER = new Endpoint("127.0.0.1", 9470);
 
   private final Map<NodeId, Endpoint> peers = new TreeMap<>();
@@ -52,7 +51,9 @@ final class StoredData {
     }
   }
 
-  /** Takes {@code write} or {@code check}, and the directory of the data. */
+  /**
+   * Writes or checks the data. The arguments are {@code write} or {@code check}, and the data directory.
+   */
   public static void main(String[] arguments) {
     Path root = Path.of(arguments[1]);
     var spec = new ZooKeeperSpec(1, ZOOKEEPER, List.of(), 100, root.resolve("zookeeper"));
@@ -72,7 +73,9 @@ final class StoredData {
     System.exit(0);
   }
 
-  /** Leaves several segments, two leader epochs, one crashed node and two stopped ones. */
+  /**
+   * Writes data with several segments and two leader epochs. It then crashes one node and stops the other two.
+   */
   private void write(ZooKeeperHost zooKeeper) throws Exception {
     try (LogClient client = start(zooKeeper)) {
       client.createTopic(NAME, PARTITIONS, peers.size()).get();

@@ -70,7 +70,7 @@ final class StubNode implements LogNode {
         thread(() -> serve(socket)).start();
       }
     } catch (IOException closed) {
-      // The node stopped.
+      // The node has stopped.
     }
   }
 
@@ -126,7 +126,7 @@ final class StubNode implements LogNode {
   }
 
   /**
-   * Waits longer than the caller does, so that the caller times out instead of getting an error.
+   * Sends an echo request to a peer. It waits longer than the caller does, so that the caller times out instead of getting an error.
    */
   private static String relay(Endpoint peer, String text) throws IOException {
     return ask(peer, "echo " + text, 2 * ANSWER_WAIT_MS);
@@ -168,7 +168,8 @@ final class StubNode implements LogNode {
   public void close() {
     try {
       listener.close();
-      // Until the thread that is blocked in accept has returned, it may accept one more connection.
+      // Wait for the acceptor thread, because it may accept one more connection until its blocked
+      // accept call returns.
       acceptor.join(ANSWER_WAIT_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

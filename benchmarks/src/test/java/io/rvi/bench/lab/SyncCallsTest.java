@@ -43,12 +43,13 @@ final class SyncCallsTest {
   private static final int NODES = 3;
   private static final int APPENDS = 50;
 
-  /** Identifies the files of a log by their content, whatever a backend calls them. */
+  /**
+   * The payload of every record. The test finds log files by searching for this text, because each backend names its files differently.
+   */
   private static final String RECORD = "a record of SyncCallsTest";
 
   /**
-   * How much of a file is searched: everything that a test writes, but not all the space that a
-   * backend preallocates.
+   * How many bytes of a file are searched. This covers everything that a test writes, but not all the space that a backend preallocates.
    */
   private static final int SEARCHED_BYTES = 1 << 20;
 
@@ -66,7 +67,7 @@ final class SyncCallsTest {
   @ParameterizedTest
   @MethodSource("declared")
   void shouldSyncForEveryAppendExceptInTheClassNone(String name, Flush flush) throws Exception {
-    // given a cluster that evicts nobody while strace slows it down
+    // given a cluster that treats no node as failed while strace slows it down
     assumeTrue(!name.equals("etcd") || Etcd.isInstalled(), "no etcd in PATH");
     LogBackend backend = Lab.backend(name);
     Topology topology = has(backend, Feature.EMBEDDED) ? Topology.EMBEDDED : Topology.PROCESSES;
@@ -89,7 +90,8 @@ final class SyncCallsTest {
       }
       if (flush == Flush.NONE) {
         assertThat(nodes).as("%s", calls).allMatch(node -> node.ofLog() == 0);
-        // Every flush class occasionally syncs a checkpoint.
+        // Allow a few syncs of other files, because every flush class occasionally syncs a
+        // checkpoint.
         assertThat(nodes).as("%s", calls).allMatch(node -> node.ofAll() < APPENDS / 2);
       } else {
         // Count over all nodes: each append may be acknowledged by a different majority, and the
@@ -110,7 +112,8 @@ final class SyncCallsTest {
     client.createTopic("t", 1, NODES).get();
     ReplicatedLog log = client.open("t", 0);
     log.append(RECORD.getBytes(ISO_8859_1)).get();
-    // Creating a replica syncs its files in every flush class.
+    // Start tracing only after all replicas exist, because creating one syncs its files in every
+    // flush class.
     Waits.until("the first record on every replica", () -> isLevel(cluster));
     Set<Long> pids =
         cluster.nodes().stream()

@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The fsync and fdatasync calls of running processes, as strace sees them. */
+/**
+ * Traces the fsync and fdatasync calls of running processes with strace.
+ */
 final class SyncTrace implements AutoCloseable {
   /**
    * Matches the start of a call, which strace prints even if another thread interrupts the line.
@@ -44,7 +46,9 @@ final class SyncTrace implements AutoCloseable {
     }
   }
 
-  /** Waits until every thread of a process is traced, or skips the test if that is forbidden. */
+  /**
+   * Waits until every thread of a process is traced, or skips the test if tracing is not permitted.
+   */
   void awaitAttached(long pid) throws Exception {
     Waits.until(
         "strace to attach to " + pid,
@@ -55,7 +59,9 @@ final class SyncTrace implements AutoCloseable {
         });
   }
 
-  /** Detaches, and returns the number of calls for each file or directory. */
+  /**
+   * Detaches strace, and returns the number of sync calls for each file or directory.
+   */
   Map<Path, Long> finish() throws IOException {
     close();
     return CALL.matcher(Files.readString(calls))

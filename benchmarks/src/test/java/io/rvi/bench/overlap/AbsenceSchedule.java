@@ -22,15 +22,18 @@ import java.util.stream.IntStream;
  * <p>One node, the witness, is never restarted, because that would reset its reconnect backoff.
  */
 final class AbsenceSchedule {
-  /** An absence follows the first round of {@link Schedule}, and then every fourth round. */
+  /**
+   * The number of ordinary rounds between two absences. The first absence follows the first round of {@link Schedule}.
+   */
   static final int ROUNDS_APART = 4;
 
-  /** Long enough for gRPC's default reconnect backoff to grow to about half a minute. */
+  /**
+   * How long the absent node stays down. This is long enough for gRPC's default reconnect backoff to grow to about half a minute.
+   */
   static final int ABSENCE_SECONDS = 50;
 
   /**
-   * Long enough for every producer to append, so that an isolated leader gets entries that no other
-   * replica has.
+   * A wait that is long enough for every producer to append, so that an isolated leader gets entries that no other replica has.
    */
   private static final int APPENDS_MS = 400;
 
@@ -42,7 +45,9 @@ final class AbsenceSchedule {
   private final List<NodeId> restartable;
   private final List<NodeId> present;
 
-  /** Selects a variant of the scenes that are too long to play in both variants in every round. */
+  /**
+   * Whether this absence has an even number. Some scenes have two variants, and this flag selects one, because playing both in every round would take too long.
+   */
   private final boolean isEven;
 
   private AbsenceSchedule(long seed, int number, boolean zooKeeper) {
@@ -100,8 +105,7 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Brings the absent node back and kills the leader of partition 2. That partition is left with
-   * the returned node and the witness, which was not its leader.
+   * Restarts the absent node and kills the leader of partition 2. That partition then has only the returned node and the witness, and neither was its leader.
    */
   private void returnFrom(Fault.Absence absence, NodeId leader) {
     if (!isEven) {
@@ -133,8 +137,7 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Holds a cut and checks progress twice. The second check catches a node that starts to disturb
-   * the others only after its timeout has expired.
+   * Keeps a link cut for a while and checks progress twice. The second check catches a node that starts to disturb the others only after its timeout has expired.
    */
   private void lasting(Fault.Cut cut) {
     check(inject(cut, 0));
@@ -186,8 +189,7 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Makes the quorum depend on a node that has missed large records, and whose slow links take one
-   * to two seconds to deliver each record.
+   * Makes the quorum depend on a node that has missed large records. The node's links are slowed, so that each record takes one to two seconds to arrive.
    */
   private void slowLinks() {
     NodeId node = pick(present);

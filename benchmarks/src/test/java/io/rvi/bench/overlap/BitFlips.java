@@ -27,8 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BitFlips {
   /**
-   * How many records the load's readers must be past the damaged record. This keeps them out of the
-   * damaged segment, because they treat a storage error as a bug.
+   * The number of records by which the load's readers must be ahead of the damaged record. This keeps the readers out of the damaged segment, because they treat a storage error as a bug.
    */
   private static final int READER_LEAD = 3 * Layout.SEGMENT_BYTES / Layout.RECORD_BYTES;
 
@@ -70,8 +69,9 @@ final class BitFlips {
     journal.note("flipped bit " + bit + " of " + record + " at " + target.location());
     lastFailure = "";
 
-    // Raft replaces the replica within seconds, which also clears the node's status and may make it
-    // the leader again. A slow poll then sees only that the damage is gone.
+    // Also accept that the damage is gone, which is all that a slow poll may see. Raft replaces the
+    // replica within seconds, which clears the node's status and may make the node the leader
+    // again.
     Callable<Boolean> replaced =
         () -> !Segments.isFlipped(target.location(), bytes(target.payload()), bit);
     Polls.until(
@@ -88,12 +88,14 @@ final class BitFlips {
         isDeleted(log, target.offset())
             ? "retention has deleted " + record
             : "read " + record + " intact after " + node + " handed over");
-    // Check progress now. After the repair, we could not detect a partition that serves only once
-    // the damaged node is gone.
+    // Check progress before the repair. Afterwards, we could not detect a partition that stays
+    // unavailable as long as the damaged node runs.
     load.awaitProgress();
   }
 
-  /** Flips a bit of a random old record and returns that record, or empty if it is unsuitable. */
+  /**
+   * Flips a bit of a random old record and returns that record. Returns empty if the chosen record is unsuitable.
+   */
   private Optional<Target> damage(ReplicatedLog log, Path segments, Random random)
       throws Exception {
     long old = load.consumed(log.partition()) - READER_LEAD;
@@ -133,9 +135,7 @@ final class BitFlips {
   }
 
   /**
-   * Makes the node read the damaged record, and returns whether the node's status names the damaged
-   * file. A correct read result proves nothing: it may come from a cache that the load has not yet
-   * displaced, or from a preferred leader that has taken the partition back.
+   * Makes the node read the damaged record, and returns whether the node's status names the damaged file. A correct read result proves nothing: it may come from a cache that still has the record, or from a preferred leader that has taken the partition back.
    */
   private boolean provoke(NodeId node, ReplicatedLog log, Target target) throws Exception {
     if (reports(node, target)) {

@@ -5,7 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One producer or reader of one partition, and the progress it makes. */
+/**
+ * One producer or reader of one partition. It tracks the progress of its requests.
+ */
 final class Client {
   private final String name;
   private final Supplier<CompletableFuture<?>> request;
@@ -54,7 +56,9 @@ final class Client {
     diskIsFull = isFull;
   }
 
-  /** Whether a request that was sent at this {@link System#nanoTime} or later has succeeded. */
+  /**
+   * Whether any request that was sent at or after the given {@link System#nanoTime} has succeeded.
+   */
   synchronized boolean hasSucceededSince(long sinceNs) {
     return lastSuccessSentNs.stream().anyMatch(sentNs -> sentNs - sinceNs >= 0);
   }

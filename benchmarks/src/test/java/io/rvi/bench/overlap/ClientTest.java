@@ -9,7 +9,9 @@ import io.rvi.bench.lab.Waits;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What counts as progress, and which failures are excused. */
+/**
+ * Tests which requests count as progress, and which failures are tolerated.
+ */
 final class ClientTest {
   private final CompletableFuture<Boolean> response = new CompletableFuture<>();
   private final Client client = new Client("producer", () -> response);

@@ -27,7 +27,9 @@ final class Directories {
     }
   }
 
-  /** The bytes of every file, by its path below the root. */
+  /**
+   * Returns the content of every file, keyed by its path relative to the root.
+   */
   static Map<Path, ByteBuffer> contents(Path root) throws IOException {
     Map<Path, ByteBuffer> contents = new TreeMap<>();
     try (Stream<Path> tree = Files.walk(root)) {

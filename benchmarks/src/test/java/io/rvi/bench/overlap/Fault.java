@@ -11,10 +11,14 @@ import java.util.function.BiConsumer;
 sealed interface Fault {
   /** A fault that lasts until the schedule heals it. */
   sealed interface Outage extends Fault {
-    /** The nodes and links that no other outage may use at the same time. */
+    /**
+     * Returns the nodes and links that this outage reserves. No other outage may use them at the same time.
+     */
     Set<Set<Party>> resources();
 
-    /** The heading under which the waits for progress during this outage are summarized. */
+    /**
+     * Returns the name of this kind of outage. The summary groups the waits for progress by this name.
+     */
     default String kind() {
       return getClass().getSimpleName();
     }
@@ -26,8 +30,8 @@ sealed interface Fault {
 
     @Override
     default Set<Set<Party>> resources() {
-      // A node refuses to start without ZooKeeper, so the outage also reserves the node's link to
-      // it.
+      // A node refuses to start without ZooKeeper, so the outage also reserves the link between the
+      // node and ZooKeeper.
       return Set.of(Set.of(Party.node(node())), Set.of(Party.node(node()), Party.zooKeeper(1)));
     }
   }
@@ -35,7 +39,9 @@ sealed interface Fault {
   /** An outage that damages what a node has stored. */
   sealed interface StorageFault extends NodeOutage {}
 
-  /** An outage that needs the node's data on a loop volume. */
+  /**
+   * An outage that requires the node's data to be on a loop volume.
+   */
   sealed interface DiskOutage extends NodeOutage {}
 
   /** SIGKILL, healed by a restart. */
@@ -78,7 +84,9 @@ sealed interface Fault {
    */
   record BitFlip(NodeId node, long seed) implements StorageFault {}
 
-  /** Limits the bandwidth from every other node to this one. Cuts of its links may overlap it. */
+  /**
+   * Limits the bandwidth from every other node to this node. The same links may be cut at the same time.
+   */
   record SlowLinks(NodeId node, int bytesPerSecond) implements Outage {
     @Override
     public Set<Set<Party>> resources() {
@@ -88,12 +96,16 @@ sealed interface Fault {
 
   /** Cuts every link between two disjoint groups. */
   record Cut(List<Party> from, List<Party> to, Style style) implements Outage {
-    /** What the two groups observe. */
+    /**
+     * How the cut appears to the two groups.
+     */
     enum Style {
       SILENT,
       ONE_WAY,
       RESET,
-      /** The first group's connections are refused, but the second can still dial the first. */
+      /**
+       * Connections from the first group are refused, but the second group can still connect to the first.
+       */
       OUTBOUND_REFUSED
     }
 

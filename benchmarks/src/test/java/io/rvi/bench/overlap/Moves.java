@@ -18,8 +18,7 @@ final class Moves {
   private final List<CompletableFuture<Boolean>> reassignments = new ArrayList<>();
 
   /**
-   * The expected replicas of each partition, leader first. They are tracked here because an outage
-   * can block a request for them.
+   * The expected replicas of each partition, leader first. They are tracked here because the cluster may not answer a metadata request during an outage.
    */
   private final List<List<NodeId>> placement = new ArrayList<>();
 
@@ -49,8 +48,7 @@ final class Moves {
   }
 
   /**
-   * Forgets the previous placement, so that changes that no fault requested are not counted as
-   * completed reassignments.
+   * Forgets the previous placement. Otherwise a placement change that no fault requested would count as a completed reassignment.
    */
   void forgetPlacement() {
     previous = List.of();
@@ -95,7 +93,8 @@ final class Moves {
 
   /** Waits for every reassignment and returns a lower bound on how many were carried out. */
   long awaitReassignments() {
-    // A request that timed out often completes later, which only the placement shows.
+    // Also count the observed placement changes, because a request that timed out often completes
+    // later.
     return Math.max(moved, successes(reassignments));
   }
 

@@ -51,7 +51,7 @@ final class Outages implements AutoCloseable {
   }
 
   void backUp(NodeId node) throws Exception {
-    // A starting node cannot be paused.
+    // Wait until the node has started, because the backup cannot pause a starting node.
     awaitRestarts(earlier -> earlier.node().equals(node));
     backups.take(node);
   }
@@ -133,7 +133,9 @@ final class Outages implements AutoCloseable {
     return effectiveRollbacks;
   }
 
-  /** Does what the manual tells the operator of a node with a damaged log. */
+  /**
+   * Takes down a node with a damaged log, following the manual's repair procedure.
+   */
   private void takeDownForRepair(NodeId node) throws Exception {
     if (cluster.backend().name().equals("raft")) {
       kill(node);
@@ -162,7 +164,7 @@ final class Outages implements AutoCloseable {
     } else if (outage instanceof Fault.NodeOutage down) {
       if (down instanceof Fault.FullDisk full) {
         journal.note(full.node() + " reports " + cluster.status(full.node()));
-        // The node may have stopped by itself.
+        // Skip the check that the node is alive, because a full disk may have stopped it.
         cluster.kill(full.node());
         volume(full).unfill();
       }
@@ -179,7 +181,8 @@ final class Outages implements AutoCloseable {
                 journal.note("started " + down.node());
                 return down;
               }));
-      // Otherwise a slow JVM start would let the round end before the rejoin begins.
+      // After a storage fault, wait for the restart. Otherwise a slow JVM start could let the round
+      // end before the node begins to rejoin.
       awaitRestarts(Fault.StorageFault.class::isInstance);
     }
   }
@@ -201,7 +204,9 @@ final class Outages implements AutoCloseable {
     cluster.kill(node);
   }
 
-  /** Checks that a node is alive before it is killed, because its restart would hide a crash. */
+  /**
+   * Checks that a node is still alive before it is killed. Otherwise the restart after the kill would hide an earlier crash.
+   */
   private void requireAlive(NodeId node) {
     cluster
         .pid(node)
@@ -231,7 +236,7 @@ final class Outages implements AutoCloseable {
     starter.shutdownNow();
     for (Fault.Outage outage : active.keySet()) {
       if (outage instanceof Fault.HungDisk hung) {
-        // A process that waits for a frozen disk cannot be killed.
+        // Thaw the disk, because a process that waits for a frozen disk cannot be killed.
         volume(hung).thaw();
       }
     }

@@ -22,8 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The campaign on real processes. System properties select the backend, seed, length, flush class
- * and retention.
+ * Runs the fault campaign on real processes. System properties select the backend, seed, length, flush class and retention.
  */
 final class OverlappingFaultsTest {
   static List<String> backends() {
@@ -85,7 +84,8 @@ final class OverlappingFaultsTest {
       settings.put(RetentionPolicy.BYTES_KEY, retention);
     }
     if (backend.equals("isr")) {
-      // With the default of 1, a wipe may destroy the only copy of an acknowledged record.
+      // With the default min ISR of 1, a wipe could destroy the only copy of an acknowledged
+      // record.
       settings.put("min.insync.replicas", "2");
       settings.put("log.segment.bytes", Layout.SEGMENT_BYTES + "B");
     } else if (backend.equals("raft")) {

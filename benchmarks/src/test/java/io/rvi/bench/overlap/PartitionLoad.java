@@ -57,16 +57,16 @@ final class PartitionLoad implements AutoCloseable {
     String name = Layout.TOPIC + "-" + partition;
     this.partition = partition;
     this.file = directory.resolve(name + ".history");
-    // The history lists no replicas, because the final ones are not known yet. Replication compares
-    // their disks instead.
+    // The history lists no replicas, because the final ones are not known yet. The Replication
+    // class compares their disks instead.
     this.history = new HistoryWriter(file, new HistoryEvent.Begun(name, List.of()));
     List<Integer> sizes =
         new ArrayList<>(Collections.nCopies(producing.size() + 1, Layout.RECORD_BYTES));
     sizes.add(Layout.LARGE_RECORD_BYTES);
     this.scan = new LogScan(history, HistoryClock::nowNs, retention, sizes);
     boolean keepsAll = retention.map(RetentionPolicy::keepsAll).orElse(true);
-    // Create the large probe first, because the history stores the most recently announced record
-    // size most compactly.
+    // Create the producer of large probes first, because the history's most compact encoding goes
+    // to the record size that was announced last.
     this.largeProbe = producer(probing, producing.size() + 1, Layout.LARGE_RECORD_BYTES, name);
     this.probe = producer(probing, producing.size(), Layout.RECORD_BYTES, name);
     for (LogClient client : producing) {
@@ -116,8 +116,7 @@ final class PartitionLoad implements AutoCloseable {
   }
 
   /**
-   * Whether an append sent at {@code sinceNs} or later was acknowledged. If not, a probe is sent
-   * unless one is in flight, because the producers may be cut off.
+   * Whether an append sent at {@code sinceNs} or later was acknowledged. If not, this sends a probe append, because the regular producers may be cut off. At most one probe is in flight.
    */
   boolean probe(long sinceNs, boolean large) {
     Client own = large ? largeProbe : probe;
@@ -137,7 +136,9 @@ final class PartitionLoad implements AutoCloseable {
     return List.of(probe, largeProbe);
   }
 
-  /** Each producer appends twice, so that requests are pipelined, and each idle reader reads. */
+  /**
+   * Sends two appends from each producer, so that requests are pipelined, and one read from each idle reader.
+   */
   void tick() {
     producers.forEach(Client::send);
     producers.forEach(Client::send);
@@ -153,7 +154,9 @@ final class PartitionLoad implements AutoCloseable {
     return Stream.concat(producers.stream(), readers.stream()).toList();
   }
 
-  /** Adds the served log to the history. The clients must be idle. */
+  /**
+   * Reads the log through a client and adds it to the history. The producers and readers must be idle.
+   */
   void scanServed(LogClient scanner) throws InterruptedException {
     String problem =
         scan.live(

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Requires acknowledged appends while outages last, and records how long each wait took. */
+/**
+ * Checks that appends are acknowledged during outages, and records how long each wait for an acknowledgement took.
+ */
 final class Progress {
   private final Cluster cluster;
   private final Journal journal;

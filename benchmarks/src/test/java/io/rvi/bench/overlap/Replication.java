@@ -39,14 +39,15 @@ final class Replication {
     this.cluster = cluster;
   }
 
-  /** Waits until all nodes run and all replicas are caught up and in sync (Raft: voters). */
+  /**
+   * Waits until all nodes are running and all replicas have caught up and are in sync. For Raft, in sync means that the replica is a voter.
+   */
   TopicDescription awaitFull() throws InterruptedException {
     return await(Replication::isFull);
   }
 
   /**
-   * Waits for full replication, and until every replica ends at the high watermark. The cluster
-   * must be idle.
+   * Waits until the topic is fully replicated and every replica's log ends at the high watermark. The cluster must be idle.
    */
   TopicDescription awaitConverged() throws InterruptedException {
     return await(
@@ -56,7 +57,9 @@ final class Replication {
                     .allMatch(replica -> replica.logEnd() == partition.highWatermark()));
   }
 
-  /** Waits until all other nodes run, and their replicas are in sync and have caught up. */
+  /**
+   * Waits until all nodes except the absent ones are running, and their replicas are in sync and have caught up.
+   */
   void awaitFullWithout(Set<NodeId> absent) throws Exception {
     Map<Integer, Long> goals = new HashMap<>();
     Polls.until(
@@ -127,7 +130,9 @@ final class Replication {
     throw new InterruptedException();
   }
 
-  /** The log of each partition as the idle cluster serves it. */
+  /**
+   * Returns the log of each partition, read through a client. The cluster must be idle.
+   */
   static List<Log> served(TopicDescription topic, LogClient reader) throws Exception {
     List<Log> served = new ArrayList<>();
     for (TopicDescription.Partition partition : topic.partitions()) {
@@ -138,8 +143,7 @@ final class Replication {
   }
 
   /**
-   * Requires each stopped replica's disk to hold exactly the log that was served. Each replica
-   * deletes old records by itself, so the comparison begins at the later start.
+   * Checks that each stopped replica's disk contains exactly the log that the cluster served. Replicas delete old records independently, so the comparison begins at the higher of the two start offsets.
    */
   void requireEqualLogs(TopicDescription topic, List<Log> served) throws IOException {
     for (TopicDescription.Partition partition : topic.partitions()) {

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Separates the failures that a fault explains from those that indicate a bug. */
 final class Requests {
   /**
-   * The errors that indicate a bug. No fault in the campaign deletes the topic or may invalidate an
-   * offset that was read, and the load never reads the record that a bit flip damages.
+   * The errors that indicate a bug. No fault in the campaign deletes the topic, and no fault is allowed to invalidate an offset that was read. The load also never reads a record that a bit flip has damaged.
    */
   private static final Set<ErrorCode> UNEXPECTED =
       Set.of(
@@ -23,7 +22,7 @@ final class Requests {
   private Requests() {}
 
   /**
-   * Returns true if there is no failure and false for an expected failure. Throws for any other.
+   * Returns true if there is no failure and false for an expected failure. Throws for any other failure.
    */
   static boolean succeeded(@Nullable Throwable failure) {
     if (failure == null) {

@@ -12,40 +12,39 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Generates, from a seed, fault scenarios (scenes) in which a rollback leaves acknowledged records
- * on only one node, called the owner, while other faults hinder that node.
- *
- * <p>Partitions 0 and 1 have replicas on the owner, the restored node and a lagging node, so the
- * two replicas that lack the records form a majority. The owner leads partition 0 and follows in
- * partition 1. Partitions 2 and 3 keep an intact majority, and must not be stopped by any mechanism
- * that protects those records.
- *
- * <p>A scene stays within what the backends promise. The owner has time to store its commit point.
- * The owner runs whenever the restored node does, and at least one of the two can connect to the
- * other.
+ * Generates fault scenarios, called scenes, from a seed. In each scene, a node is restored from a backup, which leaves some acknowledged records on only one node, called the owner. Other faults hinder the owner at the same time.
+ * <p>Partitions 0 and 1 have replicas on the owner, the restored node and a lagging node, so the two replicas that lack the records form a majority. The owner leads partition 0 and follows in partition 1. Partitions 2 and 3 keep an intact majority, so the mechanisms that protect the owner's records must not stop them.
+ * <p>A scene stays within what the backends guarantee. The owner has time to store its commit point. The owner runs whenever the restored node does, and at least one of the two can connect to the other.
  */
 final class RollbackSchedule {
-  /** A replica learns of a commit and stores it within this time. */
+  /**
+   * The time within which a replica learns of a commit and stores it.
+   */
   private static final int COMMIT_STORED_MS = 1_500;
 
-  /** Longer than either backend waits for a replica that may have a newer log. */
+  /**
+   * A wait that outlasts the timers of both backends, which limit how long they wait for a replica that may have a newer log.
+   */
   private static final int TIMERS_MS = 8_000;
 
   /**
-   * Extra time for ISR, whose timers start only after its controller has replaced a leader that
-   * accepts no connections.
+   * An extra wait for ISR when the leader accepts no connections. ISR's timers start only after the controller has replaced that leader.
    */
   private static final int REPLACEMENT_MS = 10_000;
 
-  /** Long enough for every producer to append. */
+  /**
+   * A wait that is long enough for every producer to append.
+   */
   private static final int APPENDS_MS = 500;
 
   /**
-   * Enough large records that copying them over a slow link takes longer than {@link #TIMERS_MS}.
+   * The number of large records in a backlog. Copying that many over a slow link takes longer than {@link #TIMERS_MS}.
    */
   private static final int BACKLOG_RECORDS = 5;
 
-  /** What hinders the owner. */
+  /**
+   * A fault that hinders the owner.
+   */
   private enum Handicap {
     RESTART,
     SLOW_LINKS,
@@ -53,7 +52,7 @@ final class RollbackSchedule {
     INBOUND_REFUSED,
     OUTBOUND_REFUSED,
     /**
-     * Cuts only the link to the lagging node, because no request is answered across a one-way cut.
+     * A one-way cut between the owner and the lagging node. No other link is cut, because no request is answered across a one-way cut.
      */
     ONE_WAY_CUT
   }
@@ -63,8 +62,7 @@ final class RollbackSchedule {
       List.of(Handicap.INBOUND_REFUSED, Handicap.OUTBOUND_REFUSED, Handicap.ONE_WAY_CUT);
 
   /**
-   * The scenes with which every schedule starts. Their order depends on the seed, so that each
-   * scene comes first for one of any three consecutive seeds.
+   * The scenes with which every schedule starts. The seed rotates their order, so that three consecutive seeds each start with a different scene.
    */
   private static final List<Set<Handicap>> FIRST_SCENES =
       List.of(
@@ -127,8 +125,7 @@ final class RollbackSchedule {
   }
 
   /**
-   * Returns one scene for each kind of cut. Each other handicap is added to one or two of the
-   * scenes.
+   * Returns one scene for each kind of cut. Every handicap that is not a cut is added to one or two of the scenes.
    */
   private List<Set<Handicap>> combinations() {
     List<Set<Handicap>> scenes = shuffled(CUTS).stream().<Set<Handicap>>map(EnumSet::of).toList();
@@ -172,8 +169,8 @@ final class RollbackSchedule {
     check(outages.isEmpty() ? rollback : outages.get(0));
     for (Fault.Outage outage : outages) {
       if (outage instanceof Fault.FullDisk) {
-        // Stop the restored node first. The repair restarts the owner, and a timer may give up the
-        // owner's records while it is down.
+        // Stop the restored node first. The repair restarts the owner, and while the owner is down,
+        // a timer could expire and let the other replicas continue without its records.
         Fault.Kill kill = inject(new Fault.Kill(restored));
         heal(outage);
         startLast(kill);
@@ -202,7 +199,9 @@ final class RollbackSchedule {
     steps.add(new Step.Wait(COMMIT_STORED_MS));
   }
 
-  /** Kills the node that is to be restored, restores its backup, and returns its outage. */
+  /**
+   * Kills the node that is to be rolled back, and restores its backup. Returns the kill, which the caller must heal.
+   */
   private Fault.Kill rollBack() {
     Fault.Kill kill = inject(new Fault.Kill(restored));
     // Resume the load, so that the owner's log gets an uncommitted tail.

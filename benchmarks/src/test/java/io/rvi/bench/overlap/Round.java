@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The steps of a round that is being scheduled, and the outages they leave active. */
+/**
+ * The steps of a round that is being generated, and the outages that are still active after those steps.
+ */
 final class Round {
   private final List<Step> steps = new ArrayList<>();
   private final List<Fault.Outage> active = new ArrayList<>();
@@ -27,8 +29,7 @@ final class Round {
   }
 
   /**
-   * Returns the active outages, oldest first. A rollback is left out, because it must outlast the
-   * other outages.
+   * Returns the active outages that may be healed now, oldest first. A rollback is left out, because it must outlast the other outages.
    */
   List<Fault.Outage> healable() {
     return active.stream().filter(outage -> !(outage instanceof Fault.Rollback)).toList();
@@ -43,7 +44,9 @@ final class Round {
     healable().stream().filter(outage -> !outage.equals(kept)).forEach(this::heal);
   }
 
-  /** Heals what is still active and returns all steps. */
+  /**
+   * Heals the outages that are still active, and returns all steps.
+   */
   List<Step> finish() {
     healable().forEach(this::heal);
     List.copyOf(active).forEach(this::heal);

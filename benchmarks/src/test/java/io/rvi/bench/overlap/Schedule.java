@@ -12,34 +12,30 @@ import java.util.stream.IntStream;
 
 /**
  * Generates rounds of overlapping faults from a seed.
- *
- * <p>A round orders steps instead of assigning them times, so faults overlap on a machine of any
- * speed: all but the first are injected during an outage. Outages may take a quorum away, but a
- * round damages the storage of only one node, because three replicas are guaranteed to survive only
- * one lost disk.
- *
- * <p>A rolled-back node returns after all other outages between servers. It may have forgotten a
- * record that only one other replica holds, and no protocol can protect that record while this
- * replica is unreachable. {@link RollbackSchedule} has the outages that such a record must survive.
+ * <p>A round fixes the order of its steps and not their times, so faults overlap on a machine of any speed. Every fault except the first is injected during an outage. Outages may break a quorum. However, a round damages the storage of only one node, because three replicas are guaranteed to survive only one lost disk.
+ * <p>A rolled-back node restarts only after all other outages between servers have healed. The node may have lost a record that only one other replica has, and no protocol can protect that record while that replica is unreachable. {@link RollbackSchedule} generates the outages that such a record must survive.
  */
 final class Schedule {
   static final int FAULTS_PER_ROUND = 20;
   static final int OUTAGES_MAX = 3;
 
   /**
-   * The longest delay after a fault. Delays fall on both sides of the default failure detection
-   * time, so that some faults hit in the middle of a failover.
+   * The longest delay after a fault. A delay can be shorter or longer than the default failure detection time, so that some faults hit in the middle of a failover.
    */
   private static final int HOLD_MAX_MS = 1_200;
 
-  /** A little more than a failover takes at the default detection time. */
+  /**
+   * An outage that is shorter than this counts as brief. The value is a little more than a failover takes at the default detection time.
+   */
   private static final int BRIEF_MS = 1_000;
 
   private final Random random;
   private final boolean zooKeeper;
   private final Supplier<Fault> anyCut = this::cut;
 
-  /** The two kinds of rollback alternate, and the seed decides which one a short campaign gets. */
+  /**
+   * Whether the first rollback hits a leader. Rollbacks of a leader and of a random node alternate, so the seed decides which kind a short campaign gets.
+   */
   private final boolean leaderFirst;
 
   private Schedule(long seed, boolean zooKeeper) {
@@ -62,8 +58,7 @@ final class Schedule {
   }
 
   /**
-   * Whether the outage that a step heals was scheduled to end before a failover could. Waiting for
-   * progress before such a step would remove the race that it is there to provoke.
+   * Whether the outage that a step heals is scheduled to end before a failover could complete. The campaign must not wait for progress before such a step, because that would remove the race that the step is meant to provoke.
    */
   static boolean isBrief(List<Step> round, int heal) {
     Fault.Outage outage = ((Step.Heal) round.get(heal)).outage();
@@ -80,8 +75,7 @@ final class Schedule {
   }
 
   /**
-   * Generates one round. The bit flip is not in the first round, which fills the segments that the
-   * flip needs.
+   * Generates one round. The first round has no bit flip, because a flip needs segments that an earlier round has filled.
    */
   private List<Step> round(int number) {
     return switch (number % 3) {
@@ -100,8 +94,8 @@ final class Schedule {
 
   private List<Step> bitFlipRound() {
     List<Supplier<Fault>> kinds = kinds();
-    // Flip the bit first, because a leader can only be required to give up its leadership while the
-    // other nodes are reachable.
+    // Flip the bit first, while the other nodes are still reachable. Only then can the leader be
+    // required to give up its leadership.
     kinds.add(0, () -> new Fault.BitFlip(pick(Layout.NODES), random.nextLong()));
     return draw(kinds).finish();
   }
@@ -127,8 +121,8 @@ final class Schedule {
     Round round = draw(kinds);
     List<NodeId> nodes = new ArrayList<>(Layout.NODES);
     NodeId leader = nodes.remove(random.nextInt(nodes.size()));
-    // A cut between a node and the producers is the only kind of outage that lets the returning
-    // node reach all replicas.
+    // Keep one outage active during the rollback. Use a cut between a node and the producers,
+    // because only that kind of outage lets the returning node reach all replicas.
     Fault.Cut cut;
     do {
       cut = cut(List.of(Party.node(pick(nodes))), Layout.PRODUCERS);
@@ -160,8 +154,7 @@ final class Schedule {
   }
 
   /**
-   * Inserts a backup for each rollback. It is taken early in the round, so that it misses later
-   * records, elections and reassignments.
+   * Inserts a backup step for each rollback. The backup is taken early in the round, so that it misses later records, elections and reassignments.
    */
   private List<Step> withBackup(List<Step> round) {
     List<Step> steps = new ArrayList<>(round);
@@ -187,7 +180,7 @@ final class Schedule {
     Supplier<Fault> reassign =
         () ->
             new Fault.Reassign(random.nextInt(Layout.PARTITIONS), random.nextInt(Layout.REPLICAS));
-    // Kills are few because starting a JVM takes most of a round's CPU time.
+    // Use few kills, because starting a JVM takes most of a round's CPU time.
     List<Supplier<Fault>> kinds = new ArrayList<>(List.of(kill));
     kinds.addAll(Collections.nCopies(4, pause));
     kinds.addAll(Collections.nCopies(5, anyCut));
@@ -207,7 +200,8 @@ final class Schedule {
     return switch (random.nextInt(5)) {
       case 0 -> cut(List.of(node), Layout.PRODUCERS);
       case 1 -> cut(List.of(node), servers);
-      // A reader that reaches only a deposed leader is the one that could get a stale read.
+      // Isolate a reader together with the node, because a reader that reaches only a deposed
+      // leader could get a stale read.
       case 2 -> cut(List.of(node, pick(Layout.READERS)), servers);
       default -> cut(List.of(node), List.of(pick(servers)));
     };

@@ -67,8 +67,7 @@ final class Segments {
   }
 
   /**
-   * Returns the location of the payload, or empty unless the closed segments hold it exactly once.
-   * Raft also logs a resent batch, and damaging that copy would not damage the record.
+   * Returns the location of the payload, or empty unless it occurs exactly once in the closed segments. It can occur twice because Raft also logs a resent batch, and damaging that copy would not damage the record.
    */
   static Optional<Location> locate(Path directory, byte[] payload) throws IOException {
     List<Location> found = new ArrayList<>();
@@ -99,11 +98,13 @@ final class Segments {
     return name.matches() ? Long.parseLong(name.group(1)) : -1;
   }
 
-  /** Flips a bit in place, and requires the file to hold the payload with just that change. */
+  /**
+   * Flips a bit in place, and checks that the stored payload differs from the original in only that bit.
+   */
   static void flip(Location location, byte[] payload, int bit) throws IOException {
     int index = bit / Byte.SIZE;
     int mask = 1 << (bit % Byte.SIZE);
-    // This must not create a file that retention has just deleted.
+    // Open without CREATE, so that a file that retention has just deleted is not recreated.
     try (FileChannel file = FileChannel.open(location.file(), StandardOpenOption.WRITE)) {
       ByteBuffer flipped = ByteBuffer.wrap(new byte[] {(byte) (payload[index] ^ mask)});
       file.write(flipped, (long) location.position() + index);
@@ -113,7 +114,9 @@ final class Segments {
         .isTrue();
   }
 
-  /** Whether the file still holds the payload, changed in just that bit. */
+  /**
+   * Whether the file still contains the payload with only the given bit flipped.
+   */
   static boolean isFlipped(Location location, byte[] payload, int bit) throws IOException {
     byte[] flipped = payload.clone();
     flipped[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));

@@ -16,7 +16,9 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/** Drives the system's own Chromium in headless mode, without downloading anything. */
+/**
+ * Drives the locally installed Chromium in headless mode, without downloading anything.
+ */
 final class Browser implements AutoCloseable {
   private final ChromeDriver driver;
 
@@ -25,7 +27,7 @@ final class Browser implements AutoCloseable {
   }
 
   /**
-   * Starts the browser, or skips the calling test if there is none.
+   * Starts the browser, or skips the calling test if no browser is installed.
    *
    * @param profile an empty directory for the browser's profile
    */

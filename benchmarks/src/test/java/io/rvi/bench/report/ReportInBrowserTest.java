@@ -125,7 +125,7 @@ final class ReportInBrowserTest {
     assertThat(tip.isDisplayed()).isFalse();
     List<WebElement> marks = browser.driver().findElements(By.cssSelector("#percentiles .wide .m"));
 
-    // Points can overlap, and the last one is drawn on top.
+    // Hover over the last point, because points can overlap and the last one is drawn on top.
     WebElement top = marks.get(marks.size() - 1);
     new Actions(browser.driver())
         .moveToElement(top.findElement(By.cssSelector("path:last-of-type")))
@@ -257,7 +257,9 @@ final class ReportInBrowserTest {
     }
   }
 
-  /** Asks about all elements at once, because each call to the browser is slow. */
+  /**
+   * Returns whether each matching element is visible. It queries all elements at once, because each call to the browser is slow.
+   */
   private static List<Object> visibility(By selector) {
     String script = "return arguments[0].map(e => e.getBoundingClientRect().width > 0)";
     Object result = browser.driver().executeScript(script, browser.driver().findElements(selector));

@@ -28,7 +28,9 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.print.PrintOptions;
 
-/** The first screen and the downloads in a browser, mostly on measured data. */
+/**
+ * Tests a report's first screen and its downloads in a browser, mostly with measured data.
+ */
 @Tag("slow")
 final class ReportLayoutTest {
   private static final int SCREEN_HEIGHT = 900;
@@ -64,7 +66,9 @@ final class ReportLayoutTest {
       }).map(t => t.textContent);
       """;
 
-  /** Compares each label's distance to its own curve with that to the other curves. */
+  /**
+   * A script that finds misplaced labels. It checks that each label is closer to the curve that it belongs to than to any other curve.
+   */
   private static final String MISPLACED_LABELS =
       """
       function distance(x, y, paths) {
@@ -151,7 +155,7 @@ final class ReportLayoutTest {
             SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML),
             SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.HTML),
             Samples.file(Samples.data(Samples.backends(6)), ReportFiles.HTML))) {
-      // On a phone the reference tables scroll sideways.
+      // Leave the reference tables collapsed on a phone, where they scroll sideways.
       open(width < 600 ? page : page.replace("<details>", "<details open>"), width);
 
       assertThat(strings(CLIPPED_TABLES)).isEmpty();

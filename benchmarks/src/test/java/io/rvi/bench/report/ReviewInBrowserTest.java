@@ -43,7 +43,9 @@ import org.openqa.selenium.logging.LogType;
 final class ReviewInBrowserTest {
   private static final int CASES = 300;
 
-  /** Sets the controls to each case in turn, and returns the answers. */
+  /**
+   * A script that sets the page's controls to each test case, and returns the answers that the page shows.
+   */
   private static final String ANSWERS =
       """
       const form = document.querySelector('#review form');
@@ -54,7 +56,9 @@ final class ReviewInBrowserTest {
       });
       """;
 
-  /** Reads the clipboard once the page shows its "Copied" message, which follows the write. */
+  /**
+   * A script that reads the clipboard. It first waits for the page's "Copied" message, which appears after the clipboard has been written.
+   */
   private static final String CLIPBOARD =
       """
       const done = arguments[0], tip = document.getElementById('tip');
@@ -87,7 +91,7 @@ final class ReviewInBrowserTest {
     for (int i = 0; i < CASES; i++) {
       Requirements wanted = requirements(random);
       controls.add(controls(wanted));
-      // The last block has the advice, which only a terminal shows.
+      // Leave out the last block, which contains advice that only a terminal shows.
       List<Block> blocks = PublishedReview.get().answer(wanted).forTerminal(settings -> "");
       expected.add(
           letters(

@@ -35,7 +35,9 @@ final class ReviewPropertiesTest {
   private static final int WORDS_MAX = 600;
   private static final List<String> PROTOCOLS = List.of("Raft", "ISR");
 
-  /** An origin line whose command uses every option. */
+  /**
+   * The line that says how a review was produced. Its command uses every option.
+   */
   private static final Sentence ORIGIN =
       Sentence.of(
           "Written on 2027-01-01 by rvi 1.0 with rvi review --survive zone --zones 3 --p99 1s"
@@ -105,8 +107,7 @@ final class ReviewPropertiesTest {
   }
 
   /**
-   * Returns the requirements that give the longest reviews. Every option is given, and the hardware
-   * is similar enough to that of a run for the run's times to be quoted.
+   * Returns the requirements that produce the longest reviews. They set every option, and their hardware is close enough to that of a published run that the review quotes the run's times.
    */
   private static List<Requirements> longest() {
     List<Requirements> all = new ArrayList<>();

@@ -24,7 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reports of bundles that earlier versions measured. */
+/**
+ * Tests the reports of bundles that earlier versions of rvi measured.
+ */
 final class StoredReportsTest {
 
   @ParameterizedTest
@@ -144,7 +146,7 @@ final class StoredReportsTest {
                   .map(warning -> Jsoup.parse(HtmlRenderer.fragment(warning)))
                   .flatMap(page -> page.select("a.figure").eachAttr("data-id").stream()))
           .containsAll(lost);
-      // Only the first release drew the three charts that are left out here.
+      // The filter skips three charts that only the first release drew.
       assertThat(ReportFiles.of(data).keySet().stream().map(name -> "report/" + name))
           .containsAll(
               bundle.files("report/").stream()

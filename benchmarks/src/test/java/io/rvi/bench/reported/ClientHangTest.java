@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients of clusters that go away, and records that are too large. */
+/**
+ * Checks that a client does not hang when its cluster goes away or a record is too large.
+ */
 @Tag("clusters")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ClientHangTest {
@@ -71,7 +73,7 @@ class ClientHangTest {
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
   void shouldNotKeepAProcessorBusyWhileThereIsNoLeader(String backend) throws Exception {
-    // given nodes in separate processes, so that this JVM's CPU time is the client's
+    // given nodes in separate processes, so that only the client uses CPU time in this JVM
     try (Lab lab = Lab.open(directory);
         Cluster cluster =
             lab.start(ClusterSpec.of(backend, 3, Topology.PROCESSES).startingOften())) {

@@ -40,7 +40,8 @@ final class CitedResultsTest {
   private static Map<String, Set<String>> citations() throws IOException {
     Map<String, Set<String>> citations = new TreeMap<>();
     for (Page page : Page.all()) {
-      // The index below this marker lists every bundle, whether or not it is cited.
+      // Ignore the index below this marker, because it lists every bundle, whether or not it is
+      // cited.
       String words = page.text().replaceFirst("(?s)<!-- INDEX: begin.*", "");
       Matcher citation = CITATION.matcher(words);
       while (citation.find()) {

@@ -24,8 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The README and the results page show the values and marks that their bundles hold. Each figure is
- * an inline or reference link with its full id as the title.
+ * Checks that the README and the results page show the same values and marks as the bundles that they cite. Each figure is an inline or reference link whose title is the figure's full id.
  */
 final class PublishedFiguresTest {
   private static final Pattern TITLED_LINK = Pattern.compile("\\[([^]]+)]\\(\\S+ \"([^\"]+)\"\\)");
@@ -35,10 +34,14 @@ final class PublishedFiguresTest {
   private static final Pattern LOAD = Pattern.compile("[\\d,]+ appends/s");
   private static final String STANDARD = "rvi:25d3670868ee#";
 
-  /** The one number among the findings that is not a figure. */
+  /**
+   * The Kafka version. It is the only number in the README's findings that is not a measured figure.
+   */
   private static final String KAFKA = "Kafka 4.4.0";
 
-  /** One unit of a figure's last digit must be at least this share of the width of its interval. */
+  /**
+   * Limits the precision with which a figure is shown. One unit of the last digit must be at least this share of the width of the figure's interval.
+   */
   private static final double DIGIT_SHARE_MIN = 0.05;
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
@@ -167,7 +170,8 @@ final class PublishedFiguresTest {
         Matcher link = TITLED_LINK.matcher(row.get(i));
         if (load.find() && link.find()) {
           String rate = load.group().replace(",", "");
-          // JMH's benchmarks can also read, so they count operations.
+          // Also accept "operations", which JMH benchmarks count because they can read as well as
+          // append.
           assertThat(basis(link.group(2)).conditions(figure(link.group(2))))
               .containsAnyOf(rate, rate.replace("appends", "operations"));
         }

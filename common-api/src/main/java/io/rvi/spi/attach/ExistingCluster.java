@@ -61,12 +61,8 @@ public interface ExistingCluster extends AutoCloseable {
     long NO_OFFSET = -1;
 
     /**
-     * Appends a record, copying the payload and never blocking. The future completes with the
-     * record's offset once it is acknowledged.
-     *
-     * <p>A failure has a {@link StartException} as its cause. If the client itself rejected the
-     * record, the failure is a {@link io.rvi.api.NotCommittedException}, whose code is {@code
-     * OVERLOADED} if the client's buffer was full.
+     * Appends a record, copying the payload and never blocking. The future completes with the record's offset once it is acknowledged.
+     * <p>If the future fails, the cause of its exception is a {@link StartException}. If the client itself rejected the record, the exception is a {@link io.rvi.api.NotCommittedException}. Its code is {@code OVERLOADED} if the client's buffer was full.
      */
     CompletableFuture<Long> append(int partition, byte[] payload);
 
@@ -121,7 +117,9 @@ public interface ExistingCluster extends AutoCloseable {
   default void prepare(int partitions, int producers, int recordBytes)
       throws StartException, InterruptedException {}
 
-  /** Checks the cluster's health. This describes every topic, so call it sparingly. */
+  /**
+   * Checks the cluster's health. This fetches the description of every topic, so call it sparingly.
+   */
   default Health health() throws StartException, InterruptedException {
     return Health.WHOLE;
   }
@@ -137,7 +135,9 @@ public interface ExistingCluster extends AutoCloseable {
 
   Guarantees guarantees(String topic) throws StartException, InterruptedException;
 
-  /** One broker's current view of the topic's placement. It times out after a few seconds. */
+  /**
+   * Returns the topic's placement as one broker currently sees it. The call times out after a few seconds.
+   */
   Placement placement(String topic) throws StartException, InterruptedException;
 
   Writer writer(String topic) throws StartException, InterruptedException;

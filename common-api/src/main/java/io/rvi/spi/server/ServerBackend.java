@@ -14,16 +14,14 @@ import java.util.Set;
 /**
  * A backend whose nodes are processes of another program.
  *
- * <p>The harness starts, signals, measures and kills the processes. If a server cannot apply a
- * common setting, the parity check accepts that difference, whereas other backends must explain it
- * in {@code missingFeatures()}.
+ * <p>The harness starts, signals, measures and kills the processes. If the program cannot apply a common setting, the parity check accepts the difference. Any other kind of backend must explain such a difference in {@code missingFeatures()}.
  *
- * <p>Methods that only describe the backend must work even if the program is not installed. Connect
- * to peers through {@code ServerSite.route}, or list {@code LINK_FAULTS} in {@code
- * missingFeatures()}.
+ * <p>Methods that only describe the backend must work even if the program is not installed. Servers must connect to their peers through {@code ServerSite.route}, unless the backend lists {@code LINK_FAULTS} in {@code missingFeatures()}.
  */
 public interface ServerBackend extends LogBackend {
-  /** The name of the port that the addresses in {@link io.rvi.spi.ClientSpec#nodes} lead to. */
+  /**
+   * The name of the port on which a node serves clients. The addresses in {@link io.rvi.spi.ClientSpec#nodes} connect to this port.
+   */
   String CLIENT_PORT = "client";
 
   /**
@@ -33,8 +31,7 @@ public interface ServerBackend extends LogBackend {
   String OBSERVER_PORT = "observer";
 
   /**
-   * Locates the program. A backend that can download the program does so if it is missing. Safe to
-   * call repeatedly.
+   * Locates the program. If the program is missing, the backend downloads it where possible. Safe to call repeatedly.
    *
    * @throws StartException naming what is missing and how to install it
    */
@@ -85,8 +82,7 @@ public interface ServerBackend extends LogBackend {
   }
 
   /**
-   * The mean time to detect a crash, if the product cannot be configured to follow {@code
-   * failureDetection}. Trials then use this time, and reports do not compare the outages.
+   * The mean time to detect a crash, for a product that cannot be configured to follow {@code failureDetection}. It is empty for any other product. If it is present, trials use this time, and reports do not compare the product's outages with those of other backends.
    */
   default Optional<Duration> fixedFailureDetection() {
     return Optional.empty();

@@ -1,6 +1,8 @@
 package io.rvi.isr.batch;
 
-/** A sequence of bytes is not a valid batch. */
+/**
+ * Thrown when a sequence of bytes is not a valid batch.
+ */
 public final class BatchException extends Exception {
   private final BatchFault fault;
 

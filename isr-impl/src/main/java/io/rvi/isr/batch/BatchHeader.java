@@ -29,7 +29,9 @@ public record BatchHeader(
     return baseOffset + recordCount;
   }
 
-  /** The sequence number after that of the last record. */
+  /**
+   * The sequence number that follows the last record's sequence number.
+   */
   public long nextSequence() {
     return baseSequence + recordCount;
   }

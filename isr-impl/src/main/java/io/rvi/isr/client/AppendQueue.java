@@ -13,7 +13,9 @@ final class AppendQueue {
    */
   private static final int DEADLINE_SPREAD = 10;
 
-  /** A batch is never made smaller than this just to put another request in flight. */
+  /**
+   * The minimum batch size, in payload bytes, when the queued appends are split across several requests.
+   */
   private static final int SHARE_BYTES_MIN = 16 << 10;
 
   private final ClientSettings settings;
@@ -39,8 +41,7 @@ final class AppendQueue {
   }
 
   /**
-   * How much longer to wait for more appends while a request is in flight. The wait ends when the
-   * oldest append has waited for {@code linger}, or when there are enough for a full batch.
+   * Returns how much longer to wait for more appends while a request is in flight. The wait ends when the oldest append has waited for {@code linger}, or when enough appends are queued to fill a batch.
    *
    * @return 0 if a batch should be sent now
    */
@@ -76,9 +77,7 @@ final class AppendQueue {
   }
 
   /**
-   * Spreads the queue over the requests that may be sent. With a single large request, the client,
-   * leader and followers would work in turn instead of in parallel. A user who sets {@code linger}
-   * has asked for full batches, so the queue is then not spread.
+   * Returns the size limit of the next batch, chosen to spread the queued appends over all requests that may be sent now. With a single large request, the client, leader and followers would work one after another instead of in parallel. If {@code linger} is set, the user has asked for full batches, so the appends are not spread.
    */
   private long batchBytesMax(int requestsFree) {
     if (settings.lingerNanos() > 0) {

@@ -16,17 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Batches one client's appends to one partition and sends them to the leader, so that they are
- * stored in order and at most once. Everything except {@link #append} runs on the event loop.
+ * Batches one client's appends to one partition and sends them to the leader, so that they are stored in order and at most once. Everything except {@link #append} runs on the event loop.
  *
- * <p>Batches are sent and retried in sequence order. After a failure, nothing new is sent until
- * every attempt in flight has ended. All batches are then resent unchanged, oldest first, and the
- * leader recognises duplicates by producer id, producer epoch and sequence number.
+ * <p>Batches are sent and retried in sequence order. After a failure, nothing new is sent until every attempt in flight has ended. All batches are then resent unchanged, oldest first, and the leader recognises duplicates by producer id, producer epoch and sequence number.
  *
- * <p>Giving up a batch leaves a gap in the sequence. Later batches that cannot have been stored
- * then move to a new producer epoch, while those that may have been stored keep their numbers. The
- * batches move together, when no attempt is in flight: the leader accepts a new epoch at once, so a
- * batch that moved later would be stored out of order.
+ * <p>Giving up on a batch leaves a gap in the sequence. Later batches that cannot have been stored then move to a new producer epoch, while batches that may have been stored keep their sequence numbers. The move happens in a single step, when no attempt is in flight. The leader accepts a new epoch immediately, so a batch that moved later than the others would be stored out of order.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Tasks run unless the loop has stopped.
 final class Appender {
@@ -78,7 +72,9 @@ final class Appender {
     topic.watchLeader(partition, this::leaderSucceeded);
   }
 
-  /** Accepts an append whose bytes are already reserved, and later completes it. Thread-safe. */
+  /**
+   * Queues an append and later completes its future. The caller must already have counted the payload against the limit on pending bytes. Thread-safe.
+   */
   void append(PendingAppend append) {
     inbox.put(append);
   }
@@ -186,7 +182,7 @@ final class Appender {
   /** Completes a committed batch. The reply is valid even if it answers an earlier attempt. */
   private void committed(OutgoingBatch batch, ProduceReply reply) {
     if (!batches.remove(batch)) {
-      return; // The batch already failed with an unknown outcome, which is still correct.
+      return; // Already failed as "outcome unknown", which covers a late commit.
     }
     batch.attemptEnded(false);
     pauseNanos = PAUSE_NANOS_MIN;
@@ -229,7 +225,9 @@ final class Appender {
     }
   }
 
-  /** Fails a batch that is not known to be committed, which leaves a gap in the sequence. */
+  /**
+   * Fails a batch that is not known to be committed. This leaves a gap in the sequence.
+   */
   private void giveUp(OutgoingBatch batch, ErrorCode code, String message) {
     batches.remove(batch);
     finish(batch);
@@ -240,8 +238,7 @@ final class Appender {
   }
 
   /**
-   * Moves the batches that cannot have been stored to a new producer epoch. No attempt may be in
-   * flight, because a batch that awaits its reply cannot move and would be overtaken.
+   * Starts a new producer epoch, and moves into it the batches that cannot have been stored. Call this only when no attempt is in flight. A batch that is awaiting its reply cannot be moved, so the moved batches would overtake it.
    */
   private void beginEpoch() {
     epochBroken = false;
@@ -296,7 +293,7 @@ final class Appender {
     recovering = false;
     for (OutgoingBatch batch : batches) {
       if (recovering) {
-        return; // A send failed at once, so the remaining batches wait for the next round.
+        return; // A send failed immediately. The remaining batches wait for the next retry.
       }
       if (!batch.awaiting()) {
         send(batch, route);
@@ -332,7 +329,9 @@ final class Appender {
     }
   }
 
-  /** Fails overdue appends, and checks on a leader that is slow to respond. */
+  /**
+   * Fails overdue appends. If the leader is slow to respond, also checks whether it has been replaced.
+   */
   private void tick() {
     tickPlanned = false;
     if (closed) {

@@ -10,9 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes appends from any thread to the event loop, in order and without allocating.
  *
- * <p>Only the thread that finds the inbox empty wakes the loop, and later threads rely on that. If
- * the loop has stopped, that thread must therefore fail every append in the inbox, not only its
- * own.
+ * <p>Only the thread that finds the inbox empty wakes the loop. Threads that add appends after it rely on that wake-up. If the loop has stopped, the first thread must therefore fail every append in the inbox, not only its own.
  */
 final class Inbox {
   private final ExecutorService loop;
@@ -46,7 +44,9 @@ final class Inbox {
     }
   }
 
-  /** Returns whether the loop will drain the inbox. A stopping loop may drop an accepted task. */
+  /**
+   * Schedules a task on the loop to drain the inbox, and returns whether that task is certain to run. A loop that is shutting down may drop a task that it has accepted.
+   */
   private boolean tellLoop() {
     try {
       loop.execute(drain);

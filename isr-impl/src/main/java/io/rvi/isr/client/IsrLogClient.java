@@ -141,7 +141,9 @@ public final class IsrLogClient implements LogClient {
     return new RequestFailedException(ErrorCode.CLOSED, closedMessage());
   }
 
-  /** The view of a topic. Any thread may look it up, but only the event loop may use it. */
+  /**
+   * Returns the client's view of a topic. Any thread may call this method, but only the event loop may use the view.
+   */
   TopicView topic(String name) {
     return topics.computeIfAbsent(
         name, topic -> new TopicView(topic, nodes, settings.detectionNanos()));

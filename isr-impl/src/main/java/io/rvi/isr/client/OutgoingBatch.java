@@ -14,8 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch that has been built but has not completed. Every attempt sends the same bytes, unless no
- * leader can have stored them.
+ * A batch that has been built but has not completed. Once a leader may have stored the batch, every further attempt sends the same bytes.
  */
 final class OutgoingBatch {
   private final List<PendingAppend> appends;
@@ -103,14 +102,15 @@ final class OutgoingBatch {
     return payloadBytes;
   }
 
-  /** The batch's deadline, which is that of its first append. */
+  /**
+   * The batch's deadline, which is the deadline of its first append.
+   */
   long endNanos() {
     return appends.get(0).endNanos();
   }
 
   /**
-   * Whether a retry is too risky because its reply might miss the deadline. Records that are now
-   * known not to be stored would then fail with an unknown outcome.
+   * Whether the deadline is too close for a retry. If the reply to the retry missed the deadline, the records would fail with an unknown outcome, whereas now they are known not to be stored.
    */
   boolean isTooLateToRetry(long nowNanos, ClientSettings settings) {
     return !maybeStored && !awaiting && endNanos() - nowNanos < 2 * settings.tickNanos();
@@ -154,7 +154,9 @@ final class OutgoingBatch {
     }
   }
 
-  /** Fails all appends: with an unknown outcome if they may be stored, otherwise as uncommitted. */
+  /**
+   * Fails all appends of the batch. They fail with an unknown outcome if the batch may have been stored, and as not committed otherwise.
+   */
   void failed(ErrorCode code, String message) {
     LogException failure =
         maybeStored || awaiting

@@ -26,7 +26,9 @@ final class PartitionReader {
   /** The offset that asks for the high watermark without any records. */
   private static final long HIGH_WATERMARK_ONLY = -1;
 
-  /** Room for batch headers, so that a read returns as much payload as the caller asked for. */
+  /**
+   * Extra bytes that a read requests for batch headers, so that it returns as much payload as the caller asked for.
+   */
   private static final int OVERHEAD_BYTES = 4 << 10;
 
   private final IsrLogClient client;
@@ -146,7 +148,7 @@ final class PartitionReader {
   }
 
   /**
-   * Looks up the leader and retries; {@code refusal} is the last leader's reason, if it gave one.
+   * Looks up the leader again and retries the operation. {@code refusal} is the reason why the last attempt was refused, or null if no reason was given.
    */
   private <T> void refreshAndRetry(Operation<T> operation, @Nullable String refusal) {
     topic.refresh(
@@ -218,7 +220,7 @@ final class PartitionReader {
     private void outOfRange(String detail) {
       if (parameters.fromOffset() <= highWatermark) {
         operation.again(ErrorCode.OFFSET_OUT_OF_RANGE, detail);
-        topic.refresh(() -> {}); // It never catches up after a restore, so check for one.
+        topic.refresh(() -> {}); // Check for a restore: a restored replica never catches up.
       } else {
         operation.fail(ErrorCode.OFFSET_OUT_OF_RANGE, detail);
       }

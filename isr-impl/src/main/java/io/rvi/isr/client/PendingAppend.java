@@ -4,7 +4,9 @@ import io.rvi.api.Appended;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A pending append. One object serves as the caller's future and holds the data to send. */
+/**
+ * A pending append. The same object is the caller's future and contains the data to send.
+ */
 final class PendingAppend extends CompletableFuture<Appended> {
   private final byte[] payload;
   private final long endNanos;

@@ -15,16 +15,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds proof that the cluster has returned to an earlier state of one topic, which invalidates the
- * epochs, offsets and sequence numbers that the client remembers. Used only on the event loop.
+ * Detects that the cluster has returned to an earlier state of one topic, as after a restore from a backup. A restore invalidates the epochs, offsets and sequence numbers that the client remembers. Used only on the event loop.
  *
- * <p>A node may lag behind the others for any length of time, so its answers are compared only with
- * its own earlier answers. A node's answers never regress unless ZooKeeper's state does, because
- * they arrive in order and a restarted node syncs with ZooKeeper before it reads.
+ * <p>A node may lag behind the others for any length of time, so its answers are compared only with its own earlier answers. A node's answers arrive in order, and a restarted node syncs with ZooKeeper before it reads. The answers therefore never regress unless ZooKeeper's state does.
  *
- * <p>If only ZooKeeper was restored, the replicas raise the epoch again and the client can continue
- * (R24). A lower epoch is therefore proof only once a replica reports that it leads in such an
- * epoch.
+ * <p>If only ZooKeeper was restored, the replicas raise the epoch again and the client can continue (R24). A lower epoch therefore proves a restore only when a replica reports that it is the leader in such an epoch.
  */
 final class RestoreDetector {
   private final String topic;
@@ -49,7 +44,9 @@ final class RestoreDetector {
             + " client and open a new one";
   }
 
-  /** Forgets all epochs, because the name now belongs to another topic. */
+  /**
+   * Forgets all epochs, because the topic's name now refers to a different topic.
+   */
   void topicReplaced() {
     named.clear();
   }
@@ -67,8 +64,9 @@ final class RestoreDetector {
 
   void answered(int node, MetadataReply reply) {
     Map<Integer, Long> highest = named.computeIfAbsent(node, absent -> new HashMap<>());
-    // The higher epochs that this node reported earlier, for the partitions whose epoch has
-    // regressed. They are keyed by the leader that the node now reports, and then by partition.
+    // For each partition whose epoch has gone down, the highest epoch that this node reported
+    // earlier. The outer key is the leader that the node reports now, and the inner key is the
+    // partition.
     Map<Integer, Map<Integer, Long>> lost = new HashMap<>();
     for (PartitionMetadata told : reply.partitions()) {
       long before = highest.merge(told.partition(), told.epoch(), Math::max);
@@ -99,7 +97,7 @@ final class RestoreDetector {
 
           @Override
           public void lost(String reason) {
-            // The next refresh asks again.
+            // Ignore the lost request. The next metadata refresh sends it again.
           }
         });
   }

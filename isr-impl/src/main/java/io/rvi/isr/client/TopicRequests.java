@@ -121,9 +121,7 @@ final class TopicRequests {
   }
 
   /**
-   * Waits until the new leaders serve requests, because a leader is elected before it has created
-   * its log. Creating hundreds of logs can outlast the deadline, so the wait ends once half of the
-   * deadline has passed. Later requests then wait for the leader that they need.
+   * Waits until the new leaders serve requests. A leader is elected before it has created its log, so it cannot serve immediately. Creating hundreds of logs can outlast the deadline, so the wait ends once half of the deadline has passed. Each later request then waits for its own partition's leader.
    */
   private void awaitServing(
       Operation<Void> operation, TopicView view, UUID topicId, Set<Integer> leaders) {

@@ -18,8 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's view of one topic: its id, and each partition's leader in the newest epoch that any
- * node has reported. Used only on the event loop, except for {@link #watchLeader}.
+ * The client's view of one topic: the topic id and each partition's leader. For each partition, the view keeps the leader of the newest epoch that any node has reported. Used only on the event loop, except for {@link #watchLeader}.
  */
 final class TopicView {
   private final String topic;
@@ -37,7 +36,9 @@ final class TopicView {
   /** Whether the last refresh returned the topic's state. */
   private boolean fresh;
 
-  /** Counts consecutive "unknown topic" replies. Nodes learn of a new topic at different times. */
+  /**
+   * The number of consecutive "unknown topic" replies. A single reply is not conclusive, because nodes learn of a new topic at different times.
+   */
   private int unknownInRow;
 
   private String lastFailure = "no node has responded yet";
@@ -69,7 +70,9 @@ final class TopicView {
         + " with its data intact, or see the status of the nodes for other remedies";
   }
 
-  /** Why this client can no longer use the topic after a restore, or null if it can. */
+  /**
+   * The error message if a cluster restore has made the topic unusable for this client, or null otherwise.
+   */
   @Nullable String restoreError() {
     return restore.error();
   }
@@ -113,8 +116,7 @@ final class TopicView {
   }
 
   /**
-   * Registers a task that runs on the event loop whenever any refresh finds that a partition has a
-   * later epoch.
+   * Registers a task that runs on the event loop whenever a refresh finds that a partition's leader epoch has increased.
    *
    * @param partition the partition to watch; each has at most one watcher
    * @param succeeded runs after the view has been updated
@@ -124,7 +126,7 @@ final class TopicView {
   }
 
   /**
-   * Looks for a restore if a leader has acknowledged an append in an epoch that is already over.
+   * Handles the acknowledgement of an append. If its leader epoch is older than the epoch in this view, refreshes the view to check whether the cluster was restored.
    */
   void acknowledgedIn(int partition, long leaderEpoch) {
     if (leaderEpoch < epoch(partition)) {

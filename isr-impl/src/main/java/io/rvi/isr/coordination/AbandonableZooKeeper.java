@@ -77,7 +77,9 @@ final class AbandonableZooKeeper extends ZooKeeper {
         new FastReconnectHostProvider(connectString, askedTimeoutMs));
   }
 
-  /** Whether the session may outlive this handle, because no server has reported it as expired. */
+  /**
+   * Whether the session may outlive this handle. That is possible only if no server has reported the session as expired.
+   */
   boolean mayLeaveASession() {
     if (getSessionId() == 0) {
       return false;
@@ -86,7 +88,7 @@ final class AbandonableZooKeeper extends ZooKeeper {
       return grantedTimeoutMs() > 0;
     }
     // This handle tried to resume a session but reached no server. The session may still be alive
-    // if the handle gave up by itself, which it does only after a full session timeout.
+    // if the handle simply stopped trying, which happens only after a full session timeout.
     return System.nanoTime() - madeNanos >= TimeUnit.MILLISECONDS.toNanos(askedTimeoutMs);
   }
 

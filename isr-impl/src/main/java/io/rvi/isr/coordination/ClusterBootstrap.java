@@ -28,7 +28,9 @@ final class ClusterBootstrap {
     /** Reports that the cluster's znodes exist. */
     void bootstrapped(UUID clusterId);
 
-    /** Reports that the ensemble denies access, or does not hold the data directory's cluster. */
+    /**
+     * Reports that the ensemble denies access, or does not contain the cluster that this node's data directory belongs to.
+     */
     void foreign(StartException reason);
   }
 

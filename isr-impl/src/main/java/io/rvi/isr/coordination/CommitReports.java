@@ -9,7 +9,9 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
-/** The znode in which a node reports how far it knows each of its logs to be committed (R26). */
+/**
+ * Reads and writes the znode in which a node reports where the committed records of each of its logs end, as far as the node knows (R26).
+ */
 final class CommitReports {
   private static final String VERSION = "version";
   private static final int FORMAT_VERSION = 1;
@@ -39,8 +41,8 @@ final class CommitReports {
     try {
       Stat before = handle.exists(path, false);
       if (before == null) {
-        // Copy the ACL list: the blocking create() searches it for null, which an immutable list
-        // rejects with an exception.
+        // Copy the ACL list. The blocking create() checks whether the list contains null, and an
+        // immutable list throws an exception on that check.
         handle.create(path, fields.bytes(), new ArrayList<>(Paths.OPEN), CreateMode.PERSISTENT);
       } else {
         handle.setData(path, fields.bytes(), before.getVersion());

@@ -36,13 +36,17 @@ final class Connection {
   private final Listener listener;
   private final Handles handles;
 
-  // The state last reported to the listener. Used only on the event loop.
+  // The connection state that was last reported to the listener. Used only on the event loop.
   private long sessionId;
   private boolean isConnected;
 
-  /** Called on the event loop, in order. */
+  /**
+   * Receives changes of the connection state, in order, on the event loop.
+   */
   interface Listener {
-    /** Reports a connection. The session is a new one if its id has changed. */
+    /**
+     * Reports that the client has connected. If the session id has changed, the session is a new one.
+     */
     void connected(Session session);
 
     /** Reports that the connection has broken. The session may still be alive. */
@@ -130,9 +134,7 @@ final class Connection {
   }
 
   /**
-   * Handles Curator's report of a lost session. Curator reports that only once, although the next
-   * handle may or may not resume the session. After a pause of this process, the report can also
-   * arrive without an earlier report of a broken connection.
+   * Handles Curator's report of a lost session. Curator reports the loss only once, whether or not the next handle manages to resume the session. If this process was paused, the report can also arrive without an earlier report of a broken connection.
    */
   private void lost() {
     AbandonableZooKeeper current = handles.newest();

@@ -40,10 +40,14 @@ final class ControllerElection {
   /** The epoch in which this node is the controller, or 0 if it is not the controller. */
   private long epoch;
 
-  /** Whether the listener has been notified of that epoch. */
+  /**
+   * Whether the listener has been notified that this node is the controller in {@code epoch}.
+   */
   private boolean told;
 
-  /** The last epoch that this node gave up. It never acts as the controller in that epoch again. */
+  /**
+   * The last controller epoch in which this node resigned. The node never acts as the controller in that epoch again.
+   */
   private long resignedEpoch;
 
   ControllerElection(
@@ -74,7 +78,9 @@ final class ControllerElection {
     standing = false;
   }
 
-  /** Resigns because the session is lost, or must be assumed to be. */
+  /**
+   * Resigns because the session is lost, or must be assumed lost.
+   */
   void lost() {
     session = null;
     standing = false;
@@ -170,8 +176,7 @@ final class ControllerElection {
   }
 
   /**
-   * Records that this node has won the election. The listener is notified only after the mirror has
-   * completed its reads for all earlier watch events, which have all arrived by now.
+   * Records that this node has won the election. All watch events from before the election have arrived by now. The listener is notified only after the mirror has completed the reads that those events triggered.
    */
   private void win(Session by, long won) {
     if (epoch != won) {
@@ -181,7 +186,7 @@ final class ControllerElection {
     if (told) {
       return;
     }
-    // Queue the task again after each reconnect, because a broken connection drops it.
+    // A broken connection drops this task, so it is queued again after each reconnect.
     mirror.whenAtRest(
         () -> {
           if (by.equals(session) && epoch == won && !told) {

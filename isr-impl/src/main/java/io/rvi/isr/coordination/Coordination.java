@@ -104,9 +104,7 @@ public final class Coordination {
   /**
    * Connects and registers.
    *
-   * @return a future that completes on the loop with the cluster's id once this node is registered
-   *     and the listener has received the whole state, or fails with a {@link StartException}
-   *     within the start timeout
+   * @return a future for the cluster's id. It completes on the loop once this node is registered and the listener has received the whole state. Otherwise it fails with a {@link StartException} within the start timeout.
    */
   public CompletableFuture<UUID> start() {
     ScheduledFuture<?> unused =
@@ -183,8 +181,7 @@ public final class Coordination {
   }
 
   /**
-   * Replaces a node's report of where the committed records of its logs end. It uses a session of
-   * its own, so it also works after {@link #close}. It blocks, and must not be called on the loop.
+   * Replaces a node's report, which states where the committed records of each of its logs end. This method opens a separate session, so it also works after {@link #close}. It blocks, and must not be called on the loop.
    */
   public void reportCommitted(NodeId node, Map<String, OffsetAndEpoch> ends)
       throws IOException, InterruptedException {
@@ -228,7 +225,9 @@ public final class Coordination {
     connection.abandon();
   }
 
-  /** Fails the start if it is still pending, because no later event could complete it. */
+  /**
+   * Fails the future that {@code start} returned if it is still pending. Once this instance has stopped, no event could complete that future.
+   */
   private void endStart() {
     started.completeExceptionally(
         new StartException(

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * them must be made by compare-and-set.
  */
 public interface CoordinationListener {
-  /** This node has registered as a new incarnation. Anything meant for an earlier one is void. */
+  /**
+   * This node has registered as a new incarnation. Anything addressed to an earlier incarnation is no longer valid.
+   */
   void registered(long incarnation);
 
   /** The connection has been broken for so long that the node may have lost its leadership. */
@@ -25,7 +27,9 @@ public interface CoordinationListener {
   /** The connection has been restored within the same session. */
   void resumed();
 
-  /** The session and its registration are gone, or must be assumed to be. */
+  /**
+   * The session and its registration are gone, or must be assumed gone.
+   */
   void lost();
 
   /** Reports the nodes that are currently registered. */
@@ -37,7 +41,9 @@ public interface CoordinationListener {
   /** Reports a topic and its initial assignment. */
   void topic(TopicAssignment topic);
 
-  /** A topic has vanished. No node deletes one, so ZooKeeper was restored or edited. */
+  /**
+   * A topic has disappeared from ZooKeeper. Nodes never delete topics, so ZooKeeper must have been restored or edited.
+   */
   default void topicVanished(String topic) {}
 
   /** Reports a partition's latest known state. */
@@ -46,7 +52,9 @@ public interface CoordinationListener {
   /** A node has reported where the committed records of its logs end. */
   default void committed(NodeId node, Map<String, OffsetAndEpoch> ends) {}
 
-  /** Everything that existed when the connection was last established has been reported. */
+  /**
+   * The listener has now received all the state that existed when the connection was last established.
+   */
   void synced();
 
   /** This node is the controller. Every change from before its election has been reported. */

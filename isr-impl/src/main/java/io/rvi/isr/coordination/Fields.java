@@ -50,7 +50,9 @@ final class Fields {
     return values.keySet();
   }
 
-  /** Refuses content whose format version, if it states one, is too new. */
+  /**
+   * Throws an exception if the content has a format version and that version is newer than {@code newest}.
+   */
   void requireVersion(String key, int newest) {
     if (has(key) && number(key) > newest) {
       throw new IllegalStateException(

@@ -9,7 +9,9 @@ import org.apache.zookeeper.data.Id;
 
 /** The paths of a cluster's znodes. Parents are persistent, so ZooKeeper never removes them. */
 final class Paths {
-  /** Lets anyone who reaches the ensemble read and write. The network must restrict access. */
+  /**
+   * An ACL that gives read and write access to anyone who can reach the ensemble. Access must therefore be restricted at the network level.
+   */
   static final List<ACL> OPEN = List.of(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
 
   private static final String BASE = "/rvi";
@@ -44,7 +46,9 @@ final class Paths {
     return root + "/controller_epoch";
   }
 
-  /** The path of a node's report of committed records, without the node id at its end. */
+  /**
+   * The path prefix of the znodes in which nodes report their committed records. Appending a node id gives the full path.
+   */
   String committed() {
     return root + "/committed_";
   }

@@ -34,7 +34,9 @@ final class StateText {
   private static final String RESTORED_END = "restoredEnd";
   private static final String RESTORED_EPOCH = "restoredEpoch";
 
-  /** Version 1 of a partition's state had no version field, prefix or restore. */
+  /**
+   * The format version of a partition's state. Version 1 lacked the {@code version}, {@code prefix*} and {@code restored*} fields.
+   */
   private static final int STATE_VERSION = 2;
 
   private static final String VERSION = "version";
@@ -109,7 +111,7 @@ final class StateText {
         ? new Placement(
             nodes(fields.text(TARGET)),
             nodes(fields.text(LEAVING)),
-            // States stored before reassignment requests had ids lack this field.
+            // This field lists the ids of reassignment requests. Older states lack it.
             fields.has(WISHES) ? wishes(fields.text(WISHES)) : List.of())
         : null;
   }

@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateWrites {
   /**
-   * The maximum number of writes that wait for a connection, which exceeds any node's partition
-   * count. Further writes are not sent, and their outcome is reported as unknown.
+   * The maximum number of writes that may wait for a connection. The limit is higher than any node's partition count. Writes beyond the limit are not sent, and their outcome is reported as unknown.
    */
   private static final int WAITING_MAX = 65_536;
 
@@ -120,7 +119,9 @@ final class StateWrites {
     transact(List.of(Op.check(path, checked(version))), path, version, false, outcome);
   }
 
-  /** Reads a state that is at least as new as this call, retrying after each reconnect. */
+  /**
+   * Reads a partition's state, and retries after each reconnect. The result is at least as new as the state at the time of this call.
+   */
   void read(TopicPartition partition, Consumer<VersionedState> current) {
     String path = path(partition);
     submit(

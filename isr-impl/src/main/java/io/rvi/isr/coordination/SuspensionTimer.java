@@ -5,7 +5,9 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Warns that the session may be lost once the connection stays broken. Used on the event loop. */
+/**
+ * Warns that the session may be lost if the connection stays broken for too long. Used on the event loop.
+ */
 final class SuspensionTimer {
   private final ScheduledExecutorService loop;
   private final LoopExecutor loopExecutor;
@@ -21,8 +23,8 @@ final class SuspensionTimer {
   /** Starts the timer when the connection breaks, unless it is already running. */
   void arm(int sessionTimeoutMs) {
     if (armed == null) {
-      // The server may have last heard from this node two thirds of the timeout ago, so wait for
-      // half of the remaining third.
+      // Up to two thirds of the session timeout may have passed since the server last heard from
+      // this node. Wait for half of the remaining third.
       armed =
           loop.schedule(
               () -> loopExecutor.run(this::expire), sessionTimeoutMs / 6, TimeUnit.MILLISECONDS);

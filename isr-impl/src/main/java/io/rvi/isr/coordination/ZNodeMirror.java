@@ -49,10 +49,12 @@ final class ZNodeMirror {
    */
   private record Waiting(Runnable work, Runnable cutOff) {}
 
-  /** Called on the event loop. */
+  /**
+   * Receives the changes that the mirror observes, on the event loop.
+   */
   interface Listener {
     /**
-     * Reports a change. {@code before} is null for a creation, and {@code after} for a deletion.
+     * Reports a change to a znode. {@code before} is null if the znode was created, and {@code after} is null if it was deleted.
      */
     void changed(String path, @Nullable ZNode before, @Nullable ZNode after);
 
@@ -83,7 +85,8 @@ final class ZNodeMirror {
     reading.clear();
     requests = 0;
     found = new HashSet<>();
-    // The session's server may lag. The sync makes the reads at least as new as this call.
+    // The session's server may lag. The sync ensures that the following reads see every change made
+    // before this call.
     connected.handle().sync(root, (code, path, context) -> {}, null);
     if (watching != connected.handle()) {
       int asked = generation;
@@ -96,7 +99,8 @@ final class ZNodeMirror {
               (code, path, context) -> loopExecutor.run(() -> watched(asked, connected, code)),
               null);
     } else {
-      // The client restored the watch when it reconnected, ahead of any request sent now.
+      // The watch is already in place: the client restored it when it reconnected, before sending
+      // any new request.
       read(root);
     }
   }
@@ -114,7 +118,9 @@ final class ZNodeMirror {
     cutOff.forEach(waiting -> waiting.cutOff().run());
   }
 
-  /** Reads a path again, as if an event had named it. */
+  /**
+   * Reads a path again, as if a watch event had been received for it.
+   */
   void reread(String path) {
     if (session != null) {
       read(path);

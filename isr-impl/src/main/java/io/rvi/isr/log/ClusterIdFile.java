@@ -10,14 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The file that binds a data directory to the cluster that it first joined. */
 public final class ClusterIdFile {
-  /** A version 1 file holds only the id, without a header or checksum. */
+  /**
+   * The file's format version. A version 1 file contains only the id, without a header or checksum.
+   */
   private static final int VERSION = 2;
 
   private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
   private final SideFile file;
 
-  /** Refers to the file in the data directory {@code root}, without reading it. */
+  /**
+   * Creates an accessor for the file in the data directory {@code root}. The file is not read yet.
+   */
   public ClusterIdFile(Disk disk, Path root) {
     file = new SideFile(disk, root.resolve("cluster-id"), "rvi-cluster-id", VERSION);
   }

@@ -21,7 +21,9 @@ public final class Departures {
   private final Disk disk;
   private final Path directory;
 
-  /** Refers to the departures in the data directory {@code root}, without touching the disk. */
+  /**
+   * Creates an accessor for the departure files in the data directory {@code root}, without touching the disk.
+   */
   public Departures(Disk disk, Path root) {
     this.disk = disk;
     this.directory = root.resolve(DIRECTORY);

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
  * names such as {@code identity}, {@code lock} and {@code logs}. It never writes.
  */
 final class DirectoryContents {
-  /** Entries that a blank directory may have, left by the file system or an interrupted start. */
+  /**
+   * The entries that a directory may contain and still count as blank. The file system or an interrupted start can leave them behind.
+   */
   private static final Set<String> IGNORED_ENTRIES =
       Set.of(DirectoryLock.FILE, StorageIdentity.FILE + SideFile.TEMPORARY_SUFFIX, "lost+found");
 
@@ -41,7 +43,9 @@ final class DirectoryContents {
     return String.valueOf(entry.getFileName());
   }
 
-  /** Whether the directory is unused, by a node or by any other program. */
+  /**
+   * Whether the directory has not been used by a node or by any other program.
+   */
   boolean isBlank() {
     return IGNORED_ENTRIES.containsAll(names);
   }

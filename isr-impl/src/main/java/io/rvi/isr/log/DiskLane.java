@@ -11,9 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs slow disk tasks one at a time, in order, on a shared thread pool. Only the owner thread uses
- * the lane. Each task is prepared on the owner thread just before it runs, and its completion
- * callback runs there too.
+ * Runs slow disk tasks one at a time, in order, on a shared thread pool. Only one thread, called the owner, uses a lane. Each task is prepared on the owner thread just before it runs, and its completion callback runs there too.
  */
 public final class DiskLane {
   /** How long {@link #await} waits for the running task before it treats the disk as failed. */
@@ -26,7 +24,9 @@ public final class DiskLane {
   private @Nullable CountDownLatch runningTask;
   private boolean closed;
 
-  /** Why a task failed. It is set before the task's latch opens and the owner is notified. */
+  /**
+   * The exception of a failed task. It is set before the task's latch is released and before the owner is notified.
+   */
   private volatile @Nullable IOException broken;
 
   /**

@@ -47,7 +47,9 @@ final class DurableOffset {
     value = Math.max(value, capture.endOffset);
   }
 
-  /** Records a durable reset of the log to an offset. No flush in flight covers the new records. */
+  /**
+   * Records that the log has been durably reset to an offset. Flushes that are already in flight do not cover the records appended after the reset.
+   */
   void beganAt(long offset) {
     truncated(offset);
     value = offset;

@@ -6,12 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A log's leader epoch history, in which epochs strictly increase and start offsets never decrease.
- * Its file also lists epochs without records; all other entries can be rebuilt from the batches
- * (R17).
+ * A log's leader epoch history, in which epochs strictly increase and start offsets never decrease. The epochs file also lists epochs that have no records. All other entries can be rebuilt from the log's batches (R17).
  *
- * <p>The file also holds the <em>accepted epoch</em>: the last epoch in which the replica led or
- * followed. Truncation never lowers it (R19).
+ * <p>The file also stores the <em>accepted epoch</em>, which is the last epoch in which the replica was a leader or follower. Truncation never lowers the accepted epoch (R19).
  */
 final class Epochs {
   static final String KIND = "rvi-epochs";
@@ -111,8 +108,7 @@ final class Epochs {
    * Clears the history because the log is reset to a new start offset.
    *
    * @param offset above 0
-   * @param epochBefore the epoch of the record before {@code offset}, which stays in the history,
-   *     or -1 if it is unknown
+   * @param epochBefore the epoch of the record before {@code offset}, or -1 if it is unknown. This epoch stays in the history.
    */
   void beginAt(long offset, long epochBefore) {
     starts.clear();
@@ -121,7 +117,9 @@ final class Epochs {
     }
   }
 
-  /** Drops the epochs that start at or after an offset to which the log is truncated. */
+  /**
+   * Drops the epochs that start at or after {@code offset}, when the log is truncated to that offset.
+   */
   boolean truncateFrom(long offset) {
     return !starts.isEmpty()
         && starts.get(starts.size() - 1).startOffset() >= offset

@@ -20,8 +20,7 @@ final class Flusher {
   private boolean directoryChanged;
 
   /**
-   * Three counts of truncations: all of them, those that the last flush to start covers, and those
-   * that are durable.
+   * The total number of truncations. {@code cutsBegun} counts the truncations that the most recently started flush covers, and {@code cutsDurable} counts the truncations that are durable.
    */
   private long cuts;
 
@@ -48,7 +47,9 @@ final class Flusher {
     directoryChanged = true;
   }
 
-  /** Queues a flush of all records appended before it starts. Callers share a queued flush. */
+  /**
+   * Queues a flush, which covers all records that have been appended by the time it starts. If such a flush is already queued, the caller shares it.
+   */
   void flush() {
     if (groupQueued) {
       return;
@@ -79,8 +80,8 @@ final class Flusher {
   /** Captures what the next flush must cover and returns the blocking work. */
   private DiskLane.Work work() {
     boolean withDirectory = directoryChanged;
-    // The durable offset may be on a segment boundary after a truncation. In that case, also flush
-    // the truncated segment before it.
+    // After a truncation, the durable offset may be on a segment boundary. In that case, also flush
+    // the truncated segment that ends at the boundary.
     List<Segment> segments = chain.from(durable.value() - (withDirectory ? 1 : 0));
     directoryChanged = false;
     cutsBegun = cuts;
@@ -104,12 +105,8 @@ final class Flusher {
   }
 
   /**
-   * Prepares to roll a new segment if the next batch calls for one.
-   *
-   * <p>The log must not roll while a power loss could undo a truncation, because the truncated
-   * records could reappear in front of the new segment and pass for part of the log. The active
-   * segment therefore grows beyond its configured size until a flush completes. The call blocks for
-   * that flush only if the segment has reached its hard limit.
+   * Prepares to roll to a new segment if the next batch does not fit in the active one.
+   * <p>The log must not roll while a power loss could undo a truncation, because the truncated records could reappear in front of the new segment and pass for part of the log. The active segment therefore grows beyond its configured size until a flush completes. The call blocks for that flush only if the segment has reached its hard limit.
    *
    * @return whether the caller should roll now
    */

@@ -10,7 +10,9 @@ package io.rvi.isr.log;
  *     have to scan to find its offset
  */
 public record LogSettings(int segmentBytes, int indexIntervalBytes, Retention retention) {
-  /** A 128 MiB segment is scanned in a fraction of a second, and 4 KiB is one page. */
+  /**
+   * The default settings. Recovery scans a 128 MiB segment in a fraction of a second, and the index interval of 4 KiB is one page.
+   */
   public static final LogSettings DEFAULT = new LogSettings(128 << 20, 4 << 10);
 
   /** Creates settings with unlimited retention. */

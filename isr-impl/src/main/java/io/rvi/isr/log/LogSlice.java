@@ -50,7 +50,7 @@ public final class LogSlice {
   }
 
   /**
-   * Reads the batches into the target at its position, and validates them unless they are fresh.
+   * Reads the batches into {@code target} at its position. The batches are validated unless this process wrote them recently.
    */
   void read(ByteBuffer target) throws IOException {
     int at = target.position();

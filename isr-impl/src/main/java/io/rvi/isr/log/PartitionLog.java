@@ -88,7 +88,9 @@ public final class PartitionLog {
     return recovery;
   }
 
-  /** The offset of the first record, or of the next one if there is none. */
+  /**
+   * The offset of the first record. If the log is empty, this is the offset that the next record will get.
+   */
   public long startOffset() {
     return chain.startOffset();
   }
@@ -99,8 +101,7 @@ public final class PartitionLog {
   }
 
   /**
-   * Returns the base offset of the newest segment from which the rest of the log takes at least
-   * {@code bytes} bytes, or the start offset if the whole log is smaller.
+   * Returns the base offset of the shortest run of newest segments whose total size is at least {@code bytes}. Returns the start offset if the whole log is smaller than that.
    */
   public long tailOffset(long bytes) {
     return chain.tailOffset(bytes);
@@ -129,8 +130,7 @@ public final class PartitionLog {
   }
 
   /**
-   * Records that this replica follows in an epoch (R19). Unlike {@link #startEpoch}, it adds no
-   * entry to the epoch history.
+   * Records that this replica is a follower in an epoch (R19). Unlike {@link #startEpoch}, it adds no entry to the epoch history.
    */
   public void acceptEpoch(long epoch, Runnable durablyNoted) throws LogFailure {
     health.checkUsable();
@@ -166,8 +166,8 @@ public final class PartitionLog {
    */
   public void appendAsFollower(ByteBuffer batches) throws LogFailure {
     health.checkUsable();
-    // This replica may have led an epoch without appending to it, and the new leader may send
-    // records of an older epoch.
+    // Drop the epochs that start at the log end. This replica may have led such an epoch without
+    // appending to it, and the new leader may send records of an older epoch.
     sideFiles.epochsChanged(epochs.truncateFrom(endOffset()));
     write(batches, BatchValidator.check(batches, endOffset(), epochs.newest(), place.directory()));
   }
@@ -293,8 +293,7 @@ public final class PartitionLog {
    * Durably removes all records and restarts the log at another offset. Blocks.
    *
    * @param offset above 0, and at or above the high watermark
-   * @param epochBefore the epoch of the record before {@code offset}, which stays in the epoch
-   *     history, or -1 if it is unknown
+   * @param epochBefore the epoch of the record before {@code offset}, or -1 if it is unknown. This epoch stays in the epoch history.
    */
   public void resetTo(long offset, long epochBefore) throws LogFailure {
     health.checkUsable();
@@ -386,7 +385,9 @@ public final class PartitionLog {
     }
   }
 
-  /** Like {@link #close()}, and stores a final high watermark once the records are flushed. */
+  /**
+   * Like {@link #close()}, but also stores a final high watermark once the records are flushed.
+   */
   public void close(long committed) throws LogFailure {
     highWatermark = Math.max(highWatermark, Math.min(committed, endOffset()));
     close();

@@ -8,13 +8,17 @@ import org.jspecify.annotations.Nullable;
  * reads.
  */
 final class RecentBatches {
-  /** Must be a power of two. The ring serves followers that lag by up to this many batches. */
+  /**
+   * The number of batches in the ring, which must be a power of two. The ring serves followers that lag by up to this many batches.
+   */
   private static final int CAPACITY = 1_024;
 
   private final long[] offsets = new long[CAPACITY];
   private final int[] positions = new int[CAPACITY];
 
-  /** {@code first <= next <= first + CAPACITY}; the ring holds the batches first to next - 1. */
+  /**
+   * The ring contains the batches numbered {@code first} to {@code next - 1}. Invariant: {@code first <= next <= first + CAPACITY}.
+   */
   private long first;
 
   private long next;
@@ -34,7 +38,9 @@ final class RecentBatches {
     return (int) (number & (CAPACITY - 1));
   }
 
-  /** The number of the batch that holds an offset below the log end, or -1 if not in the ring. */
+  /**
+   * Returns the number of the batch that contains an offset, or -1 if that batch is not in the ring. The offset must be below the log end offset.
+   */
   private long holding(long offset) {
     for (long i = next - 1; i >= first; i--) {
       if (offsets[slot(i)] <= offset) {

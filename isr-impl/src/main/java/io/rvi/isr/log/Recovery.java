@@ -9,20 +9,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers a log when it is opened: finds the segments, scans those that may not have been flushed,
- * truncates a torn tail, and detects damage. An unreadable side file never causes data to be
- * deleted, but without a checkpoint, a log that starts above offset 0 counts as damaged.
- *
- * <p>Bytes after the last intact batch are a <em>torn tail</em> if a crash explains them. They must
- * lie at or above both the recovery point and the checkpointed high watermark, and one of the
- * following must hold:
+ * Recovers a log when it is opened: finds the segments, scans those that may not have been flushed, truncates a torn tail, and detects damage. An unreadable checkpoint or epochs file never causes data to be deleted. However, a log that has no checkpoint and starts above offset 0 counts as damaged.
+ * <p>Bytes after the last intact batch are a <em>torn tail</em> if a crash explains them. They must lie at or above both the recovery point and the checkpointed high watermark, and one of the following must hold:
  *
  * <ul>
- *   <li>They are all zeros, or they are an incomplete last batch, as a killed process leaves it.
- *   <li>Power may have been lost, and either no intact batch follows or there is a hole of
- *       unwritten zeros at or shortly after the bad batch.
+ * <li>They are all zeros, or they are an incomplete last batch, as a killed process leaves it.
+ * <li>Power may have been lost, and either no intact batch follows or there is a hole of unwritten zeros at or shortly after the bad batch.
  * </ul>
- *
  * <p>Anything else is <em>damage</em>, which recovery reports and leaves in place.
  */
 final class Recovery {
@@ -73,8 +66,7 @@ final class Recovery {
   }
 
   /**
-   * Whether a killed process may have truncated the newest segment without an fsync. A valid index
-   * rules this out, because truncation deletes the index and it is rewritten only after a flush.
+   * Whether a killed process may have truncated the newest segment without an fsync. A valid index file rules this out: truncation deletes the index file, which is written again only after a flush.
    */
   boolean mayBeCut() {
     return endRead;
@@ -126,9 +118,9 @@ final class Recovery {
       checkNothingIsMissing();
     }
     if (!segments.isEmpty()) {
-      // A killed process may have created or removed a segment without an fsync of the directory,
-      // and a later power loss must not change what recovery found. For a log without segments,
-      // SegmentChain does this fsync when it creates the first one.
+      // Fsync the directory, so that a later power loss cannot change what recovery found. A killed
+      // process may have created or removed a segment without this fsync. If the log has no
+      // segments, SegmentChain does the fsync when it creates the first one.
       disk.forceDirectory(directory);
     }
     long start = segments.isEmpty() ? checkpoint.startOffset() : segments.get(0).baseOffset();
@@ -210,7 +202,7 @@ final class Recovery {
       boolean startKnown = checkpointKnown || !segments.isEmpty();
       boolean blank = startKnown && baseOffset > expected && isBlank(path, baseOffset);
       if (blank && followingBase < 0 && segmentsMayEndAt(expected)) {
-        disk.delete(path); // This empty segment followed a tail lost in a crash.
+        disk.delete(path); // An empty segment, left after a crash lost the log's tail.
         return;
       }
       String unproven = startKnown ? "" : ", and no checkpoint shows that retention deleted them";
@@ -319,8 +311,7 @@ final class Recovery {
   }
 
   /**
-   * Whether a crash may have ended the log here: no later record is checkpointed as flushed or
-   * committed.
+   * Whether a crash could explain why the log ends at this offset. That is the case if the checkpoint marks no record at or after the offset as flushed or committed.
    */
   private boolean segmentsMayEndAt(long offset) {
     return offset >= checkpoint.recoveryPoint() && offset >= checkpoint.highWatermark();
@@ -369,7 +360,9 @@ final class Recovery {
     endFound = true;
   }
 
-  /** Reports damage if records that were checkpointed as flushed or committed are missing. */
+  /**
+   * Reports damage if records that were checkpointed as flushed or committed are missing. After a possible power loss, only the records that were checkpointed as flushed must be present.
+   */
   private void checkNothingIsMissing() {
     long promised = Math.max(checkpoint.recoveryPoint(), checkpoint.highWatermark());
     boolean unpromised = powerLossPossible && endOffset() >= checkpoint.recoveryPoint();

@@ -15,7 +15,9 @@ import java.util.Locale;
 final class Segment {
   static final String SUFFIX = ".log";
 
-  /** Large enough for one read to cover all batch headers in a default index interval. */
+  /**
+   * The size of the buffer for reading batch headers. It is large enough for one read to cover all headers between two index entries at the default index interval.
+   */
   private static final int WALK_BYTES = 8 << 10;
 
   private final Path path;
@@ -34,7 +36,9 @@ final class Segment {
 
   private long newestTimestampMs;
 
-  /** Set before the file is closed, so that a flush in flight can ignore the resulting error. */
+  /**
+   * Whether the segment has been discarded. This is set before the file is closed, so that a flush in flight can ignore the error that closing causes.
+   */
   private volatile boolean discarded;
 
   Segment(Path path, long baseOffset, DiskFile file, int indexIntervalBytes) {
@@ -134,14 +138,18 @@ final class Segment {
     return walk.slice(first.baseOffset(), limit, upTo);
   }
 
-  /** The position of the batch that holds an offset below the end. */
+  /**
+   * Returns the file position of the batch that contains an offset. The offset must be below the segment's end offset.
+   */
   int positionOf(long offset) throws LogFailure {
     Walk walk = new Walk(Math.max(0, index.floorByOffset((int) (offset - baseOffset))));
     walk.seek(offset);
     return walk.position();
   }
 
-  /** The base offset of the batch that holds an offset below the end. */
+  /**
+   * Returns the base offset of the batch that contains an offset. The offset must be below the segment's end offset.
+   */
   long batchStart(long offset) throws LogFailure {
     Walk walk = new Walk(Math.max(0, index.floorByOffset((int) (offset - baseOffset))));
     return walk.seek(offset).baseOffset();

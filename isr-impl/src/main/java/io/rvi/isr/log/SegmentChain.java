@@ -120,7 +120,9 @@ final class SegmentChain {
     return slice != null ? slice : segment.find(from, upTo, bytesMax);
   }
 
-  /** The segment that holds an offset and all later ones, oldest first; never empty. */
+  /**
+   * Returns the segment that contains an offset, followed by all later segments. The list is never empty.
+   */
   List<Segment> from(long offset) {
     Segment first = holding(offset);
     return List.copyOf(segments.subList(segments.indexOf(first), segments.size()));
@@ -149,10 +151,9 @@ final class SegmentChain {
   }
 
   /**
-   * Replaces all segments with an empty one at an offset that need not continue them.
+   * Replaces all segments with one empty segment that starts at {@code offset}. The offset need not equal the current log end offset.
    *
-   * @param noted durably records the new start offset; the segments before it must stay on disk
-   *     until then
+   * @param noted durably records the new start offset. The segments that start before that offset must stay on disk until this work has run.
    * @return the files of those earlier segments, which the caller must delete
    */
   List<Path> beginAt(long offset, DiskLane.Work noted) throws IOException {

@@ -28,7 +28,9 @@ final class SegmentHeader {
     GOOD,
     /** The file is empty or all zeros: it was created, and perhaps allocated, but not written. */
     BLANK,
-    /** The header is invalid. It can be rewritten, because the file name has the base offset. */
+    /**
+     * The header is invalid. It can be rewritten, because the file name contains the base offset.
+     */
     UNREADABLE
   }
 
@@ -47,8 +49,8 @@ final class SegmentHeader {
       blank &= header.get(i) == 0;
     }
     if (blank) {
-      // A zeroed header in a file with other data is damage, or a sector lost in a power failure.
-      // The batches after it may be intact.
+      // If the header is all zeros but the file contains other data, the cause is either damage or
+      // a sector lost in a power failure. The batches after the header may be intact.
       return isZeroFrom(file, read) ? State.BLANK : State.UNREADABLE;
     }
     if (read < BYTES || header.getInt(0) != MAGIC || header.getInt(AT_CRC) != crc(header)) {

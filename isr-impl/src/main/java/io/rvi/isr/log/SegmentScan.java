@@ -19,7 +19,9 @@ final class SegmentScan {
   /** The unit in which a power loss can leave data unwritten. */
   private static final int SECTOR_BYTES = 512;
 
-  /** How far past the start of a bad batch to search for a hole: a few pages. */
+  /**
+   * How far past the start of a bad batch to search for a hole (a sector of zeros left by a power loss). This is a few pages.
+   */
   private static final int HOLE_BYTES_LOOK = 16 << 10;
 
   private final Segment segment;
@@ -83,7 +85,9 @@ final class SegmentScan {
     return BatchBytes.checked(window, (int) (position - windowStart));
   }
 
-  /** Loads a byte range into the window, or as much of it as the file has. */
+  /**
+   * Loads a byte range of the file into the read buffer. If the file ends within the range, loads the part that exists.
+   */
   private void ensure(long position, int bytes) throws IOException {
     long end = Math.min(fileBytes, position + bytes);
     if (position >= windowStart && end <= windowStart + window.limit()) {
@@ -112,7 +116,9 @@ final class SegmentScan {
     return true;
   }
 
-  /** Whether the rest of the file has an intact batch at or beyond the segment's end offset. */
+  /**
+   * Whether the rest of the file contains an intact batch whose base offset is at or beyond the segment's end offset.
+   */
   boolean laterBatchFollows() throws IOException {
     for (long position = segment.bytes() + 1L;
         position + BatchBytes.HEADER_BYTES <= fileBytes;
@@ -134,9 +140,7 @@ final class SegmentScan {
   }
 
   /**
-   * Whether the first bad batch starts with zeros up to a sector boundary, or a whole sector of
-   * zeros follows shortly after its start. A power loss leaves such a hole when it strikes after
-   * later sectors were written but before earlier ones were.
+   * Whether a hole of zeros explains the first bad batch. There is a hole if the batch starts with zeros up to a sector boundary, or if a whole sector of zeros follows shortly after the batch's start. A power loss leaves such a hole if later sectors had reached the disk but earlier ones had not.
    */
   boolean holeExplains() throws IOException {
     long first = (segment.bytes() + SECTOR_BYTES - 1L) / SECTOR_BYTES * SECTOR_BYTES;

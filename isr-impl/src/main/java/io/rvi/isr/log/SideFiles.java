@@ -7,15 +7,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Writes a log's side files and indexes, one at a time, on a pool thread. It enforces two ordering
- * rules:
+ * Writes a log's side files (the checkpoint and the epochs file) and its indexes, one at a time, on a pool thread. It enforces two ordering rules:
  *
  * <ul>
- *   <li>The epoch history is made durable before any recovery point that lets recovery skip the
- *       batches from which that history was built.
- *   <li>A truncation is made durable before any epoch history that lacks the truncated epochs. A
- *       process kill between the two can break this order; recovery then corrects the history from
- *       the log.
+ * <li>The epoch history is made durable before a recovery point that covers the batches it was built from. Recovery skips the batches below the recovery point.
+ * <li>A truncation is made durable before an epoch history that lacks the truncated epochs. If the process is killed between the two steps, this order can be broken. Recovery then corrects the history from the log.
  * </ul>
  */
 final class SideFiles {
@@ -56,8 +52,8 @@ final class SideFiles {
   void writeEpochsAfter(DiskLane.Work first, Epochs epochs, Runnable done) {
     lane.submit(
         () -> {
-          // Capture the history when the task starts, not when it is queued: a checkpoint ahead of
-          // it in the queue may rely on epochs that were added in between.
+          // Capture the history when the task starts, not when it is queued. A checkpoint that runs
+          // ahead of this task may rely on epochs that were added while the task was waiting.
           List<String> lines = epochs.lines();
           return () -> {
             first.run();
@@ -68,11 +64,9 @@ final class SideFiles {
   }
 
   /**
-   * Durably records that the log is reset to an offset. Blocks, and must follow {@link
-   * #lowerCheckpoint}.
+   * Durably records that the log is reset to an offset. This method blocks, and must be called after {@link #lowerCheckpoint}.
    *
-   * <p>The checkpoint determines whether recovery finds the old log or the new one. The epochs file
-   * is written first, because the old log's epochs can be rebuilt from its batches.
+   * <p>The checkpoint determines whether recovery finds the old log or the new one. The epochs file is written before the checkpoint. That is safe because, after a crash between the two writes, the old log's epochs can be rebuilt from its batches.
    */
   void reset(Epochs epochs, long offset) throws IOException {
     epochsFile.write(epochs.lines());

@@ -26,7 +26,9 @@ public final class WatchedDisk implements Disk {
   @SuppressWarnings("ThreadLocalUsage") // A thread uses only one or two disks.
   private final ThreadLocal<Worker> mine = ThreadLocal.withInitial(this::enlist);
 
-  /** The reason why all operations fail. It is null until {@link #fail}, and is never cleared. */
+  /**
+   * The error message with which all operations fail. It is null until {@link #fail} is called, and is never cleared.
+   */
   private volatile @Nullable String failure;
 
   private volatile @Nullable String writeError;
@@ -47,8 +49,9 @@ public final class WatchedDisk implements Disk {
     /** Incremented when an operation starts and when it ends, so it is odd during an operation. */
     private final AtomicLong steps = new AtomicLong();
 
-    // Written before the increment that starts the operation. A reader that has seen the increment
-    // therefore sees these values or later ones.
+    // The name and path of the latest operation. They are written before {@code steps} is
+    // incremented to start the operation, so a reader that has seen the increment sees these values
+    // or later ones.
     private String what = "nothing";
     private Path where = Path.of("");
 
@@ -85,7 +88,9 @@ public final class WatchedDisk implements Disk {
     }
   }
 
-  /** One entry for each thread that has ever used the disk. */
+  /**
+   * Returns one {@code Worker} for each thread that has ever used the disk.
+   */
   public List<Worker> workers() {
     return List.copyOf(workers);
   }
@@ -107,7 +112,7 @@ public final class WatchedDisk implements Disk {
   }
 
   /**
-   * Describes the last write or fsync error of the underlying disk, or is null if there was none.
+   * Describes the last write or fsync error of the underlying disk. Returns null if there was none.
    */
   public @Nullable String writeError() {
     return writeError;
@@ -132,8 +137,9 @@ public final class WatchedDisk implements Disk {
     try {
       work.run();
     } catch (IOException e) {
-      // Truncation and retention may close a segment during its fsync; the disk is not at fault.
-      // A failed delete loses no data.
+      // Two errors do not count as write errors. A closed channel is not the disk's fault, because
+      // truncation or retention may close a segment during its fsync. A failed delete loses no
+      // data.
       if (!(e instanceof ClosedChannelException) && !what.equals("delete")) {
         writeError = what + " " + where + " failed: " + e.getMessage();
       }
@@ -202,7 +208,9 @@ public final class WatchedDisk implements Disk {
     run(FSYNC, directory, () -> disk.forceDirectory(directory));
   }
 
-  /** A file on the watched disk. Closing writes nothing, so it is neither watched nor rejected. */
+  /**
+   * A file on the watched disk. Closing the file writes nothing, so that operation is not watched, and it works even after the disk has been marked as failed.
+   */
   private final class WatchedFile implements DiskFile {
     private final Path path;
     private final DiskFile file;

@@ -114,8 +114,9 @@ final class ClusterEventDispatcher implements CoordinationListener {
   public void partition(TopicPartition partition, VersionedState state) {
     VersionedState known = view.state(partition);
     if (known != null && isEarlier(state, known)) {
-      // Restart the node. The protocol assumes that versions only grow, and it relies on the
-      // restart to mark the logs as in doubt, so that they are compared before a replica leads.
+      // Restart the node, because the protocol assumes that versions only grow. The restart marks
+      // the logs as possibly incomplete, so the replicas' logs are compared before any replica
+      // becomes the leader.
       startOver.accept(
           "ZooKeeper's state of " + partition + " went back in time, as after a restore");
       return;

@@ -42,12 +42,16 @@ final class ClusterView {
     committed.put(node, ends);
   }
 
-  /** A node's report of committed records, by {@link ReplicaKey#text}. Thread-safe. */
+  /**
+   * Returns where the committed records of each of a node's logs end, as reported by that node. The keys are {@link ReplicaKey#text} values. Thread-safe.
+   */
   Map<String, OffsetAndEpoch> committedBy(NodeId node) {
     return committed.getOrDefault(node, Map.of());
   }
 
-  /** What each node has reported about one partition. */
+  /**
+   * Returns where the committed records of one partition end, as reported by each node.
+   */
   Map<NodeId, OffsetAndEpoch> committedIn(ReplicaKey key) {
     Map<NodeId, OffsetAndEpoch> reports = new HashMap<>();
     committed.forEach(

@@ -59,8 +59,7 @@ final class ControllerRunner {
   /**
    * Creates an inactive controller.
    *
-   * @param failed called when a turn throws. The turn's effects are lost, so another node must take
-   *     over as controller.
+   * @param failed called when an exception is thrown during a turn (one pass over the queued events). The turn's effects are lost, so another node must take over as controller.
    */
   ControllerRunner(
       NodeId self,
@@ -270,8 +269,8 @@ final class ControllerRunner {
         .request(
             node,
             new ReplicaMessage.StateRequest(List.of(metadata)),
-            // ControllerCore resends on its own timer. The timeout is longer than that timer, so
-            // that a late reply still counts as an acknowledgement.
+            // ControllerCore resends the metadata on its own timer. This timeout is longer than the
+            // resend interval, so that a late reply still counts as an acknowledgement.
             10 * config.metadataRetryMs(),
             (reply, payload) -> {
               if (reply instanceof SessionMessage.Done) {

@@ -39,9 +39,7 @@ final class DiskWatch {
   private static final long PERIOD_MS_MAX = 100;
 
   /**
-   * With flush {@code none}, an fsync may take this many times {@code storage.stall.max}. No append
-   * waits for such an fsync, and the fsync may have to write a whole segment to a slow but healthy
-   * disk.
+   * With the flush setting {@code none}, an fsync may take {@code storage.stall.max} multiplied by this factor. No append waits for such an fsync, and it may have to write a whole segment to a slow but healthy disk.
    */
   private static final long BACKGROUND_FACTOR = 6;
 

@@ -7,13 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches that a leader has appended in the current turn, still in their network buffers.
- * Followers waiting at the log end are served from one shared copy of these batches, without a read
- * from the segment file. The cache is empty between turns, so it holds no memory for slow
- * followers.
- *
- * <p>The batches are copied so that a slow follower cannot pin a much larger network buffer. {@code
- * sendfile} is not used because a concurrent truncation would change the bytes sent.
+ * Caches the batches that a leader has appended in the current turn (one pass over the replica's queued events). The batches are still in their network buffers. Followers waiting at the log end are served from one shared copy of these batches, without a read from the segment file. The cache is empty between turns, so it holds no memory for slow followers.
+ * <p>The batches are copied so that a slow follower cannot pin a much larger network buffer. {@code sendfile} is not used because a concurrent truncation would change the bytes sent.
  */
 final class FreshBatches {
   private final List<StoredBatch> batches = new ArrayList<>();
@@ -65,7 +60,9 @@ final class FreshBatches {
     return all.retainedDuplicate();
   }
 
-  /** Must be called at the end of each turn, before the network buffers are released. */
+  /**
+   * Empties the cache. Must be called at the end of each turn, before the network buffers are released.
+   */
   void clear() {
     release();
     batches.clear();

@@ -35,15 +35,14 @@ public final class IsrNode implements LogNode {
   private final CommitReporter reporter;
 
   /**
-   * The token is read only once, because a restart within the process keeps the page cache. On a
-   * machine without a boot id, a second read would return a different token and wrongly indicate a
-   * power loss.
+   * The boot token. It is read only once, because a restart within the process keeps the page cache. On a machine without a boot id, a second read would return a different token and wrongly indicate a power loss.
    */
   private final String bootToken;
 
   private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
 
-  // Guarded by this. While restarter is set, only that thread starts and stops the runtime.
+  // Guarded by this object's lock. While restarter is not null, only that thread starts and stops
+  // the runtime.
   private NodeRuntime runtime;
   private @Nullable Thread restarter;
   private String outage = "";

@@ -43,7 +43,9 @@ final class Membership {
   private final CommitReporter reporter;
   private final boolean mayLoseCommitted;
 
-  /** Must be called on the event loop, after the node's storage has been opened. */
+  /**
+   * Creates the components. Must be called on the event loop, after the node's storage has been opened.
+   */
   Membership(
       NodeSpec spec,
       NodeSettings settings,
@@ -112,13 +114,11 @@ final class Membership {
   }
 
   /**
-   * Reports how far this node knows its logs to be committed (R26). If the settings allow committed
-   * records to be lost, this method erases every node's report instead, so that no report outlives
-   * the records that it describes. Thread-safe.
+   * Reports to ZooKeeper where the committed records of this node's logs end, as far as the node knows (R26). If the settings allow committed records to be lost, this method erases every node's report instead, so that no report outlives the records that it describes. Thread-safe.
    */
   synchronized void reportCommitted() {
     if (!replicas.isStarted()) {
-      return; // An empty report would withdraw the last one.
+      return; // A report now would be empty and would erase the previous one.
     }
     Map<String, OffsetAndEpoch> ends = mayLoseCommitted ? Map.of() : replicas.committed();
     Set<NodeId> nodes = mayLoseCommitted ? spec.peers().keySet() : Set.of(spec.id());

@@ -31,7 +31,9 @@ import org.slf4j.LoggerFactory;
 final class NodeRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(IsrNode.class);
 
-  /** Allows two concurrent fsyncs of different logs, plus one write of a log's metadata files. */
+  /**
+   * The number of disk threads. It allows two concurrent fsyncs of different logs, plus one write of a log's metadata files.
+   */
   private static final int DISK_THREADS = 3;
 
   /** Timeout for closing the logs and similar blocking steps, since a disk may never respond. */
@@ -61,8 +63,7 @@ final class NodeRuntime {
   private volatile NodeStatus status = new NodeStatus(NodeStatus.State.RUNNING, "");
 
   /**
-   * Creates a runtime. It calls {@code replace} when the disk hangs or ZooKeeper goes back in time,
-   * unless the runtime has already failed or stopped.
+   * Creates a runtime. It calls {@code replace} when the disk hangs or ZooKeeper has been restored to an earlier state, unless the runtime has already failed or stopped.
    */
   NodeRuntime(
       NodeSpec spec,
@@ -88,7 +89,9 @@ final class NodeRuntime {
     return NodeThreads.daemon(spec.id(), name, work);
   }
 
-  /** Returns once the node serves requests. If it throws, the caller must call {@link #halt}. */
+  /**
+   * Starts the runtime and returns once the node serves requests. If this method throws, the caller must call {@link #halt}.
+   */
   void begin(String zooKeeper, String bootToken) throws StartException {
     try {
       // Bind first: a port conflict is cheap to detect, and peers may connect once we register.
@@ -225,14 +228,8 @@ final class NodeRuntime {
   }
 
   /**
-   * Leaves the cluster because the disk hangs. Runs on the watch's thread and must not wait for the
-   * event loop or the disk threads, which may be blocked indefinitely.
-   *
-   * <p>A disk operation that returns later is treated as a failed write (R16). The blocked turn and
-   * any turns already scheduled may still send responses. Those responses are safe even if a new
-   * leader has been elected: an append or linearizable read is answered only after every electable
-   * replica has acknowledged or confirmed it, and a fetch response is valid only in its own epoch
-   * (R1, R3).
+   * Leaves the cluster because the disk hangs. Runs on the watch's thread and must not wait for the event loop or the disk threads, which may be blocked indefinitely.
+   * <p>A disk operation that returns later is treated as a failed write (R16). The blocked event loop task and any tasks already scheduled may still send responses. Those responses are safe even if a new leader has been elected: an append or linearizable read is answered only after every electable replica has acknowledged or confirmed it, and a fetch response is valid only in its own epoch (R1, R3).
    */
   private void diskHangs(String reason) {
     // Record the reason first, so that errors from the failed disk cannot take its place.
@@ -283,7 +280,9 @@ final class NodeRuntime {
         : new NodeStatus(now.state(), joined.problems());
   }
 
-  /** Completes after a stop, once every disk operation has returned and the directory is free. */
+  /**
+   * Returns a future that completes after a stop, once every disk operation has returned and the data directory is unlocked.
+   */
   CompletableFuture<Boolean> released() {
     return released;
   }
@@ -292,7 +291,9 @@ final class NodeRuntime {
     return disk.writeError();
   }
 
-  /** Makes a {@link #begin} that is waiting for ZooKeeper fail at once. */
+  /**
+   * If a call to {@link #begin} is waiting for ZooKeeper, makes that call fail immediately.
+   */
   void cancelJoin() {
     Membership joining = membership;
     if (joining != null) {

@@ -50,7 +50,9 @@ final class NodeStorage {
 
   static final String LOGS = StorageDirectory.LOGS;
 
-  /** A replica directory that awaits deletion is renamed to end in this suffix and a number. */
+  /**
+   * The suffix of a replica directory that awaits deletion. The directory is renamed to end in this suffix followed by a number.
+   */
   private static final String REMOVED = ".removed-";
 
   /**

@@ -16,10 +16,7 @@ final class NodeThreads {
   }
 
   /**
-   * The pool for work that blocks on the disk. A stopping node shuts it down while its event loop
-   * may still be handling a request. Work that arrives then is dropped, as a crash would drop it,
-   * and so is never acknowledged. The queue is unbounded because each lane or deletion submits one
-   * task at a time.
+   * Creates the thread pool for work that blocks on the disk. A stopping node shuts the pool down while its event loop may still be handling a request. Work submitted after that is dropped, as it would be in a crash, and so is never acknowledged. The queue needs no bound, because each {@code DiskLane} and each deletion submits only one task at a time.
    */
   static ThreadPoolExecutor diskPool(NodeId node, int threads) {
     return new ThreadPoolExecutor(

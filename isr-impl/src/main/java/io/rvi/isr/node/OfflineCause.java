@@ -9,15 +9,16 @@ import io.rvi.isr.protocol.VersionedState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Explains why a partition is offline, with the remedy, for node status and for clients. */
+/**
+ * Explains why a partition is offline and how to fix it. The text is shown in the node's status and sent to clients.
+ */
 final class OfflineCause {
   private static final String UNCLEAN =
       "set unclean.leader.election.enable on all nodes to recover from the most complete log,"
           + " which may lose acknowledged records";
 
   /**
-   * The explanation for a missing ZooKeeper connection. It mentions restores because a ZooKeeper
-   * server refuses a client that has seen later transactions than the server has.
+   * The explanation for a missing ZooKeeper connection. It mentions restoring ZooKeeper as a possible cause, because a server refuses a client that has seen newer transactions than the server itself.
    */
   static final String NO_ZOOKEEPER =
       "no connection to ZooKeeper, so neither leaders nor in-sync sets can change: start and connect ZooKeeper, or restart this node if ZooKeeper was restored from a backup";
@@ -27,7 +28,7 @@ final class OfflineCause {
   /**
    * Returns why the partition is offline, or null if this node knows of no cause.
    *
-   * @param obstacle what holds up this node's replica, if anything
+   * @param obstacle what is blocking this node's replica, or null if nothing is
    */
   static @Nullable String of(
       TopicPartition partition, ClusterView view, @Nullable Obstacle obstacle) {

@@ -21,7 +21,9 @@ import java.util.function.BiConsumer;
  * NodeSpec#peers}.
  */
 final class Peers {
-  /** Healthy links connect in milliseconds. The limit ends an attempt to reach a dead host. */
+  /**
+   * The timeout for a connection attempt. Healthy links connect in milliseconds, so the timeout serves to end attempts to reach a dead host.
+   */
   private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
   private final Map<NodeId, Link> links = new TreeMap<>();

@@ -20,10 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically checks this node's replicas against the state in ZooKeeper. If the controller has
- * failed to tell a replica about a new leader epoch, the watch builds the metadata from that state
- * and delivers it (R22). The watch also reports replicas whose recovery is stuck, and has the node
- * report its committed records after the cluster has changed (R26).
+ * Periodically checks this node's replicas against the state in ZooKeeper. If the controller has failed to tell a replica about a new leader epoch, the watch builds the metadata from that state and delivers it (R22). The watch also reports replicas whose recovery is stuck, and makes the node report its committed records after each change in the cluster (R26).
  */
 final class ReplicaWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatch.class);
@@ -40,8 +37,7 @@ final class ReplicaWatch {
   private Map<TopicPartition, VersionedState> previous = Map.of();
 
   /**
-   * When each problem was first seen, keyed by its description. A lagging replica's description
-   * includes its log end offset, so any progress makes it count as a new problem.
+   * The time at which each problem was first seen, keyed by the problem's description. The description of a lagging replica includes its log end offset, so the timer restarts whenever the replica makes progress.
    */
   private Map<String, Long> problems = Map.of();
 
@@ -80,8 +76,8 @@ final class ReplicaWatch {
         (partition, stored) -> {
           HostedReplica replica = replicas.find(stored.state().topicId(), partition.partition());
           ReplicaStatus status = replica == null ? null : replica.status();
-          // Also deliver to a starting leader, because its log comparison needs to know which nodes
-          // are running.
+          // Also deliver metadata to a starting leader, because its log comparison needs to know
+          // which nodes are running.
           if (status == null
               || status.leaderEpoch() < stored.state().leaderEpoch()
               || status.role() == ReplicaStatus.Role.STARTING_LEADER) {
@@ -93,7 +89,7 @@ final class ReplicaWatch {
           }
           String givenUp = replica == null ? null : replica.givenUp(stored);
           if (givenUp != null) {
-            found.put(givenUp, nowMs - stuckMs); // Backdate it, so that it is shown at once.
+            found.put(givenUp, nowMs - stuckMs); // Backdated so that it is shown at once.
           }
         });
     Stream.concat(
@@ -101,8 +97,8 @@ final class ReplicaWatch {
             replicas.isConnected() ? Stream.empty() : Stream.of(OfflineCause.NO_ZOOKEEPER))
         .forEach(problem -> found.put(problem, problems.getOrDefault(problem, nowMs)));
     // Report the committed records after any change of partition states or live nodes, because
-    // every log comparison follows such a change. Reporting one check later keeps the write from
-    // delaying a failover.
+    // every log comparison follows such a change. The report is deferred to the next check, so that
+    // writing it does not delay a failover.
     if (reportDue) {
       reportCommitted.run();
     }

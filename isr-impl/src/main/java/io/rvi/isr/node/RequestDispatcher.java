@@ -95,8 +95,8 @@ final class RequestDispatcher implements RequestHandler {
     } else if (request instanceof ReplicaMessage.StateRequest state) {
       states(targets, caller, state.states());
     } else if (request instanceof ReplicaMessage.ChangeNotice) {
-      // Only acknowledge the notice, because the controller already watches every partition's
-      // state.
+      // Acknowledge the notice and do nothing else, because the controller already watches every
+      // partition's state.
       caller.connection().reply(caller.correlation(), DONE);
     } else {
       refuse(caller, WireError.UNSUPPORTED, "no such request: " + request.type());
@@ -232,7 +232,8 @@ final class RequestDispatcher implements RequestHandler {
                   });
     }
     if (!taken) {
-      // The controller then resends every state, even the accepted ones, which is harmless.
+      // After this refusal, the controller resends every state in the request, including those that
+      // were accepted. The duplicates are harmless.
       refuse(caller, WireError.NOT_READY, "this node is not registered yet, or has no log yet");
     }
   }

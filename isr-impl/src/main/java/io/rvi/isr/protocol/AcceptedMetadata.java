@@ -4,8 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest metadata that a replica has accepted, which never regresses (R11). It is not
- * persisted. After a restart, the replica rejects metadata older than its accepted epoch (R19).
+ * The newest metadata that a replica has accepted. It is never replaced by older metadata (R11), and it is not persisted. After a restart, the replica uses its persisted accepted epoch to reject older metadata (R19).
  */
 final class AcceptedMetadata {
   private final ReplicaLog log;
@@ -14,7 +13,9 @@ final class AcceptedMetadata {
   private @Nullable Metadata metadata;
   private long controllerEpoch = -1;
 
-  /** What received metadata means for the replica. */
+  /**
+   * The result of comparing received metadata with the metadata that was already accepted.
+   */
   enum Change {
     REJECTED,
     /**
@@ -45,8 +46,9 @@ final class AcceptedMetadata {
     restoration.observe(received.current());
     long epoch = received.current().state().leaderEpoch();
     if (metadata == null && (epoch < log.acceptedEpoch() || restoration.isSuperseded(epoch))) {
-      // A later epoch began before this replica restarted. The older epoch's leader may be unaware
-      // that it was deposed, and may lack records committed since (R11, R19).
+      // Reject the metadata, because a later epoch is known to have begun. The leader of the older
+      // epoch may be unaware that it was deposed, and may lack records that were committed since
+      // then (R11, R19).
       return Change.REJECTED;
     }
     if (metadata == null || epoch > epoch()) {
@@ -60,12 +62,16 @@ final class AcceptedMetadata {
     return epoch == epoch() ? Change.REPEATED : Change.REJECTED;
   }
 
-  /** The leader epoch, or -1 before any metadata. */
+  /**
+   * The leader epoch in the accepted metadata, or -1 if no metadata has been accepted yet.
+   */
   long epoch() {
     return metadata == null ? -1 : metadata.current().state().leaderEpoch();
   }
 
-  /** The version of the partition's state, or -1 before any metadata. */
+  /**
+   * The version of the partition's state, or -1 if no metadata has been accepted yet.
+   */
   int version() {
     return metadata == null ? -1 : metadata.current().version();
   }

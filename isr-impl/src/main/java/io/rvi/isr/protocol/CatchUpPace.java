@@ -10,13 +10,12 @@ package io.rvi.isr.protocol;
  */
 final class CatchUpPace {
   /**
-   * The delay per response. It equals the clock's resolution, and is negligible on a slow link or
-   * disk.
+   * The delay added to each response. The value equals the clock's resolution, and is negligible if the link or disk is slow.
    */
   private static final long REST_MS = 1;
 
   /**
-   * Appends are negligible if the follower stores at least this many records per record appended.
+   * The append rate counts as negligible if the follower stores at least this many records for each record that the leader appends.
    */
   private static final int FEW_PART = 16;
 
@@ -30,7 +29,8 @@ final class CatchUpPace {
   private long stored;
   private long appended;
   private long halvedMs;
-  // Both log ends at the last fetch; followerEnd is NEVER before the first fetch.
+  // The log ends of the follower and the leader at the last fetch. followerEnd is NEVER before the
+  // first fetch.
   private long followerEnd = NEVER;
   private long leaderEnd;
 
@@ -58,7 +58,8 @@ final class CatchUpPace {
   boolean isRested(long sinceMs, long endOffset, long nowMs) {
     long all = appended + endOffset - leaderEnd;
     boolean few = all * FEW_PART <= stored;
-    // The follower stores more than five records for every four that are appended.
+    // The follower counts as gaining if it stores more than five records for every four that the
+    // leader appends.
     boolean gains = 4 * stored > 5 * all;
     return nowMs - sinceMs >= REST_MS || few || !gains;
   }

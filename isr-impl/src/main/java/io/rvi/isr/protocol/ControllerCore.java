@@ -29,8 +29,8 @@ public final class ControllerCore {
   private final Reassignment reassignment;
   private final NextState nextState;
 
-  // The controller epoch, 0 or more while active. The cached cluster state in the fields below is
-  // cleared when the term ends.
+  // The controller epoch, which is 0 or more while this controller is active. The fields below
+  // cache the cluster state, and are cleared when the controller's term ends.
   private long epoch = INACTIVE;
   private boolean loaded;
   private final Map<String, TopicAssignment> topics = new TreeMap<>();
@@ -276,7 +276,9 @@ public final class ControllerCore {
     workAll(nowMs, out);
   }
 
-  /** The topics' assignments, using the target replicas for each reassigned partition. */
+  /**
+   * Returns the assignments of all topics. A partition that has been reassigned is listed with its target replicas.
+   */
   private List<TopicAssignment> placed() {
     List<TopicAssignment> placed = new ArrayList<>();
     for (TopicAssignment topic : topics.values()) {
@@ -320,7 +322,9 @@ public final class ControllerCore {
     workAll(nowMs, out);
   }
 
-  /** Completes each shutdown request whose node has no leadership left that could be moved. */
+  /**
+   * Completes a node's shutdown request once the node no longer leads any partition whose leadership could be moved.
+   */
   private void finishShutdowns(List<ControllerEffect> out) {
     shutdowns.removeIf(
         requested -> {

@@ -51,14 +51,18 @@ final class Departure {
     return seenEpoch;
   }
 
-  /** Cancels a pending deletion if the accepted metadata is at least as new as the state seen. */
+  /**
+   * Cancels a pending deletion if the accepted metadata is at least as new as the newest state read from ZooKeeper.
+   */
   void accept(int version) {
     if (version >= seen) {
       seen = NONE;
     }
   }
 
-  /** Requests confirmation of the state that excludes this node, retrying periodically. */
+  /**
+   * Asks ZooKeeper to confirm that it still stores the state that excludes this node. Repeats the request periodically.
+   */
   void settle(long nowMs, Effects out) {
     boolean due = seen != NONE && (asked != seen || nowMs - askedMs >= retryMs);
     if (due) {

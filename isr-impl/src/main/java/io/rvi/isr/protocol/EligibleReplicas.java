@@ -8,10 +8,7 @@ final class EligibleReplicas {
   private EligibleReplicas() {}
 
   /**
-   * Returns the eligible replicas to store with a new ISR. There are none if the ISR has the
-   * required size. Otherwise they are the previously in-sync or eligible replicas that are not in
-   * the new ISR. Those replicas still have every committed record, because nothing commits while
-   * the ISR is too small.
+   * Returns the eligible replicas to store with a new ISR. The list is empty if the ISR has the required size. Otherwise it contains the replicas that were in sync or eligible before and are not in the new ISR. Those replicas still have every committed record, because nothing commits while the ISR is too small.
    *
    * @param required the minimum ISR size for commits
    */

@@ -13,12 +13,15 @@ import java.util.stream.IntStream;
  * an entry when it appends the first batch of a new epoch. Mutable and not thread-safe.
  */
 public final class EpochHistory {
-  /** Stands for the epoch of an empty log. */
+  /**
+   * The placeholder for the epoch of an empty log.
+   */
   public static final long NO_EPOCH = -1;
 
   private static final int INITIAL_CAPACITY = 8;
 
-  // Entry i: epoch epochs[i] starts at offset starts[i]; 0 <= i < size; both strictly increasing.
+  // Epoch epochs[i] starts at offset starts[i], for 0 <= i < size. Both arrays are strictly
+  // increasing.
   private long[] epochs = new long[INITIAL_CAPACITY];
   private long[] starts = new long[INITIAL_CAPACITY];
   private int size;
@@ -34,8 +37,7 @@ public final class EpochHistory {
    * Rebuilds the history of a recovered log.
    *
    * @param fromBatches the first offset of each epoch found in the batches, in offset order
-   * @param durableStarts the entries stored by {@link ReplicaEffect.PersistEpochStart}, in the
-   *     order stored. Only those that start a newer epoch exactly at {@code logEnd} are used
+   * @param durableStarts the entries stored by {@link ReplicaEffect.PersistEpochStart}, in the order in which they were stored. An entry is used only if it starts a newer epoch exactly at {@code logEnd}
    */
   public static EpochHistory recover(
       List<OffsetAndEpoch> fromBatches, List<OffsetAndEpoch> durableStarts, long logEnd) {
@@ -67,7 +69,7 @@ public final class EpochHistory {
       return;
     }
     if (size > 0 && starts[size - 1] == startOffset) {
-      // An earlier epoch that starts at the same offset has no records.
+      // Drop an earlier epoch that starts at the same offset, because it has no records.
       size--;
     }
     if (size == epochs.length) {

@@ -40,9 +40,7 @@ public record FetchRequest(
     boolean continuing,
     int maxBytes) {
   /**
-   * The most fetches that one follower may have parked at a leader. The limit exists because all
-   * partitions share one connection between two nodes, and a node stops reading from that
-   * connection while thousands of requests are outstanding.
+   * The maximum number of fetches from one follower that may be waiting at a leader. The limit exists because all partitions share one connection between two nodes, and a node stops reading from that connection while thousands of requests are outstanding.
    */
   public static final int IN_FLIGHT_MAX = 8;
 
@@ -72,9 +70,7 @@ public record FetchRequest(
   }
 
   /**
-   * Whether this request is a probe, in which an elected replica asks how far the recipient knows
-   * its log to be committed (R26). The sender is the epoch's leader, so a node that predates probes
-   * refuses a probe as a misdirected fetch.
+   * Whether this request is a probe. An elected replica sends a probe to ask up to which offset the recipient knows its log to be committed (R26). A node whose version does not support probes refuses a probe as a misdirected fetch, because the sender is the epoch's leader.
    */
   public boolean isProbe() {
     return correlationId < 0;

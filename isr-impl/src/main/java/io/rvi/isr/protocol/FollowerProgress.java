@@ -14,23 +14,25 @@ final class FollowerProgress {
   private final LagDetector lag;
   private final CatchUpPace pace = new CatchUpPace();
 
-  // The follower's identity in its latest fetch, or its entry in the ISR before the first fetch.
+  // The follower's identity, taken from its latest fetch. Before the first fetch, it is taken from
+  // the ISR.
   private Member member;
   // The correlation id of the latest fetch. It increases with each accepted fetch from the same
   // incarnation.
   private long correlationId = NOTHING;
-  // The follower has all records below this offset. NOTHING until a fetch is accepted, and again
-  // after a fetch diverges.
+  // The follower has all records below this offset. The value is NOTHING before the first accepted
+  // fetch and after a diverging fetch.
   private long fetchOffset = NOTHING;
-  // durableOffset <= fetchOffset.
+  // The follower's records below this offset are durable. Never greater than fetchOffset.
   private long durableOffset = NOTHING;
   private long echoedRound;
   private boolean leaving;
-  // Parked fetches, oldest first. Every fetch after the first is pipelined behind the previous one.
+  // The parked fetches (those waiting for a response), oldest first. Every fetch after the first is
+  // pipelined behind the previous one.
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>(2);
   // Where the next response starts. NOTHING until a non-pipelined fetch sets it.
   private long position = NOTHING;
-  // The request id of the last response, and the confirmation round that it carried.
+  // The id of the request that was answered last, and the confirmation round sent in that response.
   private long lastResponseId = NOTHING;
   private long sentRound;
 
@@ -80,7 +82,7 @@ final class FollowerProgress {
   }
 
   /**
-   * The follower's counted offset: its log end or, with fsync, its durable offset; -1 if unknown.
+   * Returns the offset up to which the follower's log counts towards a commit, or -1 if it is unknown. This is the durable offset if fsync is enabled, and the log end otherwise.
    */
   long counted() {
     return flush == Flush.NONE ? fetchOffset : durableOffset;
@@ -137,9 +139,7 @@ final class FollowerProgress {
   }
 
   /**
-   * Whether {@link CatchUpPace} would delay the response to the oldest parked fetch. Only responses
-   * with records are delayed, and never if they start a new confirmation round or go to a leaving
-   * follower. The caller must check that no append is waiting for this follower.
+   * Whether {@link CatchUpPace} would delay the response to the oldest parked fetch. A response is delayed only if it contains records, does not start a new confirmation round, and is not for a leaving follower. The caller must check that no append is waiting for this follower.
    */
   boolean mayRest(long leaderEnd, long round, long nowMs) {
     Waiting oldest = waiting.peekFirst();
@@ -150,7 +150,9 @@ final class FollowerProgress {
         && !pace.isRested(oldest.sinceMs, leaderEnd, nowMs);
   }
 
-  /** Records that a response is being sent with this round and the records below {@code upTo}. */
+  /**
+   * Notes that a response is being sent. The response contains the given confirmation round and the records below {@code upTo}.
+   */
   void told(long requestId, long upTo, long round) {
     position = upTo;
     lastResponseId = requestId;
@@ -167,7 +169,9 @@ final class FollowerProgress {
     }
   }
 
-  /** Applies a report that belongs to the last accepted fetch. Returns false if it is ignored. */
+  /**
+   * Applies a durable-offset report if it refers to the last accepted fetch. Returns false if the report is ignored.
+   */
   boolean report(DurableReport report, long leaderEnd, long nowMs) {
     boolean current =
         report.follower().equals(member)

@@ -32,13 +32,15 @@ final class FollowerState {
   private long last = NONE;
   // The correlation id of the first fetch in this epoch.
   private long first = Long.MAX_VALUE;
-  // When the wait for `awaited` began, and the durable offset last reported to the leader.
+  // awaitedSinceMs is when the wait for the `awaited` fetch began. saidDurable is the durable
+  // offset last reported to the leader.
   private long awaitedSinceMs;
   private long saidDurable;
   private boolean durableGrew;
   // Whether the next fetch waits for the fsync of the last batch, so that one message reports both
-  // the append and the fsync. Set if pipelining is off, the last response brought a single batch
-  // and nothing else new, and the counted offset had reached the log end before that batch.
+  // the append and the fsync. This is set only if pipelining is off and the last response brought a
+  // single batch and nothing else new. In addition, no earlier record may still be waiting for an
+  // fsync.
   private boolean alone;
   // Whether a response in this turn brought records or a new confirmation round. The next fetch
   // acknowledges them.
@@ -145,7 +147,7 @@ final class FollowerState {
   }
 
   void tick(long nowMs) {
-    alone = false; // A slow fsync delays the next fetch by at most one tick.
+    alone = false; // So a slow fsync delays the next fetch by one tick at most.
     if (awaited != NONE && nowMs - awaitedSinceMs >= config.times().fetchTimeoutMs()) {
       awaited = NONE;
     }
@@ -160,9 +162,7 @@ final class FollowerState {
   }
 
   /**
-   * Ends a turn. Sends a fetch if none is in flight, unless the follower is backing off or waiting
-   * for the fsync of a single batch. Pipelines more fetches if a response brought records or a new
-   * confirmation round. If no fetch is sent, reports any advance of the durable offset instead.
+   * Runs after each batch of events. Sends a fetch if none is in flight, unless the follower is backing off or waiting for the fsync of a single batch. Pipelines more fetches if a response brought records or a new confirmation round. If no fetch is sent, reports any advance of the durable offset instead.
    */
   void settle(Replica replica, FetchCounter fetches, long nowMs, Effects out) {
     if (saidLeaving || !accepted) {
@@ -177,8 +177,8 @@ final class FollowerState {
       fetch(replica, awaited, false, out);
       fetched++;
     }
-    // Send at most two fetches per turn: one acknowledges the response, and one deepens the
-    // pipeline up to its limit.
+    // Send at most two fetches per turn: one acknowledges the response, and the other adds a fetch
+    // to the pipeline if it is not full yet.
     while (learned && fetched < 2 && mayFetchAhead()) {
       fetch(replica, fetches.next(), true, out);
       fetched++;
@@ -313,8 +313,8 @@ final class FollowerState {
     }
     log.raiseHighWatermark(Math.min(response.highWatermark(), log.logEnd()));
     if (log.isInDoubt() && response.highWatermark() <= log.logEnd()) {
-      // A new leader's high watermark may be stale, so this log must also reach the start of the
-      // leader's epoch.
+      // To count as caught up, this log must also reach the start of the leader's epoch, because a
+      // new leader's high watermark may be stale.
       boolean caughtUp = response.batches().isEmpty() || log.lastEpoch() == epoch;
       log.setInDoubt(!caughtUp);
     }

@@ -14,10 +14,10 @@ final class HighWatermark {
   private HighWatermark() {}
 
   /**
-   * The lowest counted offset among the members, or -1 if any is unknown.
+   * Returns the offset below which all members have the records, or -1 if any member's offset is unknown.
    *
    * @param members the maximal ISR; not empty
-   * @param counted returns a member's counted offset, or -1 if it is unknown
+   * @param counted returns the offset up to which a member's log counts towards a commit, or -1 if it is unknown
    */
   static long over(List<Member> members, ToLongFunction<Member> counted) {
     long min = Long.MAX_VALUE;

@@ -5,12 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's ISR, which it changes by compare-and-set, one proposal at a time (R9).
- *
- * <p>If the response to a proposal is lost, the leader does not read the state to learn the
- * outcome. Instead, the leader sends another proposal that expects the same version. At most one of
- * the two proposals can succeed, and the response to the second reveals the outcome. Until then,
- * {@link IsrState#maximal()} includes every ISR that ZooKeeper may hold.
+ * The ISR of a leader. The leader changes the ISR by compare-and-set, one proposal at a time (R9).
+ * <p>If the response to a proposal is lost, the leader does not read the state to learn the outcome. Instead, the leader sends another proposal that expects the same version. At most one of the two proposals can succeed, and the response to the second reveals the outcome. Until then, {@link IsrState#maximal()} includes every ISR that ZooKeeper may hold.
  */
 final class InSyncSet {
   private final Member self;
@@ -19,7 +15,7 @@ final class InSyncSet {
   private final String writer;
 
   private IsrState state;
-  // The nonce number of the last proposal; only increases.
+  // The number in the nonce of the last proposal. It only increases.
   private long proposalNumber;
   // The earliest time for the next proposal or read retry.
   private long retryAtMs;
@@ -126,8 +122,8 @@ final class InSyncSet {
 
   private void refused(WriteOutcome.Rejected rejected, long nowMs, Effects out) {
     VersionedState before = state.stored();
-    // The rejected proposal can never apply, but the newer stored state may come from one of this
-    // leader's earlier proposals.
+    // The rejected proposal can never be applied. However, one of this leader's earlier proposals
+    // may have written the newer stored state, so treat the outcome as unknown.
     state = afterLostAnswer();
     if (rejected.current() != null) {
       observe(rejected.current());

@@ -34,7 +34,9 @@ final class KnownCommits {
     this.log = log;
   }
 
-  /** This replica's report, which covers only records that it holds. */
+  /**
+   * Returns this replica's report. The report covers only records that are in this replica's log.
+   */
   OffsetAndEpoch own() {
     long end = Math.min(log.committedEnd(), writtenEnd);
     return new OffsetAndEpoch(end, log.epochs().lastRecordEpoch(end));
@@ -71,7 +73,9 @@ final class KnownCommits {
     return probed.containsAll(nodes);
   }
 
-  /** The newest report of each of the given nodes that has made one. */
+  /**
+   * Returns the newest report from each of the given nodes. Nodes without a report are omitted.
+   */
   Map<NodeId, OffsetAndEpoch> of(List<NodeId> nodes) {
     Map<NodeId, OffsetAndEpoch> reports = new TreeMap<>(stored);
     answers.forEach((node, answer) -> reports.merge(node, answer, NEWER));

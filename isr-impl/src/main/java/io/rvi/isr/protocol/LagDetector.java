@@ -1,12 +1,7 @@
 package io.rvi.isr.protocol;
 
 /**
- * Decides whether a follower is lagging. A follower keeps up if its log contains everything that
- * the leader had at some time within the last {@code lagTimeMaxMs}. A follower that always trails a
- * busy leader by a round trip or an fsync therefore keeps up. When the follower reaches an offset
- * that was once the leader's log end, it counts as caught up as of the time when that log end was
- * sampled.
- *
+ * Decides whether a follower is lagging. A follower keeps up if its log contains everything that the leader had at some time within the last {@code lagTimeMaxMs}. A follower that always trails a busy leader by a round trip or an fsync therefore keeps up. The detector samples the leader's log end. Once the follower reaches a sampled offset, it counts as having been caught up at the time of that sample.
  * <p>All times are supplied by the caller, from the leader's monotonic clock.
  */
 final class LagDetector {
@@ -15,9 +10,9 @@ final class LagDetector {
 
   // The follower is known to have everything that the leader had at this time.
   private long caughtUpMs;
-  // The leader log end that the follower must reach next, and when it was sampled. This mark stays
-  // fixed until the follower reaches it. If the mark moved with every observation, a follower that
-  // trails by several observations would never reach it.
+  // The mark is a sample of the leader's log end, with the time of the sample. The follower must
+  // reach this offset next. The mark stays fixed until the follower reaches it. If the mark moved
+  // with every observation, a follower that trails by several observations would never reach it.
   private long markedLeaderEnd = NOTHING;
   private long markedMs = NEVER;
 
@@ -50,7 +45,9 @@ final class LagDetector {
     markedMs = nowMs;
   }
 
-  /** Excludes a pause of the leader itself from the follower's lag. */
+  /**
+   * Subtracts the time for which the leader itself was paused from the follower's lag.
+   */
   void forgive(long pausedMs) {
     caughtUpMs += pausedMs;
   }

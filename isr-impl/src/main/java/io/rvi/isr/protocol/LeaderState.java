@@ -37,7 +37,8 @@ final class LeaderState {
   // The latest confirmation round for linearizable reads, sent in fetch responses.
   private long round;
   private boolean roundBegunThisTurn;
-  // Whether to check the ISR for changes in this turn. A busy leader skips most turns.
+  // Whether to check, after the current batch of events, if the ISR needs to change. A busy leader
+  // skips the check for most batches.
   private boolean review = true;
   private long lastTickMs;
 
@@ -189,7 +190,9 @@ final class LeaderState {
     }
   }
 
-  /** Returns a follower's progress, starting afresh if it is new or has changed its storage id. */
+  /**
+   * Returns a follower's progress. Tracking starts from scratch if the follower is new or its storage id has changed.
+   */
   private FollowerProgress progressOf(Member follower, Effects out) {
     FollowerProgress same = followers.of(follower);
     if (same != null) {
@@ -246,7 +249,9 @@ final class LeaderState {
     isr.observe(current);
   }
 
-  /** Applies newer metadata of the same epoch: only the ISR and the assignment (R11). */
+  /**
+   * Applies newer metadata of the same epoch. Only the ISR and the assignment are updated (R11).
+   */
   void update(Metadata metadata) {
     assigned = metadata.replicas();
     isr.observe(metadata.current());
@@ -266,8 +271,7 @@ final class LeaderState {
   }
 
   /**
-   * Ends a turn: advances the high watermark, responds to the fetches, appends and reads that are
-   * ready, and proposes an ISR change if one is needed.
+   * Runs after each batch of events. Advances the high watermark, responds to the fetches, appends and reads that are ready, and proposes an ISR change if one is needed.
    */
   void settle(long nowMs, boolean mayPropose, Effects out) {
     if (serving) {
@@ -374,9 +378,7 @@ final class LeaderState {
   }
 
   /**
-   * Whether to store the state even though it is unchanged. This is needed if the ISR is too small
-   * and no follower has joined it. The write tells the controller that the log comparison is over,
-   * so the controller no longer allows extra time for it (R25).
+   * Whether to store the state even though it is unchanged. This is needed if the ISR is too small and no follower has joined it. The write tells the controller that the log comparison is over, so the controller no longer allows extra time for the comparison (R25).
    */
   private boolean mustAnnounce(PartitionState stored, long nowMs) {
     return !isr.hasProposed()

@@ -14,21 +14,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The phase in which an elected replica compares its log with the other replicas' logs before it
- * leads (R21).
+ * The phase in which an elected replica compares its log with the other replicas' logs before it leads (R21).
  *
- * <p>A restarted replica cannot tell from its own disk whether its log is complete or an older
- * version of itself. If the log lacks committed records, it either lacks the stored {@link
- * CommonPrefix} or ranks below the log of every intact electable replica. One such replica is
- * therefore enough to expose the loss. The other replicas report their log ends in their fetches.
- * Those log ends do not change during the comparison: a follower that fetches in this epoch accepts
- * no more records from earlier leaders, and does not truncate while its fetches are refused.
+ * <p>A restarted replica cannot tell from its own disk whether its log is complete or an outdated copy. A log that lacks committed records either lacks the stored {@link CommonPrefix} or ranks below the log of every intact electable replica. One intact electable replica is therefore enough to expose the loss. The other replicas report their log ends in their fetches. Those log ends do not change during the comparison: a follower that fetches in this epoch accepts no more records from earlier leaders, and does not truncate while its fetches are refused.
  *
- * <p>Timeouts end the wait for replicas that are absent or cannot be fetched from. However, a
- * timeout never lets a log win if it lacks a record that any node has reported as committed (R26).
+ * <p>Timeouts end the wait for replicas that are absent or cannot be fetched from. However, even after a timeout, a log is never chosen if it lacks a record that any node has reported as committed (R26).
  *
- * <p>Nothing is stored until the outcome is known, so another restart or election simply compares
- * again.
+ * <p>Nothing is stored until the outcome is known, so the comparison simply starts again after another restart or election.
  */
 final class LogComparison {
   static final Comparator<OffsetAndEpoch> COMPLETENESS =
@@ -53,13 +45,13 @@ final class LogComparison {
   private Metadata metadata;
   private long probeAtMs;
 
-  // When a replica last appeared, either by registering or by fetching. Every wait restarts at that
-  // moment. This excludes the time in which no append could have committed anyway, and keeps a wait
-  // from ending just before an intact replica can fetch.
+  // The last time that another replica appeared, either by registering or by fetching. All timeouts
+  // are measured from this time. They therefore exclude the period in which no append could have
+  // committed anyway, and do not expire just before an intact replica is able to fetch.
   private long changedMs;
 
-  // The replica chosen to lead the next epoch. Once it is chosen, this replica never leads this
-  // epoch, because ZooKeeper may apply the handover even if the response is lost.
+  // The replica chosen to lead the next epoch. Once a successor is chosen, the local replica never
+  // leads the current epoch, because ZooKeeper may apply the handover even if the response is lost.
   private @Nullable Member successor;
 
   LogComparison(
@@ -85,9 +77,7 @@ final class LogComparison {
   }
 
   /**
-   * Whether the elected replica must compare logs, because its log or ZooKeeper's state may be out
-   * of date, or the election may have been unclean. An unclean election lists the other candidates
-   * as eligible.
+   * Whether the elected replica must compare logs before it leads. It must if its log or the state in ZooKeeper may be out of date, or if the election may have been unclean. An unclean election lists the other candidates as eligible, so a non-empty eligible list may indicate such an election.
    */
   boolean isNeeded() {
     boolean inDoubt = log.isInDoubt() || lacksCommitted() || mayBeUnclean();
@@ -139,7 +129,9 @@ final class LogComparison {
     writer.answered(answer, nowMs);
   }
 
-  /** What the comparison is waiting for, or null if it is handing over. */
+  /**
+   * Returns what the comparison is waiting for, or null if leadership is being handed to a successor.
+   */
   @Nullable Obstacle obstacle() {
     if (successor != null) {
       return null;
@@ -156,7 +148,9 @@ final class LogComparison {
     return new Obstacle(kind, silent());
   }
 
-  /** Ends a turn; returns the metadata to lead with once this replica may lead. */
+  /**
+   * Advances the comparison after each batch of events. Returns the metadata for the new leader once this replica may lead, and null otherwise.
+   */
   @Nullable Metadata settle(long nowMs, boolean connected, Effects out) {
     if (!connected) {
       keepWaiting(nowMs);
@@ -197,23 +191,26 @@ final class LogComparison {
     }
   }
 
-  /** Returns the other replicas' reports of committed records that this comparison must respect. */
+  /**
+   * Returns the commit points that the other replicas have reported, leaving out the reports that this comparison may ignore.
+   */
   private Map<NodeId, OffsetAndEpoch> reports() {
     boolean binding = PrefixRule.appliesTo(config) && state.restored() == null;
     Map<NodeId, OffsetAndEpoch> reports = commits.of(binding ? metadata.replicas() : List.of());
     reports.remove(state.leader());
-    // A fetch can show that its sender no longer has what it reported.
+    // Drop a node's report if its fetch shows that the node no longer has the reported records.
     fetches.forEach(
         (node, fetch) ->
             reports.computeIfPresent(
                 node, (same, report) -> reaches(fetch, report) ? report : null));
-    // Ignore reports of earlier epochs, because a later leader has kept all surviving records of
-    // those epochs. Any other records were given up, and a replica that still holds them halts.
+    // Ignore reports from earlier epochs, because a later leader has kept all surviving records of
+    // those epochs. The remaining records of those epochs were deliberately discarded, and a
+    // replica that still has them halts.
     long firstEpoch = Math.max(log.lastEpoch(), prefix == null ? 0 : prefix.leaderEpoch());
     reports.values().removeIf(report -> report.epoch() < firstEpoch);
-    // The write that enables an unclean election to give up records also erases the prefix. Until a
-    // new prefix is stored, only the electable replicas are known to have taken part in that
-    // election, so only their reports count.
+    // Before an unclean election can discard records, a write erases the stored prefix. Until a new
+    // prefix is stored, only the electable replicas are known to have taken part in that election,
+    // so only their reports count.
     if (prefix == null) {
       reports.keySet().retainAll(state.electable().map(Member::node).toList());
     }
@@ -221,8 +218,7 @@ final class LogComparison {
   }
 
   /**
-   * Returns the newest report of committed records. It covers the records of all other reports,
-   * except for records that were given up before it was made.
+   * Returns the newest reported commit point. It covers the records of all other reports, except for records that were deliberately discarded before the newest report was made.
    */
   private OffsetAndEpoch committed() {
     return reports().values().stream().reduce(commits.own(), BinaryOperator.maxBy(COMPLETENESS));
@@ -266,9 +262,7 @@ final class LogComparison {
   }
 
   /**
-   * The replicas that have not fetched yet. Empty once any electable replica has fetched, or if
-   * this replica's log is not suspected of being incomplete. A replica that is not electable counts
-   * too, because it may have records that the only electable replica has lost.
+   * Returns the replicas whose fetches the comparison is still waiting for. The list is empty once any electable replica has fetched, or if this replica's log is not suspected of being incomplete. Replicas that are not electable are listed too, because they may have records that the only electable replica has lost.
    */
   private List<NodeId> awaited() {
     boolean confirmed =
@@ -307,7 +301,7 @@ final class LogComparison {
   /** The replica that should lead, or null if none is known to have every committed record. */
   private @Nullable Member mostComplete() {
     if (state.restored() != null) {
-      return incomplete ? null : state.leaderMember(); // By fetching, the others accept this log.
+      return incomplete ? null : state.leaderMember(); // A fetch means its sender accepts this log.
     }
     Member witness = electableFetches().map(FetchRequest::follower).findFirst().orElse(null);
     if (incomplete && witness == null && state.electable().count() > 1) {
@@ -321,8 +315,8 @@ final class LogComparison {
             Comparator.comparing(LogComparison::end, COMPLETENESS)
                 .thenComparing(fetch -> state.isElectable(fetch.follower())))
         .map(FetchRequest::follower)
-        // If no log end proves to be complete, hand over to an electable replica that has fetched.
-        // That replica checks its own log once it is elected.
+        // If this log is incomplete and no other log is provably complete, hand leadership to an
+        // electable replica that has fetched. That replica checks its own log once it is elected.
         .orElse(incomplete ? witness : self);
   }
 
@@ -331,13 +325,9 @@ final class LogComparison {
   }
 
   /**
-   * Whether to disregard the longer log of a replica that is not electable, because its extra
-   * records may have been given up and this replica does not need them. As leader, that replica
-   * would report those records as committed again while it has the only copy. Its crash would then
-   * stop all other replicas.
+   * Whether to disregard the longer log of a replica that is not electable. The log is disregarded if an unclean election may have discarded its extra records, and the local replica does not need them. If the other replica became leader, it would report those records as committed again while it had the only copy. If it then crashed, all remaining replicas would be blocked.
    *
-   * <p>If no prefix is stored and this is the only electable replica, the longer log is not
-   * disregarded, because no other log could expose a loss in this replica's log.
+   * <p>The longer log is not disregarded if no prefix is stored and the local replica is the only electable one, because no other log could then reveal that the local log has lost records.
    */
   private boolean mayHoldGivenUp(FetchRequest fetch) {
     if (!PrefixRule.appliesTo(config) || state.isElectable(fetch.follower()) || lacksCommitted()) {
@@ -349,9 +339,7 @@ final class LogComparison {
   }
 
   /**
-   * Whether to disregard a more complete log because it cannot be fetched. Records that are known
-   * to be committed are never given up: either this replica or a reachable electable replica must
-   * have them.
+   * Whether to disregard a more complete log because it cannot be fetched. This is allowed only if this replica or a reachable electable replica has all records that are known to be committed, because those records must never be discarded.
    */
   private boolean isPassedOver(FetchRequest fetch) {
     return unreachable.contains(fetch.follower())
@@ -361,9 +349,7 @@ final class LogComparison {
   }
 
   /**
-   * Whether the sender of a fetch has a more complete log than this replica. Without a stored
-   * prefix, a sender that is not electable qualifies only if its log provably extends the most
-   * complete electable log.
+   * Whether the sender of a fetch has a more complete log than this replica. Without a stored prefix, a sender that is not electable qualifies only if its log provably extends the most complete log among the electable replicas.
    */
   private boolean isMoreComplete(FetchRequest fetch) {
     boolean higher = COMPLETENESS.compare(end(fetch), ownEnd()) > 0;
@@ -382,11 +368,7 @@ final class LogComparison {
   }
 
   /**
-   * Returns a running electable replica to hand leadership to, or null if no handover is due (R25).
-   * A handover is due if this replica cannot serve without the replicas that it is cut off from,
-   * and those replicas are enough to serve by themselves. If this replica lacks committed records,
-   * a single such replica is enough, because it may be able to reach the followers that have
-   * fetched from this replica.
+   * Returns a running electable replica to hand leadership to, or null if no handover is due (R25). A handover is due if this replica is cut off from replicas that it needs in order to serve, and those replicas are numerous enough to serve without it. If this replica lacks committed records, one cut-off replica is enough, because that replica may be able to reach the followers that have fetched from this one.
    */
   private @Nullable Member beyondCut(long nowMs) {
     boolean stuck =
@@ -406,7 +388,9 @@ final class LogComparison {
     return new OffsetAndEpoch(fetch.fetchOffset(), fetch.lastFetchedEpoch());
   }
 
-  /** The state that ends the recovery from a restored ZooKeeper, with this log as the prefix. */
+  /**
+   * Returns the partition state that ends the recovery after ZooKeeper was restored. The state stores this replica's whole log as the common prefix.
+   */
   private PartitionState recovered(Nonce nonce) {
     long epoch = state.leaderEpoch() + 1;
     CommonPrefix whole = new PrefixRule(log, config, epoch).next(state, log.logEnd());
@@ -414,10 +398,7 @@ final class LogComparison {
   }
 
   /**
-   * The state that hands leadership to {@code next}. This replica leaves the ISR, so that the
-   * controller does not move leadership straight back. It stays eligible in case the successor has
-   * lost its disk in the meantime, unless both logs may be incomplete: the two would then hand over
-   * to each other forever.
+   * Returns the partition state that hands leadership to {@code next}. This replica leaves the ISR, so that the controller does not move leadership straight back. This replica normally stays eligible, in case the successor has lost its disk in the meantime. It does not stay eligible if both logs may be incomplete, because the two replicas would then hand leadership back and forth forever.
    */
   private PartitionState ledBy(Member next, Nonce nonce) {
     List<Member> isr = new ArrayList<>(state.isr());

@@ -23,7 +23,9 @@ public record Member(NodeId node, UUID storageId, long incarnation) {
     Objects.requireNonNull(storageId, "storageId");
   }
 
-  /** Whether both have the same node and storage id, regardless of incarnation. */
+  /**
+   * Whether this member and the other one have the same node and storage id, regardless of incarnation.
+   */
   public boolean sameStorage(Member other) {
     return node.equals(other.node) && storageId.equals(other.storageId);
   }

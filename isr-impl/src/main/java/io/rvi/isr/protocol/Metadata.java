@@ -26,7 +26,9 @@ public record Metadata(
     List<NodeId> replicas,
     List<Member> live,
     VersionedState current) {
-  /** The controller epoch of metadata that a node has read from ZooKeeper itself. */
+  /**
+   * The placeholder controller epoch for metadata that a node built from ZooKeeper's state instead of receiving it from a controller.
+   */
   static final long NO_CONTROLLER = -1;
 
   /** Checks the components and copies the lists. */
@@ -38,7 +40,7 @@ public record Metadata(
   }
 
   /**
-   * Derives from a stored state the metadata that the controller would have sent (R22).
+   * Builds the metadata that the controller would have sent for a stored state (R22).
    *
    * @param created the partition's replicas when its topic was created
    * @param registered the nodes known to be registered
@@ -52,9 +54,9 @@ public record Metadata(
       Member self) {
     PartitionState state = stored.state();
     List<NodeId> replicas = state.replicas(created);
-    // The state may name as leader a newer incarnation of this node, which the node does not know
-    // of yet. A replica enters each epoch only once. If it entered this epoch under the old
-    // incarnation, it would never lead the epoch, and the partition would have no leader.
+    // The leader in the stored state may be a newer incarnation of this node that the node does not
+    // know of yet. A replica enters each epoch only once. If the replica entered this epoch under
+    // the old incarnation, it would never lead the epoch, and the partition would have no leader.
     boolean otherIncarnation =
         state.leader().equals(self.node()) && !state.leaderMember().equals(self);
     if (otherIncarnation || !replicas.contains(self.node())) {
@@ -66,9 +68,7 @@ public record Metadata(
   }
 
   /**
-   * Whether the partition was created while {@code self} was running, and has kept its first
-   * leader. Only then is it certain that a node without a log for it never had one. In any other
-   * case, the node may have lost its log when its disk was restored from a backup (R21).
+   * Whether the partition was created while {@code self} was running, and has kept its first leader. Only in that case does a missing log prove that the node never had a log for the partition. In any other case, the node may have lost its log when its disk was restored from a backup (R21).
    */
   public boolean isNewTo(Member self) {
     return current.state().leaderEpoch() == 0 && current.state().isr().contains(self);

@@ -26,7 +26,8 @@ final class PartitionControl {
   // The requested leader and placement, which are not stored yet.
   private @Nullable NodeId wantedLeader;
   private @Nullable Placement wantedPlacement;
-  // Recent reassignment request ids, in order of first arrival. Only the latest is carried out.
+  // Recent reassignment request ids, in order of first arrival. Only the latest request is carried
+  // out.
   private final Set<Long> requestIds = new LinkedHashSet<>();
   private long latestRequestId;
   // The earliest times for retrying a write and for reading the state again.
@@ -43,9 +44,11 @@ final class PartitionControl {
   // When the unclean election began waiting for absent replicas.
   private @Nullable Long awaitingSinceMs;
 
-  // The time since which a running eligible replica has been missing from the current state's ISR.
+  // When the controller began waiting for a running eligible replica to rejoin the ISR. Reset
+  // whenever the state changes.
   private @Nullable Long excludedSinceMs;
-  // Whether the current state is known to have replaced another of the same epoch.
+  // Whether the leader is known to have written the current state, because the previous state had
+  // the same leader epoch.
   private boolean leaderWrote;
 
   // The last replacement of a leader that seemed cut off, if any.
@@ -284,10 +287,7 @@ final class PartitionControl {
   }
 
   /**
-   * Returns how many leader replacements in a row did not help. A replacement did not help if
-   * nothing has been committed since, and the leader was short of replicas again within {@code
-   * soonMs}. The current leader may be the replaced one, if a log comparison has handed leadership
-   * back to it.
+   * Returns how many leader replacements in a row did not help. A replacement did not help if nothing has been committed since then, and the ISR was too small again within {@code soonMs}. This applies even if a log comparison has handed leadership back to the replaced leader.
    */
   int futileReplacements(PartitionState state, long soonMs) {
     Replacement last = replacement;
@@ -313,7 +313,9 @@ final class PartitionControl {
     return prefix == null ? 0 : prefix.end();
   }
 
-  /** Starts or continues the wait before an unclean election; returns how long it has lasted. */
+  /**
+   * Starts or continues the wait for absent replicas before an unclean election. Returns how long the wait has lasted.
+   */
   long awaitReplicas(long nowMs) {
     if (awaitingSinceMs == null) {
       awaitingSinceMs = nowMs;

@@ -3,14 +3,9 @@ package io.rvi.isr.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a leader stores the {@link CommonPrefix} in its epoch, and when the records that it
- * inherited from earlier leaders may commit (R23).
+ * Decides when a leader stores the {@link CommonPrefix} in its epoch, and when the records that it inherited from earlier leaders may commit (R23).
  *
- * <p>A log comparison ranks logs by their last epoch. An old copy of a log may end in uncommitted
- * records of an epoch that this leader's log skips. That copy would outrank the logs that hold the
- * inherited records. Inherited records from before a skipped epoch therefore commit in only two
- * ways: together with a record of this epoch, as in Raft, or once the stored prefix covers them,
- * which disqualifies the old copy.
+ * <p>A log comparison ranks logs by their last epoch. Suppose that this leader's log skips an epoch, and an old copy of another log ends in uncommitted records of that epoch. The old copy would outrank the logs that contain the inherited records. Inherited records that precede a skipped epoch may therefore commit in only two ways. They can commit together with a record of the current epoch, as in Raft. They can also commit once the stored prefix covers them, because the prefix then disqualifies the old copy.
  */
 final class PrefixRule {
   private final ReplicaLog log;
@@ -18,7 +13,8 @@ final class PrefixRule {
   private final long epoch;
   private final long epochStart;
 
-  // Whether the whole ISR has the inherited records, and only storing the prefix can commit them.
+  // Whether the prefix needs to be stored: the whole ISR has the inherited records, but they cannot
+  // commit until the stored prefix covers them.
   private boolean writeDue;
 
   PrefixRule(ReplicaLog log, ReplicaConfig config, long epoch) {
@@ -36,7 +32,9 @@ final class PrefixRule {
     return !config.uncleanElection() && !config.truncation().cutsToHighWatermark();
   }
 
-  /** How far the high watermark may advance when the ISR has all records below an offset. */
+  /**
+   * Returns the offset to which the high watermark may advance, given that the ISR has all records below {@code replicated}.
+   */
   long committable(long replicated, PartitionState stored) {
     boolean free =
         replicated > epochStart
@@ -56,7 +54,9 @@ final class PrefixRule {
     return writeDue && HighWatermark.mayMove(isr, required);
   }
 
-  /** The offset that a follower must reach to join the ISR, besides the high watermark. */
+  /**
+   * Returns the offset that a follower must reach to join the ISR. The follower must also reach the high watermark.
+   */
   long joiningOffset(PartitionState stored) {
     return Math.max(epochStart, end(stored));
   }
@@ -64,7 +64,7 @@ final class PrefixRule {
   /**
    * The prefix to store next.
    *
-   * @param held an offset such that every replica that will be electable has all records below it
+   * @param held the records below this offset are on every replica that will be electable
    */
   @Nullable CommonPrefix next(PartitionState stored, long held) {
     if (!applies) {

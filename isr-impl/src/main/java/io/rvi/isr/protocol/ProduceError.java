@@ -29,7 +29,9 @@ public enum ProduceError {
     this.outcomeKnown = outcomeKnown;
   }
 
-  /** Whether the outcome is certain: committed for {@code NONE}, otherwise not appended. */
+  /**
+   * Whether the outcome of the append is certain. If so, {@code NONE} means that the batch was committed, and any other value means that it was not appended.
+   */
   public boolean outcomeKnown() {
     return outcomeKnown;
   }

@@ -113,7 +113,9 @@ public final class ProducerState {
     return entries;
   }
 
-  /** An independent copy with the same bounds. */
+  /**
+   * Returns an independent copy with the same size limits.
+   */
   public ProducerState copy() {
     ProducerState copy = new ProducerState(committedBatchesMax, producersMax);
     for (Entry entry : entries()) {
@@ -156,7 +158,7 @@ public final class ProducerState {
     // The batches in offset order. Producer epochs never decrease along the queue.
     private final ArrayDeque<Stored> batches = new ArrayDeque<>(4);
     private int epoch;
-    // The sequence after the last record of `epoch`.
+    // The next sequence number expected from the producer in its current epoch.
     private long nextSequence;
 
     void append(RecordBatch batch, long baseOffset) {

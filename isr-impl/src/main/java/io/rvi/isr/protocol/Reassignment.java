@@ -103,8 +103,7 @@ final class Reassignment {
   }
 
   /**
-   * Whether the stored target is settled: no new target is waiting to be stored, and no write is in
-   * flight or has an unknown outcome.
+   * Whether no change to the stored target is pending: no new target is waiting to be stored, and no write is in flight or has an unknown outcome.
    */
   private static boolean isAtRest(PartitionControl control) {
     return control.wantedPlacement() == null && !control.isUnsure();
@@ -125,7 +124,9 @@ final class Reassignment {
     }
   }
 
-  /** Describes what the reassignment to the stored target is waiting for; empty if it is done. */
+  /**
+   * Describes what the reassignment to the stored target is waiting for. Returns an empty string if the reassignment is done.
+   */
   private String waitingFor(PartitionControl control, PartitionState state) {
     List<NodeId> behind =
         control.target().stream()

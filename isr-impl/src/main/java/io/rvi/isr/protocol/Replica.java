@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's identity, shared by all of its roles.
+ * A replica's identity, which is the same whether it leads or follows.
  *
  * @param self this node, with its storage id and current incarnation
  */

@@ -103,7 +103,9 @@ public record ReplicaConfig(
       long recoveryWaitMs) {
     static final long RECOVERY_WAIT_MS = 5_000;
 
-    /** Uses the default recovery wait. */
+    /**
+     * Creates the times with the default recovery wait.
+     */
     public Times(
         long lagTimeMaxMs,
         long fetchWaitMaxMs,

@@ -31,7 +31,8 @@ public final class ReplicaCore {
   private final KnownCommits commits;
 
   private Replica replica;
-  // At most one of these three roles is set, and none if offline, halted or removed.
+  // At most one of these three roles is set. All three are null if the replica is offline, halted
+  // or removed.
   private @Nullable LogComparison comparison;
   private @Nullable LeaderState leader;
   private @Nullable FollowerState follower;
@@ -72,7 +73,7 @@ public final class ReplicaCore {
   }
 
   /**
-   * Handles one event of a turn.
+   * Handles one event. The events that are handled together, up to the next call of {@code settle}, form a turn.
    *
    * @param nowMs the time on a monotonic clock, read once per turn
    */
@@ -203,7 +204,9 @@ public final class ReplicaCore {
     return metadata.status(role(), leader);
   }
 
-  /** The end of the records that this replica holds and knows to be committed, in any state. */
+  /**
+   * Returns the end of the records that this replica has and knows to be committed. May be called in any state.
+   */
   public OffsetAndEpoch committed() {
     return commits.own();
   }

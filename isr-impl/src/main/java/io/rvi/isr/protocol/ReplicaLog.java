@@ -3,9 +3,7 @@ package io.rvi.isr.protocol;
 import io.rvi.api.Flush;
 
 /**
- * The offsets, epochs and producer state of a replica's log. All changes to the log go through this
- * class, but the records themselves are stored by the shell.
- *
+ * The offsets, epochs and producer state of a replica's log. All changes to the log go through this class, but the records themselves are stored by the shell (the code that performs the replica's I/O).
  * <p>{@code 0 <= start <= highWatermark <= logEnd} and {@code 0 <= durableOffset <= logEnd} (G10).
  */
 final class ReplicaLog {
@@ -20,15 +18,16 @@ final class ReplicaLog {
   // Records below this offset survive a power loss. The offset is not persisted, so a restarted
   // replica must fsync its log to establish it.
   private long durableOffset;
-  // Decreases only after an unclean election. At startup it comes from the checkpoint, which is
-  // only a lower bound.
+  // The high watermark. It decreases only after an unclean election. At startup it is read from the
+  // checkpoint, which is only a lower bound.
   private long highWatermark;
-  // The longest prefix of this log that any node has reported as committed (R26).
+  // The end offset of the longest prefix of this log that any node has reported as committed (R26).
   private long reportedEnd;
-  // Increases with each truncation, which invalidates the fsyncs that started before it.
+  // A counter that increases with each truncation. An fsync that started under an earlier value is
+  // ignored.
   private long flushGeneration;
-  // The latest epoch that this replica will remember after a restart; at least the last epoch of
-  // the recovered log.
+  // The latest epoch that this replica will remember after a restart. It is never lower than the
+  // last epoch of the recovered log.
   private long acceptedEpoch;
   // The log end at the last flush request. No flush is in flight if this is <= durableOffset.
   private long flushAskedTo;
@@ -86,10 +85,7 @@ final class ReplicaLog {
   }
 
   /**
-   * The high watermark to checkpoint, capped at the counted offset. A follower that is catching up
-   * can learn a high watermark above its durable offset. If the follower checkpointed that value
-   * and then lost power, its unflushed records could be missing. Recovery would mistake them for
-   * acknowledged records that were lost.
+   * Returns the high watermark to checkpoint. If fsync is enabled, the value is capped at the durable offset. A follower that is catching up can learn a high watermark above its durable offset. If the follower checkpointed that value and then lost power, its unflushed records could be missing. Recovery would mistake them for acknowledged records that were lost.
    */
   long highWatermarkHint() {
     return Math.max(start, Math.min(highWatermark, counted()));
@@ -141,7 +137,9 @@ final class ReplicaLog {
     }
   }
 
-  /** The end of the records known to be committed, which only an unclean election may truncate. */
+  /**
+   * The end of the records known to be committed. Those records may be truncated only after an unclean election.
+   */
   long committedEnd() {
     return Math.max(highWatermark, Math.min(reportedEnd, logEnd));
   }
@@ -160,8 +158,7 @@ final class ReplicaLog {
   }
 
   /**
-   * The offset below which this replica's records count towards a commit: the durable offset with
-   * fsync, and otherwise the log end (R6).
+   * The offset below which this replica's records count towards a commit: the durable offset if fsync is enabled, and the log end otherwise (R6).
    */
   long counted() {
     return config.flush() == Flush.NONE ? logEnd : durableOffset;
@@ -240,8 +237,7 @@ final class ReplicaLog {
   }
 
   /**
-   * Ends a turn. Requests an fsync if there are unflushed records and no fsync is in flight, so
-   * that all records arriving during one fsync share the next fsync.
+   * Runs after each batch of events. Requests an fsync if there are unflushed records and no fsync is in flight, so that all records arriving during one fsync share the next fsync.
    */
   void settle(Effects out) {
     if (config.flush() != Flush.NONE && durableOffset < logEnd && flushAskedTo <= durableOffset) {

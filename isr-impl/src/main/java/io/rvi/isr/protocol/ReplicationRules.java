@@ -54,7 +54,9 @@ public interface ReplicationRules {
     return batchEpoch >= lastEpoch;
   }
 
-  /** Whether the offset of a diverging fetch counts as replication progress. It does not (R2). */
+  /**
+   * Whether the offset of a diverging fetch counts as replication progress. Under the current rules it does not (R2).
+   */
   default boolean divergingFetchCounts() {
     return false;
   }
@@ -74,27 +76,29 @@ public interface ReplicationRules {
   }
 
   /**
-   * The replicas that must have a record before it commits: all that ZooKeeper may already list as
-   * in sync (R6, KIP-497).
+   * Returns the replicas that must have a record before it commits. These are all replicas that ZooKeeper may already list as in sync (R6, KIP-497).
    */
   default List<Member> commitMembers(IsrState isr) {
     return isr.maximal();
   }
 
-  /** Whether a proposal whose response was lost may still take effect. It may (R9, Z2). */
+  /**
+   * Whether a proposal whose response was lost may still take effect. Under the current rules it may (R9, Z2).
+   */
   default boolean unknownStaysPossible() {
     return true;
   }
 
   /**
-   * Whether an ISR member loses its standing when its storage id changes. Under the current rules
-   * it does (R7, R10, R12).
+   * Whether an ISR member stops counting as the same member when its storage id changes. Under the current rules it does (R7, R10, R12).
    */
   default boolean storageMatters() {
     return true;
   }
 
-  /** Whether metadata for another incarnation of this node is rejected. It is (R11). */
+  /**
+   * Whether metadata for another incarnation of this node is rejected. Under the current rules it is (R11).
+   */
   default boolean incarnationMatters() {
     return true;
   }

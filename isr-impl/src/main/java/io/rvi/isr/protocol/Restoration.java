@@ -7,17 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Recovers a partition whose state in ZooKeeper was restored from a backup (R24).
  *
- * <p>A replica that reads an epoch below one that it has accepted tries to replace that state by
- * compare-and-set. If the read was merely stale, the write fails. If it succeeds, ZooKeeper has
- * gone back in time, and neither its ISR nor its assignment can be trusted. The new state assigns
- * the partition to every node, makes the writer the only electable replica, and stores the rank of
- * the writer's log. A replica with a higher rank takes over in the same way; the others fetch. Once
- * all have fetched, the {@link LogComparison} ends the recovery, and the usual reassignment removes
- * the extra replicas.
+ * <p>If a replica reads a state whose epoch is lower than its accepted epoch, it tries to replace that state by compare-and-set. If the read was merely stale, the write fails. If the write succeeds, ZooKeeper has gone back in time, and neither the stored ISR nor the stored assignment can be trusted. The new state assigns the partition to every node, makes the writer the only electable replica, and stores the rank of the writer's log. A replica with a higher rank takes over in the same way, and the other replicas fetch from the leader. Once all of them have fetched, the {@link LogComparison} ends the recovery, and an ordinary reassignment removes the extra replicas.
  *
- * <p>Logs are ranked first by the newest epoch that started in them, even if it has no records, and
- * then by their log end. The leader of the last epoch that started has every committed record, and
- * no other replica outranks it.
+ * <p>Logs are ranked first by their newest epoch, even if that epoch has no records, and then by their log end. The leader of the last epoch that started has every committed record, and no other replica outranks it.
  */
 final class Restoration {
   private final ReplicaLog log;
@@ -52,16 +44,14 @@ final class Restoration {
   }
 
   /**
-   * Whether ZooKeeper is known to have stored a later epoch. A replica whose disk was restored has
-   * forgotten its accepted epoch, and this check still keeps it from following a deposed leader.
+   * Whether ZooKeeper is known to have stored a later epoch. This check keeps a replica from following a deposed leader even if the replica has forgotten its accepted epoch because its disk was restored.
    */
   boolean isSuperseded(long epoch) {
     return newest != null && epoch < newest.state().leaderEpoch();
   }
 
   /**
-   * Whether this replica may take the role that a state gives it. During a recovery, it must not
-   * follow a leader that it outranks, because a fetch tells the leader that its rank is accepted.
+   * Whether this replica may take the role that a state gives it. During a recovery, the replica must not follow a leader with a lower rank, because fetching would tell the leader that the replica accepts the leader's log.
    */
   boolean admits(PartitionState state) {
     if (state.restored() != null) {
@@ -86,10 +76,12 @@ final class Restoration {
     writer.answered(answer, nowMs);
   }
 
-  /** Ends a turn in which the replica has no role. */
+  /**
+   * Proposes a recovery state if one is needed. Runs after each batch of events while the replica neither leads nor follows.
+   */
   void settle(Member self, long nowMs, Effects out) {
     VersionedState stored = newest;
-    // The log must be durable before it becomes the only electable one.
+    // The log must be durable before this replica becomes the only electable one.
     if (stored == null || hasNewRecords() || log.counted() < log.logEnd()) {
       return;
     }
@@ -125,9 +117,7 @@ final class Restoration {
   }
 
   /**
-   * Whether this replica should claim leadership of the recovery. It does so if it outranks the
-   * stored rank. It also does so if the stored rank describes storage that this node has since
-   * lost, so that the ranking starts again.
+   * Whether this replica should claim leadership of the recovery. It should if its log's rank is higher than the stored rank. It also should if the stored rank describes storage that this node has since lost, because the ranking must then start again.
    */
   private boolean takesOver(PartitionState state, Member self) {
     boolean replaced =

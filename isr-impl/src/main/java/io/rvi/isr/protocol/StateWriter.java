@@ -32,8 +32,7 @@ final class StateWriter {
   }
 
   /**
-   * Applies an outcome. A proposal whose outcome is known needs no retry, but one is harmless: it
-   * expects a version that is no longer stored.
+   * Applies the outcome of a proposal, and allows a retry after the retry interval. A retry is unnecessary if the outcome is known, but it is harmless, because it expects a version that is no longer stored.
    */
   void answered(ReplicaEvent.ProposalAnswered answer, long nowMs) {
     if (answer.nonce().equals(inFlight)) {

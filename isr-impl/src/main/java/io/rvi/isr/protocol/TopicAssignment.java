@@ -12,7 +12,9 @@ import java.util.UUID;
  *     has no duplicates
  */
 public record TopicAssignment(String topic, UUID topicId, List<List<NodeId>> replicas) {
-  /** Checks that each partition has distinct replicas, at least one, and copies the lists. */
+  /**
+   * Checks that each partition has at least one replica and no duplicate replicas, and copies the lists.
+   */
   public TopicAssignment {
     Objects.requireNonNull(topic, "topic");
     Objects.requireNonNull(topicId, "topicId");

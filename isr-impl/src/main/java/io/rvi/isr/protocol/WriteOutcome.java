@@ -19,6 +19,8 @@ public sealed interface WriteOutcome {
   /** The response was lost. The write may have been applied, or may yet be applied (Z2). */
   record Unknown() implements WriteOutcome {}
 
-  /** A newer controller exists; nothing was written (controller writes only). */
+  /**
+   * Nothing was written, because a newer controller exists. Only a controller's writes can have this outcome.
+   */
   record ControllerMoved() implements WriteOutcome {}
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * A replica on a {@link Stage}. Its disk responds at once, and the script delivers its messages.
  */
 final class Actor implements ReplicaView {
-  // Bounds the turns per event, so that a design that loops forever cannot hang the script.
+  // The maximum number of turns (passes through the state machine) per event, so that a design that
+  // loops forever cannot hang the script.
   private static final int TURNS_MAX = 10;
 
   private final String name;
@@ -153,7 +154,9 @@ final class Actor implements ReplicaView {
     return Objects.requireNonNull(heldUp, "no fetch is held up");
   }
 
-  /** Runs a turn for the event, and a bounded number of turns for the events that it causes. */
+  /**
+   * Passes the event to the state machine, followed by a limited number of the events that result from it.
+   */
   void handle(ReplicaEvent event, long nowMs) {
     next.add(event);
     for (int turns = 0; turns < TURNS_MAX && !next.isEmpty() && core != null; turns++) {

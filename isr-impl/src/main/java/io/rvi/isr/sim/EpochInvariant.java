@@ -4,7 +4,9 @@ import io.rvi.api.NodeId;
 import io.rvi.isr.protocol.OffsetAndEpoch;
 import java.util.List;
 
-/** Invariant G17: a replica's epoch history increases and agrees with its log. */
+/**
+ * Checks invariant G17: the entries of a replica's epoch history are increasing and agree with its log.
+ */
 final class EpochInvariant {
   private EpochInvariant() {}
 

@@ -1,8 +1,12 @@
 package io.rvi.isr.sim;
 
-/** A kind of fault that a walk may contain. */
+/**
+ * A kind of fault that can occur in a walk (a randomized simulation run).
+ */
 public enum Fault {
-  /** A process dies, perhaps in the middle of a turn; the page cache survives. */
+  /**
+   * A process dies, possibly partway through handling its events. The page cache survives.
+   */
   KILL,
   /** A node loses power, and with it an arbitrary part of its unflushed log tail. */
   POWER,
@@ -18,7 +22,9 @@ public enum Fault {
   SESSION,
   /** A process is paused for a while. */
   PAUSE,
-  /** Another node becomes the controller while the old one still believes that it is. */
+  /**
+   * Another node becomes the controller while the old one still believes that it is the controller.
+   */
   CONTROLLER,
   /** A replica falls a little behind, then leadership moves. */
   LAG_AND_MOVE,
@@ -39,13 +45,11 @@ public enum Fault {
   /** ZooKeeper's responses are lost, and its reads are stale. */
   ZOOKEEPER,
   /**
-   * Some walks enable unclean elections and destroy disks even if they hold the only copy of some
-   * records. The lost records are counted. Together with {@link #ROLLBACK}, such a walk may end in
-   * an operator's recovery.
+   * Some walks enable unclean elections, and may destroy a disk that has the only copy of some records. The lost records are counted. If {@link #ROLLBACK} is also allowed, such a walk may end with a simulated recovery by an operator.
    */
   UNCLEAN_ELECTION,
   /**
-   * Replicas delete their oldest committed records, except those that a producer may still retry.
+   * Replicas delete their oldest committed records, except for records that a producer may still retry.
    */
   RETENTION,
   /**
@@ -54,8 +58,7 @@ public enum Fault {
    */
   LOST_TAIL,
   /**
-   * The link from the controller to another node stays cut until writes have resumed after the
-   * other faults. Leadership may be transferred across it.
+   * The link from the controller to another node stays cut until writes have resumed after the other faults. Leadership may be transferred to the node behind the cut link.
    */
   LASTING_CUT,
   /**

@@ -12,8 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a {@link FaultPlan}. A disk is destroyed only if every ISR that may be stored has
- * another member with an intact disk, because the protocol promises nothing beyond that.
+ * Carries out a {@link FaultPlan}. A disk is destroyed only if every ISR that may be stored in ZooKeeper has another member with an intact disk, because the protocol gives no guarantee otherwise.
  */
 final class FaultInjector {
   /** The halt reason of a replica whose disk failure was injected. */
@@ -198,8 +197,7 @@ final class FaultInjector {
   }
 
   /**
-   * Whether the node's disk may be destroyed. That requires every ISR that may be stored to have
-   * another member with an intact disk, unless unclean elections are enabled.
+   * Whether the node's disk may be destroyed. This is always allowed if unclean elections are enabled. Otherwise, every ISR that may be stored in ZooKeeper must have another member with an intact disk.
    */
   private boolean isSpare(SimNode node) {
     if (cluster.config().uncleanElection()) {
@@ -224,9 +222,7 @@ final class FaultInjector {
   }
 
   /**
-   * Crashes a node and damages its storage, unless the protocol could not tolerate that. The
-   * protocol tolerates one damaged replica, provided that it can reach an intact replica within the
-   * recovery wait.
+   * Crashes a node and damages its storage, unless the protocol could not tolerate that. The protocol tolerates one damaged replica, provided that the damaged replica can reach an intact replica within the recovery wait.
    */
   void damage(SimNode node, SimRandom random, Runnable toStorage) {
     boolean second = cluster.nodes().stream().anyMatch(other -> other != node && other.isDamaged());
@@ -300,7 +296,7 @@ final class FaultInjector {
     others.remove(first);
     SimNode second = others.get(0);
     SimNode witness = others.get(1 + random.below(others.size() - 1));
-    // Cut off the next leader, so that it lacks records that the witness has.
+    // Cut off the next leader, so that it lacks records that a third replica (the witness) has.
     long lacksMs = random.between(8, 40);
     cluster.network().cut(first.id(), second.id(), lacksMs + 5);
     world.note(() -> "leadership goes from " + first.id() + " to " + second.id() + " and back");

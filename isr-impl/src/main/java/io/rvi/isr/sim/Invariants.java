@@ -26,17 +26,20 @@ final class Invariants {
   private final boolean countsDurable;
   private final int required;
 
-  // The committed prefix, as the hash of the log up to each offset. It only grows.
+  // The committed prefix, stored as one hash per offset. Each hash covers the log up to that
+  // offset. The prefix only grows.
   private long[] committedHashes = new long[32];
   private long committedEnd;
   // Every (producer, sequence) that is committed.
   private final Set<Long> committedRecords = new HashSet<>();
-  // The hash of the log up to each (epoch, offset) that was ever appended.
+  // For each (epoch, offset) at which a batch was ever appended, the hash of the log up to and
+  // including that batch.
   private final Map<Long, Long> appended = new HashMap<>();
   private final Map<Long, Member> leaders = new HashMap<>();
   private long acknowledgedEnd;
   private long lastControllerEpoch;
-  // If unclean elections are enabled, the acknowledged records are kept to count the lost ones.
+  // The acknowledged records. They are tracked only if unclean elections are enabled, in order to
+  // count the lost records.
   private final Set<Long> acknowledgedRecords = new HashSet<>();
   private @Nullable PartitionState lastStored;
   private long uncleanElections;
@@ -87,12 +90,11 @@ final class Invariants {
   }
 
   /**
-   * Checks a turn that truncated the log (G11). If unclean elections are enabled, the turn must
-   * report which committed records were lost.
+   * Checks a truncation of the log (G11). If unclean elections are enabled, the replica must report which committed records were lost.
    *
    * @param to the new log end
-   * @param highWatermark the high watermark before the turn
-   * @param lost what the turn reports as lost, or null
+   * @param highWatermark the high watermark before the truncation
+   * @param lost the records that the replica reported as lost, or null
    */
   void cut(
       NodeId node, long to, long highWatermark, ReplicaEffect.@Nullable CommittedRecordsLost lost) {
@@ -158,8 +160,8 @@ final class Invariants {
 
   private static boolean isUnclean(PartitionState before, PartitionState after) {
     Member leader = after.leaderMember();
-    // A log comparison or a restore may choose a replica that was not electable. That does not
-    // count as unclean, and G4 or G9 checks the choice.
+    // A log comparison or a restore may choose a replica that was not electable. Such a choice does
+    // not count as an unclean election, and is checked by G4 or G9 instead.
     return after.restored() == null
         && before.electable().noneMatch(leader::sameStorage)
         && !after.elr().contains(before.leaderMember());
@@ -199,7 +201,9 @@ final class Invariants {
     return lost.size();
   }
 
-  /** Checks one node after its turn: G1, G9, G10, G14. */
+  /**
+   * Checks invariants G1, G9, G10 and G14 on one node after it has handled its events.
+   */
   void checkNode(ReplicaView node) {
     ReplicaStatus status = node.status();
     if (status == null || status.role() == ReplicaStatus.Role.HALTED) {
@@ -307,7 +311,8 @@ final class Invariants {
     for (int i = 0; i < nodes.size(); i++) {
       ReplicaView node = nodes.get(i);
       IsrState isr = node.isrState();
-      // A leader that has not learned the stored ISR yet must still wait for all its members.
+      // A leader that has not learned the stored ISR yet must still wait for all members of that
+      // ISR.
       if (isr != null
           && isr.stored().version() != stored.version()
           && isr.stored().state().leaderEpoch() == state.leaderEpoch()) {

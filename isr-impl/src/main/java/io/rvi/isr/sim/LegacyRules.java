@@ -7,7 +7,9 @@ import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.ReplicationRules;
 import java.util.List;
 
-/** The rules of earlier designs. Each loses records in the schedules that its comment names. */
+/**
+ * The rules of earlier designs. The comment on each constant names the schedules (such as S2) in which that design loses records.
+ */
 enum LegacyRules implements ReplicationRules {
   /** A member stays electable even if it returns with different storage (S2, S8a, S9). */
   ANY_STORAGE {

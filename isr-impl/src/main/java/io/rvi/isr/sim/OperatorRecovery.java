@@ -11,10 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Simulates an operator who recovers an offline partition with unclean elections, once or twice,
- * and then disables them. A minority of <em>late</em> nodes misses each recovery and returns with
- * records that were given up. The other nodes must keep the recovered log and accept writes, no
- * matter when the late nodes return or die, and no matter how the other nodes restart.
+ * Simulates an operator who enables unclean elections to recover an offline partition, once or twice, and then disables them again. A minority of the nodes, called <em>late</em> nodes, miss the recovery and return with records that the recovery discarded. The other nodes must keep the recovered log and accept writes, no matter when the late nodes return or die, and no matter how the other nodes restart.
  */
 final class OperatorRecovery {
   private static final int RESTARTS_MAX = 5;
@@ -29,13 +26,14 @@ final class OperatorRecovery {
   private final List<SimNode> healthy;
   private final List<SimNode> late = new ArrayList<>();
 
-  // Whether a log comparison was allowed to choose a late node's log, which undoes the loss.
+  // Whether a log comparison was allowed to choose a late node's log. Choosing that log brings the
+  // lost records back.
   private boolean mayReadmit;
 
   /**
    * Prepares the recovery.
    *
-   * @param await runs the cluster until the supplier names no obstacle, or fails the walk
+   * @param await runs the cluster until the supplier returns an empty string, which means that there is nothing left to wait for. Fails the simulation run if that does not happen
    */
   OperatorRecovery(SimCluster cluster, SimPartition partition, Consumer<Supplier<String>> await) {
     this.cluster = cluster;
@@ -87,7 +85,7 @@ final class OperatorRecovery {
    */
   private void loseRecords(int keepers) {
     if (random.percent(70)) {
-      write(); // The late nodes' extra records then continue an epoch that all logs have.
+      write(); // So the late nodes' extra records are in an epoch known to all logs.
     }
     List<List<SimDisk>> copies = healthy.stream().map(node -> node.copyStorage(false)).toList();
     write();
@@ -120,7 +118,9 @@ final class OperatorRecovery {
     await.accept(this::outOfSync);
   }
 
-  /** Restarts every node at least once, so that all of them end up without unclean elections. */
+  /**
+   * Restarts every node at least once, so that unclean elections end up disabled on all nodes.
+   */
   private void restartAtRandom() {
     if (random.percent(50)) {
       healthy.forEach(cluster::stop);
@@ -159,7 +159,7 @@ final class OperatorRecovery {
         (state.prefix() == null && state.electable().count() == 1)
             || (leader.isAlive() && leader.config().uncleanElection());
     if (!mayReadmit && late.contains(leader) && !leader.isKeptDown()) {
-      // The worst moment to lose a late node is before the others have copied its records.
+      // Kill the late leader at the worst moment, before the other nodes have copied its records.
       leader.keepDown();
       world.after(random.between(0, 15), () -> cluster.kill(leader));
     }

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Rolls back a follower's storage, and impairs the leader's links or disk for many recovery waits.
- * The leader may have the only remaining copy of the newest committed records. It keeps running and
- * can reach either ZooKeeper or its peers, so no record may be lost (R26).
+ * Rolls back a follower's storage, and impairs the leader's links or disk for many times the length of the recovery wait. The leader may have the only remaining copy of the newest committed records. The leader keeps running and can reach either ZooKeeper or its peers, so no record may be lost (R26).
  */
 final class OverlappingRollback {
   private static final int RECOVERY_WAITS = 12;
@@ -39,9 +37,9 @@ final class OverlappingRollback {
   }
 
   /**
-   * Runs the faults, and leaves the hindrances in place. All replicas must be in sync beforehand.
+   * Injects the faults, and leaves the leader's links or disk impaired. All replicas must be in sync beforehand.
    *
-   * @return whether enough intact replicas are connected that writes must resume nevertheless
+   * @return true if enough intact replicas are connected, so that writes must resume despite the impairment
    */
   boolean run() {
     SimReplica keeper = partition.leader();
@@ -88,7 +86,7 @@ final class OverlappingRollback {
     SimNode node = keeper.node();
     if (random.percent(50)) {
       if (keeper.disk().checkpointed() < partition.invariants().committedEnd()) {
-        cluster.stop(node); // After a crash, no node would know the commit point.
+        cluster.stop(node); // Stop cleanly, because a crash would lose the commit point.
       } else {
         cluster.kill(node);
       }

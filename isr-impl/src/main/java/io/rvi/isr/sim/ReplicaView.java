@@ -6,7 +6,9 @@ import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.ReplicaStatus;
 import org.jspecify.annotations.Nullable;
 
-/** A replica as the omniscient observer sees it. */
+/**
+ * A replica as seen by the invariant checker, which can inspect all of its state.
+ */
 interface ReplicaView {
   NodeId id();
 

@@ -4,8 +4,7 @@ import io.rvi.isr.protocol.VersionedState;
 import java.util.List;
 
 /**
- * Restores a node's storage or ZooKeeper to an earlier state. Only one node, or ZooKeeper, is out
- * of date at a time, and an intact copy of every committed record returns within the recovery wait.
+ * Restores a node's storage or ZooKeeper to an earlier state. At any time, either ZooKeeper or a single node may be out of date. An intact copy of every committed record becomes available again within the recovery wait.
  */
 final class Rollbacks {
   private static final long COPY_AGE_MAX_MS = 600;
@@ -22,8 +21,7 @@ final class Rollbacks {
   }
 
   /**
-   * Rolls back a node's storage, either later to a copy that is taken now, or at once to its state
-   * before the topic existed.
+   * Rolls back a node's storage. Usually the storage is copied now and restored after a delay. Otherwise it is reset at once to its state before the topic existed.
    */
   void ofNode(SimNode node, SimRandom random) {
     boolean beforeTopic = random.percent(25);
@@ -35,8 +33,7 @@ final class Rollbacks {
   }
 
   /**
-   * Stops all nodes, restores ZooKeeper, and starts one node ahead of the others. No further fault
-   * follows, because the stored ISR no longer shows which nodes the partition can do without.
+   * Stops all nodes, restores ZooKeeper, and starts one node ahead of the others. No further fault follows, because the stored ISR no longer shows which nodes can safely lose their data.
    */
   void ofZooKeeper(SimRandom random) {
     if (cluster.network().isSevered()

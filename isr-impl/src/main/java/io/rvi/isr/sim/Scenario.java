@@ -6,7 +6,7 @@ import io.rvi.isr.protocol.ReplicaConfig;
 import java.util.List;
 
 /**
- * Everything that determines a walk. The same scenario always produces exactly the same walk.
+ * Everything that determines a walk (a randomized simulation run). The same scenario always produces exactly the same walk.
  *
  * @param seed the seed for everything outside the plan, such as delays, losses and client requests
  * @param partitions the number of partitions, each with a replica on every node
@@ -30,8 +30,8 @@ record Scenario(
   private static final int TWO_PARTITIONS_PERCENT = 20;
   private static final long LAG_TIME_MAX_MS = 100;
   private static final long SHORT_WAIT_MS = 80;
-  // A recovery wait that outlasts the fault phase. A damaged replica is allowed to lose data once
-  // it stops waiting for the others.
+  // A recovery wait that outlasts the fault phase. The wait must be this long because the protocol
+  // allows data loss once a damaged replica stops waiting for the other replicas.
   private static final long LONG_WAIT_MS = FAULTS_MS + 600;
   // Mixed into the seed, so that the fault plan and the configuration use independent random
   // numbers.
@@ -67,7 +67,8 @@ record Scenario(
             && partitions == 1
             && random.percent(OVERLAP_PERCENT);
     if (overlaps) {
-      // This walk lets the recovery wait expire, so it must not contain any other silent damage.
+      // This walk lets the recovery wait expire, so remove all other faults that silently damage
+      // stored state.
       plan =
           new FaultPlan(
               plan.faults().stream().filter(fault -> !fault.kind().isSilentDamage()).toList(),

@@ -177,7 +177,7 @@ public final class Schedules {
    * Runs a script under the current rules.
    *
    * @param name the script's name
-   * @param actors the names of its replicas, starting with the preferred leader
+   * @param actors the names of the script's replicas, starting with the preferred leader
    */
   static Outcome play(String name, List<String> actors, Consumer<Stage> script) {
     return play(new Schedule(name, name, actors, PRESENT, script), false);

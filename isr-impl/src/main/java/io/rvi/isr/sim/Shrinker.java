@@ -7,12 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Shortens a failing scenario by delta debugging (Zeller and Hildebrandt, "Simplifying and
- * Isolating Failure-Inducing Input", 2002). It removes faults, in large groups first, and makes the
- * network and ZooKeeper reliable, as long as the same invariant is still violated. Removing a fault
- * changes the later random choices, so each candidate is tried with several seeds. A candidate that
- * needs more steps than the scenario is rejected.
- *
+ * Shortens a failing scenario by delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002). The shrinker removes faults, starting with large groups, and makes the network and ZooKeeper reliable. It keeps a change only if the same invariant is still violated. Removing a fault changes the later random choices, so each candidate is tried with several seeds. A candidate that needs more steps than the scenario is rejected.
  * <p>Shrinking is deterministic, and takes at most a few hundred walks.
  */
 final class Shrinker {
@@ -24,7 +19,8 @@ final class Shrinker {
   private final String invariant;
   // The shortest scenario so far that violates the invariant.
   private Scenario best;
-  // A scenario with fewer faults but more steps does not count as shorter.
+  // The most steps that a candidate may take. A scenario with fewer faults but more steps does not
+  // count as shorter.
   private long stepsMax = Long.MAX_VALUE;
   private int walks;
 
@@ -39,7 +35,7 @@ final class Shrinker {
    *
    * @param scenario a failing scenario
    * @param invariant the invariant that it violates
-   * @return the scenario with the fewest faults and steps that was found to violate it too
+   * @return the shortest scenario found, by faults and steps, that violates the same invariant
    */
   static Scenario shrink(Scenario scenario, String invariant) {
     Shrinker shrinker = new Shrinker(scenario, invariant);
@@ -108,7 +104,7 @@ final class Shrinker {
   }
 
   /**
-   * Returns whether a plan violates the invariant with some seed, and if so keeps it as the best.
+   * Returns whether a plan violates the invariant with any of the seeds tried. If so, the failing scenario becomes the best one so far.
    */
   private boolean violatesWith(List<Planned> faults, Quality quality) {
     FaultPlan plan = new FaultPlan(faults, quality);

@@ -30,7 +30,8 @@ final class SimClients {
   private final List<Producer> producers = new ArrayList<>();
   private final Map<Long, Attempt> attempts = new HashMap<>();
   private final Map<Long, Reading> readings = new HashMap<>();
-  // The requests that have arrived at a node and await its response, by their id on that node.
+  // The requests that have arrived at a node and are waiting for a response, keyed by the request
+  // id used on that node.
   private final Map<Long, Serving> serving = new HashMap<>();
   private boolean stopped;
   private long acknowledged;
@@ -47,7 +48,8 @@ final class SimClients {
     private final long id;
     private final SimPartition partition;
     private final List<SimBatch> open = new ArrayList<>();
-    // The batches from the oldest unacknowledged one to the newest, which a leader must remember.
+    // The batches from the oldest unacknowledged one to the newest. A leader must remember all of
+    // them to recognise retries.
     private final ArrayDeque<SimBatch> window = new ArrayDeque<>();
     private long nextSequence;
     private int epoch;
@@ -74,7 +76,7 @@ final class SimClients {
     }
 
     /**
-     * Gives up the pending batches and starts a new epoch, because the log has lost this producer.
+     * Abandons the pending batches and starts a new producer epoch, because the log has lost track of this producer's sequence.
      */
     void beginAnew() {
       open.clear();

@@ -161,7 +161,9 @@ final class SimCluster {
 
   // The life cycle of nodes and sessions.
 
-  /** Kills the process. Its session ends only when it times out. */
+  /**
+   * Kills the node's process. The node's ZooKeeper session lasts until it times out.
+   */
   void kill(SimNode node) {
     Member was = node.registeredAs();
     if (was == null) {
@@ -172,7 +174,9 @@ final class SimCluster {
     world.after(sessionTimeoutMs(), () -> zooKeeper.expire(was));
   }
 
-  /** Stops the process gracefully, which flushes its disk and ends its session at once. */
+  /**
+   * Stops the node's process gracefully, which flushes its disks and ends its ZooKeeper session at once.
+   */
   void stop(SimNode node) {
     Member was = node.registeredAs();
     if (was != null) {
@@ -195,7 +199,9 @@ final class SimCluster {
     simController.lose(node);
   }
 
-  /** Describes leaked requests or writes (G18, G19) in one line, or returns null if none leaked. */
+  /**
+   * Describes in one line any requests or writes that were left unanswered (invariants G18 and G19), or returns null if there are none.
+   */
   @Nullable String leaks(SimPartition partition) {
     for (SimReplica replica : partition.replicas()) {
       ReplicaStatus status = replica.status();
@@ -286,7 +292,7 @@ final class SimCluster {
     return world.random().between(40, 100);
   }
 
-  // The effects of replicas.
+  // Executing the effects that replicas emit.
 
   void send(SimReplica from, ReplicaEffect.Send effect) {
     SimPartition partition = from.partition();

@@ -18,8 +18,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Tracks the active controller, and runs the effects of each node that believes it is active. A
- * controller learns only after a delay that it has been deposed.
+ * Tracks the active controller, and executes the effects of each node that believes it is the active controller. A deposed controller keeps that belief for a short time.
  */
 final class SimController {
   private static final long DETECTION_MAX_MS = 20;
@@ -73,7 +72,7 @@ final class SimController {
     winner.becomeController(epoch);
     receive(winner, new ControllerEvent.Won(epoch));
     if (before != null && !before.equals(winner.id())) {
-      // The previous controller learns only after a delay that it has been deposed.
+      // Tell the previous controller that it has been deposed, but only after a delay.
       SimNode deposed = cluster.node(before);
       int life = deposed.life();
       long term = deposed.controllerEpoch();
@@ -203,7 +202,7 @@ final class SimController {
   private void answerLeaver(SimNode from, ControllerEffect.AnswerAdmin answer) {
     Leaver leaver = leavers.remove(answer.requestId());
     if (leaver == null) {
-      // The request arrived twice.
+      // The network duplicated the request, and the first copy has already been answered.
       return;
     }
     boolean done = answer.result() == ControllerEffect.AdminResult.DONE;
@@ -300,7 +299,8 @@ final class SimController {
     if (partition.stored().state().placement() != null) {
       partition.replicas().forEach(this::look);
     }
-    // The controller always sees the change, either promptly or merged with later changes.
+    // The controller always sees the change. It sees it either promptly, or so late that later
+    // changes may be merged with it.
     long lateMs = world.random().percent(50) ? 0 : world.random().between(50, COALESCED_MAX_MS);
     world.after(lateMs, () -> lookAsController(partition));
   }

@@ -11,11 +11,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A replica's storage. Unflushed writes are in the page cache, where they survive a killed process,
- * but a power loss may destroy any tail of them.
- *
- * <p>Records that retention has deleted are kept here, hidden from the replica, so that logs can be
- * compared from offset 0.
+ * A replica's storage. Unflushed writes are in the page cache, where they survive a killed process, but a power loss may destroy any suffix of them.
+ * <p>Records that retention has deleted are kept here, hidden from the replica, so that logs can be compared from offset 0.
  */
 final class SimDisk {
   private final List<SimBatch> batches = new ArrayList<>();
@@ -24,23 +21,24 @@ final class SimDisk {
   private long[] prefixHashes = new long[32];
   // Records below this offset have been deleted.
   private long start;
-  // The replica knows the epochs only of the records from this offset on.
+  // The first offset whose leader epoch the replica knows.
   private long epochsFrom;
   private long end;
   private long durableEnd;
   private long highWatermark;
   private long acceptedEpoch = EpochHistory.NO_EPOCH;
   private int cuts;
-  // The log end before fsynced records were lost; 0 once the log is that long again.
+  // The log end offset just before fsynced records were lost. Reset to 0 once the log reaches that
+  // offset again.
   private long endBeforeDamage;
-  // After a rollback, the log may lack records below this offset. Reset to 0 once the log holds
-  // that many committed records.
+  // After the disk was rolled back to an older copy, the log may lack records below this offset.
+  // Reset to 0 once the log holds that many committed records.
   private long endBeforeRollback;
   // The highest log end that this disk has had under any storage id. All ids count, because
   // restoring a copy can bring back an earlier id.
   private long longest;
-  // Whether the disk holds the replica. If not, it holds at most the accepted epoch of a deleted
-  // replica.
+  // Whether the replica exists on this disk. If it was deleted, the disk keeps only its accepted
+  // epoch.
   private boolean hosts = true;
   private UUID storageId;
 
@@ -56,7 +54,9 @@ final class SimDisk {
     return end;
   }
 
-  /** The offset from which the replica knows the epochs of its log. */
+  /**
+   * Returns the first offset whose leader epoch the replica knows.
+   */
   long epochsFrom() {
     return epochsFrom;
   }
@@ -67,7 +67,7 @@ final class SimDisk {
   }
 
   /**
-   * Restarts the log at an offset. The hidden earlier records are copied from a log that had them.
+   * Discards the log and starts it again at {@code offset}. The batches in {@code before} come from another replica's log, and become the hidden records below that offset.
    */
   void restartAt(long offset, List<SimBatch> before) {
     start = 0;
@@ -201,9 +201,7 @@ final class SimDisk {
   }
 
   /**
-   * Discards the unflushed tail, starting at a random batch. A torn batch or a gap is equivalent to
-   * a shorter log, because recovery keeps the longest valid prefix (R15). Epoch starts are flushed
-   * separately, so they may now lie beyond the log end.
+   * Simulates a power loss by discarding the unflushed batches from a random one onward. Torn batches and gaps need no simulation, because recovery keeps only the longest valid prefix (R15). The start offsets of epochs are flushed separately, so they may now lie beyond the log end.
    */
   void losePower(SimRandom random, UUID identityAfter) {
     long lost = random.between(durableEnd, end);
@@ -216,8 +214,7 @@ final class SimDisk {
   }
 
   /**
-   * Discards a random tail of the log, even if it was flushed. Records below the checkpoint are
-   * kept, because recovery would notice their loss.
+   * Discards a random tail of the log, even if it was flushed. Records below the checkpointed high watermark are kept, because recovery would notice their loss.
    */
   void loseTail(SimRandom random) {
     long kept = random.between(Math.min(end, Math.max(start, highWatermark)), end);
@@ -260,14 +257,15 @@ final class SimDisk {
     hosts = copy.hosts;
   }
 
-  /** Notes that the replica may be electable without having all records below an offset. */
+  /**
+   * Records that the replica may be eligible for election although it lacks records below {@code offset}.
+   */
   void mayLack(long offset) {
     endBeforeRollback = Math.max(endBeforeRollback, offset);
   }
 
   /**
-   * Notes the replica's high watermark. The damage of a rollback ends once the replica durably
-   * holds enough committed records.
+   * Takes note of the replica's high watermark. A disk that was rolled back counts as damaged until it durably holds as many committed records as it may have lost.
    */
   void committed(long offset) {
     if (Math.min(offset, end) >= endBeforeRollback) {
@@ -282,8 +280,7 @@ final class SimDisk {
   }
 
   /**
-   * Marks the log as repaired once its counted offset has reached the log end from before the
-   * damage.
+   * Marks the log as repaired once it is as long as it was before the damage. If {@code countsDurable} is true, only flushed records count.
    */
   void checkRepaired(boolean countsDurable) {
     if ((countsDurable ? durableEnd : end) >= endBeforeDamage) {

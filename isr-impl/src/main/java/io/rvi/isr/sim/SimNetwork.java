@@ -11,10 +11,14 @@ import java.util.Set;
  * reordered, and a link may be cut in one direction.
  */
 final class SimNetwork {
-  /** Stands for ZooKeeper as the end of a link. */
+  /**
+   * The pseudo node id that represents ZooKeeper as an endpoint of a link.
+   */
   static final NodeId ZOOKEEPER = new NodeId(1_000);
 
-  /** Stands for all clients as the end of a link. */
+  /**
+   * The pseudo node id that represents all clients as an endpoint of a link.
+   */
   static final NodeId CLIENTS = new NodeId(1_001);
 
   private static final int LATE_PERCENT = 3;
@@ -47,7 +51,9 @@ final class SimNetwork {
     cutUntilMs.put(new Link(from, to), world.nowMs() + forMs);
   }
 
-  /** Cuts a link until {@link #reconnect}; healing does not repair it. */
+  /**
+   * Cuts a link until {@link #reconnect} is called. Calling {@code heal} does not repair the link.
+   */
   void sever(NodeId from, NodeId to) {
     severed.add(new Link(from, to));
   }

@@ -35,13 +35,14 @@ final class SimNode {
   private boolean keptDown;
   private boolean holdsGivenUpRecords;
 
-  // The state of the process, which is lost when it dies.
+  // The in-memory state of the process. It is lost when the process dies.
   private @Nullable ControllerCore controller;
   private @Nullable Member self;
   private @Nullable ReplicaConfig config;
   private final ArrayDeque<ControllerEvent> postponed = new ArrayDeque<>();
   private boolean dying;
-  // Counts the node's processes, so that an event meant for one process does not reach the next.
+  // The generation number of the node's process. It keeps an event that was meant for one process
+  // from reaching the next.
   private int life;
   private long pausedUntilMs;
   private long controllerEpoch;
@@ -97,7 +98,9 @@ final class SimNode {
     return controllerEpoch;
   }
 
-  /** Loses unflushed log tails, and replaces the storage id if requested. */
+  /**
+   * Simulates a power loss, which may discard the unflushed tail of each log. Also replaces the storage id if {@code losesIdentity} is true.
+   */
   void losePower(SimRandom random, boolean losesIdentity) {
     lostData |= losesIdentity;
     storageId = losesIdentity ? SimDisk.uuid(random) : storageId;
@@ -139,7 +142,9 @@ final class SimNode {
     return lostData;
   }
 
-  /** Cancels the planned restarts of a dead node, until it is {@linkplain #spare spared}. */
+  /**
+   * Prevents a dead node from being restarted until {@linkplain #spare spare} is called.
+   */
   void keepDown() {
     keptDown = true;
   }
@@ -148,14 +153,15 @@ final class SimNode {
     return keptDown;
   }
 
-  /** Notes that this node holds committed records that the other nodes have given up. */
+  /**
+   * Records that this node has committed records that the other nodes lose in a recovery by unclean election.
+   */
   void holdGivenUpRecords() {
     holdsGivenUpRecords = true;
   }
 
   /**
-   * Whether this node holds records that were given up, in which case its replicas may halt rather
-   * than truncate (R4).
+   * Whether this node has committed records that the other nodes lost in a recovery by unclean election. If so, its replicas may halt rather than truncate (R4).
    */
   boolean holdsGivenUpRecords() {
     return holdsGivenUpRecords;
@@ -186,11 +192,13 @@ final class SimNode {
     return clockOffsetMs + world.nowMs() * clockRatePermille / 1_000;
   }
 
-  /** Starts a process that is already registered. */
+  /**
+   * Starts the node's process. The node must already be registered in ZooKeeper.
+   */
   void start(Member registered, ReplicaConfig config, ControllerConfig controllerConfig) {
     self = registered;
     this.config = config;
-    controller = new ControllerCore(controllerConfig, List.of()); // No topics are created.
+    controller = new ControllerCore(controllerConfig, List.of()); // It creates no topics.
     int born = life;
     for (SimReplica replica : replicas) {
       replica.readAtRegistration();
@@ -231,7 +239,9 @@ final class SimNode {
     replicas.forEach(SimReplica::close);
   }
 
-  /** Makes the process die partway through executing the effects of its next turn. */
+  /**
+   * Makes the process die the next time one of its replicas executes effects, after a random number of those effects.
+   */
   void dieSoon() {
     dying = true;
   }
@@ -264,7 +274,9 @@ final class SimNode {
     return world.nowMs() < pausedUntilMs;
   }
 
-  /** Adopts the incarnation of a new session. */
+  /**
+   * Switches the node to the incarnation of its new ZooKeeper session, and informs its replicas.
+   */
   void registeredAgain(Member member) {
     self = member;
     receive(new ReplicaEvent.Registered(member));

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A partition's replicas, together with what the omniscient observer knows about it. */
+/**
+ * A partition's replicas, together with the global knowledge about the partition that the invariant checks need.
+ */
 final class SimPartition {
   private final TopicPartition id;
   private final List<NodeId> assigned;
@@ -18,7 +20,8 @@ final class SimPartition {
   private final SimZooKeeper zooKeeper;
   // One replica per node, in order of node id.
   private final List<SimReplica> replicas = new ArrayList<>();
-  // The records that retention has deleted on any replica, keyed by the position that follows them.
+  // The records that retention has deleted on any replica. Each key is the resulting log start
+  // offset, with the epoch of the last deleted record.
   private final Map<OffsetAndEpoch, List<SimBatch>> deleted = new HashMap<>();
   private boolean changed;
   private long acknowledgements;
@@ -56,7 +59,9 @@ final class SimPartition {
     return replicas.get(node.value() - 1);
   }
 
-  /** The replicas on the nodes that the stored state currently assigns. */
+  /**
+   * Returns the replicas that belong to the current assignment, according to the state in ZooKeeper.
+   */
   List<SimReplica> present() {
     List<NodeId> nodes = stored().state().replicas(assigned);
     return replicas.stream().filter(replica -> nodes.contains(replica.id())).toList();
@@ -80,8 +85,7 @@ final class SimPartition {
   }
 
   /**
-   * Returns the deleted records that precede a log start. When a replica adopts that log start, G9
-   * checks that these records are committed.
+   * Returns the deleted records that precede a log start position. When a replica restarts its log at that position, invariant G9 checks that these records are committed.
    */
   List<SimBatch> deletedBefore(OffsetAndEpoch start) {
     List<SimBatch> before = start.offset() == 0 ? List.of() : deleted.get(start);

@@ -34,21 +34,24 @@ final class SimReplica implements ReplicaView {
   // The state machine, which is lost when the process dies. Null if the node is dead or does not
   // host the partition.
   private @Nullable ReplicaCore core;
-  // The replica's view of its registration, which lags until it receives the event.
+  // The registration that the replica believes its node has. It is out of date until the replica
+  // handles the Registered event.
   private @Nullable Member actingAs;
-  // What the node read from ZooKeeper when it started. No later read is older.
+  // The partition state that the node read from ZooKeeper at startup. No later read returns an
+  // older state.
   private @Nullable VersionedState registeredUnder;
   private Effects effects = new Effects();
   private ArrayDeque<ReplicaEvent> inbox = new ArrayDeque<>();
   private boolean turnPlanned;
   // Increases whenever the node's process dies or the replica is deleted.
   private int life;
-  // The high watermark at the end of the last turn.
+  // The high watermark at the end of the last turn. A turn handles all queued events and executes
+  // their effects.
   private long highWatermark;
   // Whether anything that an invariant covers may have changed since the last check.
   private boolean changed;
-  // The state's version and the registered nodes when the replica last reported its committed
-  // records.
+  // The version of the partition state, and the registered nodes, at the time when the replica last
+  // reported how far its log is committed.
   private int reportedVersion;
   private List<Member> reportedLive = List.of();
 
@@ -120,7 +123,9 @@ final class SimReplica implements ReplicaView {
     registeredUnder = partition.stored();
   }
 
-  /** Starts the replica, either with the node's process or when the node creates its log. */
+  /**
+   * Starts the replica. This happens when the node's process starts, or when a running node creates the replica's log.
+   */
   void start(Member registered, ReplicaConfig config, boolean inDoubt) {
     actingAs = registered;
     core =
@@ -149,7 +154,9 @@ final class SimReplica implements ReplicaView {
     cluster.gone(this);
   }
 
-  /** Whether the node runs and has this replica. */
+  /**
+   * Whether the node is running and hosts this replica.
+   */
   boolean isRunning() {
     return core != null;
   }
@@ -187,14 +194,18 @@ final class SimReplica implements ReplicaView {
     }
   }
 
-  /** Asks the replica to delete old records in its next turn, without causing a turn. */
+  /**
+   * Queues a request to delete old records. The request does not wake the replica, which handles it together with the next event.
+   */
   void expire(long before) {
     if (core != null) {
       inbox.add(new ReplicaEvent.RecordsExpired(before));
     }
   }
 
-  /** Lets the node read the stored state itself, in case the controller cannot reach it (R22). */
+  /**
+   * Lets the node read the partition state directly from ZooKeeper, in case the controller cannot reach the node (R22).
+   */
   void readStoredState() {
     long epoch = core == null ? -1 : core.status().leaderEpoch();
     boolean compares = core != null && core.obstacle() != null;
@@ -218,8 +229,7 @@ final class SimReplica implements ReplicaView {
   }
 
   /**
-   * Reads the reports of committed records, and stores this replica's report if the cluster has
-   * changed (R26). As on a real node, enabling unclean elections erases all reports instead.
+   * Reads each node's report of how far its log is committed. If the partition state or the registered nodes have changed, also stores this replica's report (R26). With unclean elections enabled, it erases all reports instead of storing one, as a real node does.
    */
   void exchangeReports() {
     if (core == null || node.isPaused() || cluster.network().isCut(id(), SimNetwork.ZOOKEEPER)) {
@@ -299,7 +309,8 @@ final class SimReplica implements ReplicaView {
     }
     checkCuts(doing);
     if (budget >= 0) {
-      // Check first, because the messages may refer to what this turn has committed.
+      // Check the invariants before sending, because the messages may refer to records that this
+      // turn has just committed.
       check();
     }
     for (ReplicaEffect.Send effect : doing.send()) {
@@ -326,7 +337,9 @@ final class SimReplica implements ReplicaView {
     }
   }
 
-  /** Checks that the disk, the epoch history and the reported losses agree. */
+  /**
+   * Checks that the epoch history matches the disk, and that each truncation agrees with the loss of committed records that the replica reported.
+   */
   private void checkCuts(Effects doing) {
     if (doing.persist().isEmpty() || core == null || node.isDying()) {
       return;
@@ -389,7 +402,8 @@ final class SimReplica implements ReplicaView {
     } else if (effect instanceof ReplicaEffect.PersistAcceptedEpoch accepted) {
       boolean early = world.random().percent(50);
       if (early) {
-        // The epoch may or may not survive a crash before the completion event.
+        // Sometimes store the epoch at once, so that it may or may not survive a crash that happens
+        // before the completion event.
         disk.persistAcceptedEpoch(accepted.epoch());
       }
       world.after(

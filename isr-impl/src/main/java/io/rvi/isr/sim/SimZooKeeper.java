@@ -15,9 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ZooKeeper as its clients see it. Writes take effect in a single order, but reads may be stale. A
- * write without a response may have been applied, may be applied later, or may never be. A
- * session's znodes outlive their owner for a while, and watches fire once and late.
+ * Simulates ZooKeeper as its clients see it. Writes take effect in a single order, but reads may be stale. A write that gets no response may have been applied, may be applied later, or may never be applied. Ephemeral znodes remain for a while after their owner dies. Watches fire once, after a delay.
  */
 final class SimZooKeeper {
   private static final int STALE_STATES_MAX = 3;
@@ -29,7 +27,7 @@ final class SimZooKeeper {
   private @Nullable NodeId controller;
   private long controllerEpoch;
   private long transactions;
-  // How often the state was restored. A write that began before a restore never applies.
+  // The number of restores from a backup. A write that began before a restore is never applied.
   private int restores;
   private int lostAnswerPercent;
   private int stalePercent;
@@ -77,7 +75,7 @@ final class SimZooKeeper {
   }
 
   /**
-   * Returns the nodes' reports of committed records. The nodes modify the returned map directly.
+   * Returns each node's report of how far its log is committed. The nodes modify the returned map directly.
    */
   Map<NodeId, OffsetAndEpoch> reports(SimPartition partition) {
     return partitions.get(partition.index()).reports;
@@ -90,7 +88,9 @@ final class SimZooKeeper {
     return possible;
   }
 
-  /** Creates the next partition's state, without any delay or fault. */
+  /**
+   * Adds a partition with the given initial state, without any delay or fault.
+   */
   void create(PartitionState first) {
     List<VersionedState> states = new ArrayList<>();
     states.add(new VersionedState(first, 0));
@@ -99,7 +99,7 @@ final class SimZooKeeper {
   }
 
   /**
-   * Restores the state of a random earlier moment. All nodes must be dead, so no session survives.
+   * Restores ZooKeeper from a backup taken at a random earlier time. All nodes must be dead, because no session survives the restore.
    */
   void restore(SimRandom random) {
     long backupMs = random.between(0, world.nowMs());

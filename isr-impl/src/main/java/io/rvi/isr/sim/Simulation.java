@@ -11,8 +11,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulator's entry point, which runs random walks of the replication protocol. Walks are
- * independent and run on all cores, but the report does not depend on the number of cores.
+ * The simulator's entry point. It runs walks, which are seeded random runs of the replication protocol. Walks are independent and run on all cores, but the report does not depend on the number of cores.
  */
 public final class Simulation {
   // The number of walks that run before their results are searched for the first violation.
@@ -73,7 +72,7 @@ public final class Simulation {
   /**
    * The totals of a simulation.
    *
-   * @param walks the number of walks; if one failed, it is the last
+   * @param walks the number of walks, up to and including the first one that failed
    * @param steps the number of events
    * @param acknowledged the number of acknowledged batches
    * @param reads the number of answered reads
@@ -104,7 +103,7 @@ public final class Simulation {
   }
 
   /**
-   * A violation.
+   * An invariant violation that a walk found.
    *
    * @param seed the walk's seed, which reproduces it exactly
    * @param replicas the walk's replica count
@@ -125,8 +124,7 @@ public final class Simulation {
   }
 
   /**
-   * The shortest scenario found that violates the same invariant as a walk. It depends only on the
-   * walk's seed, so repeating the walk finds it again.
+   * The result of shrinking a failed walk: the shortest known scenario that violates the same invariant. It depends only on the walk's seed, so repeating the walk finds it again.
    *
    * @param setting the configuration, including how unreliable the network and ZooKeeper were
    * @param faults the faults that were needed, one per line
@@ -153,7 +151,9 @@ public final class Simulation {
     return report;
   }
 
-  /** The results of consecutive walks, at least up to the first violation. */
+  /**
+   * Runs consecutive walks in parallel and returns their results. Walks after the first violation may be skipped.
+   */
   private List<Walk.Result> walk(int first, int count) {
     AtomicInteger violated = new AtomicInteger(count);
     return IntStream.range(0, count)
@@ -175,7 +175,9 @@ public final class Simulation {
     return tell(scenario(seed));
   }
 
-  /** Looks for the shortest scenario that violates the same invariant as a walk. */
+  /**
+   * Shrinks a failed walk by searching for the shortest scenario that violates the same invariant.
+   */
   public Shortest shrink(Failure failure) {
     Scenario shortest = Shrinker.shrink(scenario(failure.seed), failure.invariant);
     return new Shortest(

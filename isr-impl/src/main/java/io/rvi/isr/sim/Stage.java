@@ -24,10 +24,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Runs a schedule. The script delivers, delays or loses each message between the replicas, and
- * either the script or the real controller writes the partition's state. The invariants are checked
- * after each step. A step with nothing to act on has no effect, so a protocol passes by refusing an
- * unsafe step.
+ * Runs a scripted scenario step by step. The script delivers, delays or drops each message between the replicas. Either the script or the real controller writes the partition's state. The invariants are checked after each step.
+ *
+ * <p>A step does nothing if the message that it acts on was never sent. A protocol can therefore pass a scenario by refusing to take an unsafe step.
  */
 final class Stage {
   static final UUID TOPIC_ID = new UUID(0, 1);
@@ -74,7 +73,9 @@ final class Stage {
             0);
   }
 
-  /** Sets a replica's initial log from records with their epochs. */
+  /**
+   * Sets a replica's initial log. Each record is given as its name, an at sign and its epoch.
+   */
   Stage holds(String name, String... records) {
     Actor actor = actor(name);
     for (String record : records) {
@@ -124,7 +125,9 @@ final class Stage {
     return tell(name, state, actor(name).self().incarnation());
   }
 
-  /** Sends a replica a given state that is addressed to a given incarnation. */
+  /**
+   * Sends a state to a replica, addressed to the given incarnation of its node.
+   */
   Stage tell(String name, VersionedState state, long incarnation) {
     List<NodeId> all = actors.values().stream().map(Actor::id).toList();
     List<Member> live = actors.values().stream().filter(Actor::isAlive).map(Actor::self).toList();
@@ -168,7 +171,9 @@ final class Stage {
     return this;
   }
 
-  /** Delivers the delayed fetch, whatever has happened to its sender since. */
+  /**
+   * Delivers the delayed fetch, even if its sender has died or changed state in the meantime.
+   */
   Stage late(String name) {
     ReplicaEffect.SendFetch fetch = actor(name).heldUpFetch();
     note("fetch of " + name + " at " + fetch.request().fetchOffset() + " arrives late");
@@ -183,7 +188,9 @@ final class Stage {
     return step(name, new ReplicaEvent.FetchAnswered(response));
   }
 
-  /** Loses the response that a replica is waiting for. */
+  /**
+   * Drops the response that a replica is waiting for.
+   */
   Stage lose(String name) {
     FetchResponse response = actor(name).takeAnswer();
     if (response != null) {
@@ -192,7 +199,9 @@ final class Stage {
     return this;
   }
 
-  /** Delivers fetches and responses until the named replicas have caught up. */
+  /**
+   * Lets each named replica catch up, by delivering four rounds of fetch and response.
+   */
   Stage replicate(String... names) {
     for (String name : names) {
       for (int i = 0; i < 4; i++) {
@@ -218,7 +227,9 @@ final class Stage {
     return this;
   }
 
-  /** Cuts the power. The disk keeps the flushed records and {@code kept} more. */
+  /**
+   * Cuts the node's power. With flush {@code none}, the log is first truncated to offset {@code kept}. In every flush mode, a random tail of the unflushed records is then lost.
+   */
   Stage losePower(String name, long kept) {
     Actor actor = actor(name);
     actor.die();
@@ -271,7 +282,9 @@ final class Stage {
     return this;
   }
 
-  /** Sets what happens to later proposals. */
+  /**
+   * Sets what happens to the ISR changes that leaders propose from now on.
+   */
   Stage proposals(ProposalFate next) {
     fate = next;
     return this;

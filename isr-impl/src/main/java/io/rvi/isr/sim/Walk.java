@@ -8,13 +8,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One random run. It first injects faults, during which no record may be lost. Once the faults have
- * ended, the cluster must converge.
+ * One random run of the simulator, in two phases. The first phase injects faults, and no record may be lost. In the second phase the faults have ended, and the cluster must converge.
  */
 final class Walk {
   private static final long REST_MAX_MS = 3_000;
-  // A replica that is cut off can cause three recovery waits: in a log comparison, in the next
-  // comparison after a handover, and in the controller.
+  // An unreachable replica can make recovery wait up to three times: when the leader compares logs,
+  // when the next leader compares logs after a handover, and in the controller.
   private static final int RECOVERY_WAITS_MAX = 3;
   private static final long PENDING_RESTART_MAX_MS = 250;
   private static final long REST_STEP_MS = 100;
@@ -101,7 +100,7 @@ final class Walk {
   }
 
   private void overlap(SimPartition partition) {
-    // Restarts that the planned faults have left pending must not interfere.
+    // Wait for any restarts that the planned faults have scheduled, so that they do not interfere.
     world.runUntil(world.nowMs() + PENDING_RESTART_MAX_MS, cluster::check);
     await(() -> outOfSync(partition));
     if (new OverlappingRollback(cluster, partition).run()) {
@@ -117,7 +116,7 @@ final class Walk {
   }
 
   private void recover(SimPartition partition) {
-    // Restarts that the planned faults have left pending must not interfere.
+    // Wait for any restarts that the planned faults have scheduled, so that they do not interfere.
     world.runUntil(world.nowMs() + PENDING_RESTART_MAX_MS, cluster::check);
     await(this::unrest);
     new OperatorRecovery(cluster, partition, this::await).run();

@@ -11,9 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Netty handler of one connection. It decodes frames, performs the handshake, passes requests
- * to the node and replies to the {@link Connection}, and closes the connection. Its states are
- * {@code AWAITING_GREETING -> OPEN -> CLOSED}.
+ * The Netty handler of one connection. It decodes frames, performs the handshake and closes the connection. It passes incoming requests to the node, and incoming replies to the {@link Connection}. Its states are {@code AWAITING_GREETING -> OPEN -> CLOSED}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends in channelInactive.
 final class ConnectionHandler extends ChannelInboundHandlerAdapter implements FrameReader.Sink {
@@ -29,7 +27,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
   private @Nullable ChannelHandlerContext context;
   private @Nullable ScheduledFuture<?> stallCheck;
 
-  /** Set once, when the handshake completes. */
+  /**
+   * The established connection, or null until the handshake completes. It is set only once.
+   */
   private @Nullable Connection connection;
 
   private boolean ended;
@@ -39,11 +39,14 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
   /** The time of the last progress report, or of the last read that began at a frame boundary. */
   private long progressNanos;
 
-  // The byte count and the incomplete frame that the last stall check saw.
+  // The number of bytes read, and the sequence number of the incomplete frame, at the last stall
+  // check.
   private long bytesReadBefore;
   private long unfinishedBefore = NONE;
 
-  /** How many consecutive checks, after the first, have seen the same incomplete frame. */
+  /**
+   * The number of consecutive stall checks that found the same incomplete frame as the check before.
+   */
   private int stalls;
 
   ConnectionHandler(
@@ -181,9 +184,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
   }
 
   /**
-   * Closes the connection if the peer has stalled in the handshake, in the middle of a frame, or in
-   * reading, because it ties up memory that other connections need. A frame may take several check
-   * intervals as long as bytes keep arriving. The handshake is too small to need that allowance.
+   * Closes the connection if the peer has stalled during the handshake, has stalled in the middle of a frame, or has stopped reading. Such a peer ties up memory that other connections need. A frame may take several check intervals as long as its bytes keep arriving. The handshake gets no such extra time, because its messages are small.
    */
   private void endStalled() {
     boolean greets = connection == null;

@@ -3,9 +3,7 @@ package io.rvi.isr.wire;
 /** The per-connection limits and the reasons for their values. */
 final class ConnectionLimits {
   /**
-   * The number of unanswered requests at which a node stops reading from a connection, until half
-   * of them are answered. It exceeds what any of this project's clients pipelines across all its
-   * partitions, so only a flood is throttled.
+   * The number of unanswered requests at which a node stops reading from a connection. Reading resumes when half of them have been answered. No client in this project pipelines this many requests, even across all its partitions, so only a flood of requests is throttled.
    */
   static final int UNANSWERED_MAX = 8_192;
 
@@ -17,15 +15,12 @@ final class ConnectionLimits {
   static final long OUTBOUND_BYTES_MAX = 128L << 20;
 
   /**
-   * The most bytes of records that may be queued for one peer. It is well below {@link
-   * #OUTBOUND_BYTES_MAX}, so that a follower that lags on many partitions has some fetches refused
-   * instead of being disconnected.
+   * The maximum number of record bytes that may be queued for one peer. It is well below {@link #OUTBOUND_BYTES_MAX}, so a follower that lags on many partitions is not disconnected. Some of its fetches are refused instead.
    */
   static final long RECORD_BYTES_MAX = OUTBOUND_BYTES_MAX / 4;
 
   /**
-   * How often a receiver reports that a frame is still arriving. It is a quarter of the lowest
-   * allowed failure detection time, because the receiver does not know the sender's setting.
+   * How often a receiver reports that a frame is still arriving. The receiver does not know the sender's failure detection time, so this interval is a quarter of the lowest value allowed for that setting.
    */
   static final long PROGRESS_NANOS = 25_000_000L;
 
@@ -36,9 +31,7 @@ final class ConnectionLimits {
   static final long STALL_NANOS_MAX = 10_000_000_000L;
 
   /**
-   * How many periods of {@link #STALL_NANOS_MAX} a client's frame may take even while it makes
-   * progress, because it ties up shared memory. Frames from nodes have no such limit, so that any
-   * record can be replicated over any link.
+   * The maximum time that a client may take to send one frame, in multiples of {@link #STALL_NANOS_MAX}. The limit applies even while bytes keep arriving, because an incomplete frame ties up shared memory. Frames from nodes have no such limit, so that any record can be replicated over any link.
    */
   static final int FRAME_STALLS_MAX = 6;
 

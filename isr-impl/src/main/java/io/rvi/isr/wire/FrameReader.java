@@ -13,14 +13,18 @@ import org.jspecify.annotations.Nullable;
  * memory ahead of the bytes received.
  */
 final class FrameReader {
-  /** The most memory that is allocated for a frame based on its declared length alone. */
+  /**
+   * The maximum initial size of the buffer for an incomplete frame, however long the frame claims to be.
+   */
   private static final int GATHER_BYTES_FIRST = 64 << 10;
 
   private final ByteBufAllocator allocator;
   private final Sink sink;
   private final InboundFrames inbound;
 
-  /** The bytes of an incomplete frame, or null; {@code 0 < readableBytes < the frame's length}. */
+  /**
+   * The bytes received so far of an incomplete frame, or null if there is no such frame. The buffer holds at least one byte, and less than the whole frame.
+   */
   private @Nullable ByteBuf gathered;
 
   /** The number of frames that have spanned reads, including the current incomplete one. */

@@ -157,8 +157,7 @@ public sealed interface ReplicaMessage extends Message {
   }
 
   /**
-   * A leader's notice to the controller that it has changed a partition's ISR. The reply is {@link
-   * SessionMessage.Done}.
+   * Tells the controller that a partition's leader has changed the ISR. The reply is {@link SessionMessage.Done}.
    */
   record ChangeNotice(UUID topicId, int partition) implements ReplicaMessage {
     @Override

@@ -36,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Transport implements AutoCloseable {
   /**
-   * The maximum frame size for both nodes and clients. It is not a setting, because a reader
-   * receives batches as other clients wrote them. Memory is allocated only as bytes arrive.
+   * The maximum frame size for both nodes and clients. It is not configurable, because every reader must be able to receive any batch that another client wrote. Memory is allocated only as bytes arrive.
    */
   public static final int FRAME_BYTES_MAX = 64 << 20;
 
@@ -143,7 +142,7 @@ public final class Transport implements AutoCloseable {
                             inbound,
                             outbound)));
     if (epoll) {
-      // Detect a client whose host has vanished within a minute, rather than after hours.
+      // If a client's host vanishes, detect it within a minute rather than after hours.
       bootstrap
           .childOption(EpollChannelOption.TCP_KEEPIDLE, KEEP_IDLE_S)
           .childOption(EpollChannelOption.TCP_KEEPINTVL, KEEP_INTERVAL_S)
@@ -159,7 +158,7 @@ public final class Transport implements AutoCloseable {
   }
 
   /**
-   * Creates a link to a node, which connects on first use and reconnects after a failure.
+   * Creates a link to a node. The link connects on first use and reconnects after a failure.
    *
    * @param loop the event loop on which the link is used
    * @param requests handles requests that the node sends over this link
@@ -171,8 +170,7 @@ public final class Transport implements AutoCloseable {
   /**
    * Starts connecting to a node.
    *
-   * @param greeting notified if the attempt fails, because a channel that never became active
-   *     reports no close to its handler
+   * @param greeting is notified directly if the attempt fails, because Netty does not tell the handler when a channel closes without ever having been active
    * @return the channel, which the caller closes if the attempt times out
    */
   Channel dial(
@@ -204,7 +202,7 @@ public final class Transport implements AutoCloseable {
             if (loop.inEventLoop()) {
               end.run();
             } else {
-              loop.execute(end); // Without a free file descriptor, the channel has no loop.
+              loop.execute(end); // If descriptors ran out, this runs off the loop.
             }
           }
         });

@@ -29,16 +29,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single-node cluster in its own process, which is killed and restarted, and a client that writes
- * to its only partition as fast as it can. The main method is that process, and takes {@code NAME
- * DIRECTORY PORT ZOOKEEPER}.
+ * Runs a single-node cluster in a child process that is repeatedly killed and restarted. A client writes to the cluster's only partition as fast as it can. The main method is the entry point of the child process, and takes {@code NAME DIRECTORY ENDPOINT ZOOKEEPER}.
  */
 final class KilledNode {
   private static final NodeId ID = new NodeId(1);
   private static final int PAYLOAD_BYTES = 256 << 10;
   private static final int UNDER_WAY_MAX = 64;
 
-  /** The size of two segments, so that there is unflushed data at every kill. */
+  /**
+   * The number of bytes written between kills. It is the size of two segments, so that there is unflushed data at every kill.
+   */
   private static final long BYTES_BETWEEN_KILLS = 256L << 20;
 
   private static final Map<String, String> SETTINGS =
@@ -93,10 +93,9 @@ final class KilledNode {
   }
 
   /**
-   * Starts the process, and waits until an append issued before the start has been acknowledged and
-   * read back.
+   * Starts the process and waits until the node is ready. The first start then creates the topic. Each later start appends one record and reads it back.
    *
-   * @return a description of how long that took
+   * @return a description of how long that took, or only the name for the first start
    */
   String start() throws Exception {
     long begun = System.nanoTime();

@@ -106,7 +106,7 @@ class IsrLogClientTest {
 
   @Test
   void shouldPipelineOnlyFullBatchesWhileOtherPartitionsFillTheLeadersWindow() throws Exception {
-    // given a partition that reaches the limit of requests in flight to its leader
+    // given a partition that has the maximum number of requests in flight to its leader
     one.partitions(2);
     two.partitions(2);
     IsrLogClient client = patient("inFlight", "3", "batchBytes", "1KiB");
@@ -129,7 +129,7 @@ class IsrLogClientTest {
     }
     assertThat(one.next().header().recordCount()).isEqualTo(4);
 
-    // and small batches are pipelined again once the window has room
+    // and small batches are pipelined again once the leader is below the in-flight limit
     others.get(0).commit(0);
     assertThat(offset(appends.get(0))).isZero();
     var unusedLast = append(log, "c");
@@ -305,12 +305,13 @@ class IsrLogClientTest {
     }
     List<ScriptedNode.Produce> sent = List.of(one.next(), one.next(), one.next());
 
-    // when the first is abandoned while the others still await their replies
+    // when the client gives up on the first batch while the other two still await their replies
     sent.get(0).refuse(WireError.FORGOTTEN_DUPLICATE);
     sent.get(1).refuse(WireError.OUT_OF_ORDER_SEQUENCE);
     sent.get(2).refuse(WireError.OUT_OF_ORDER_SEQUENCE);
 
-    // then all move to the new producer epoch, so that later batches cannot overtake any of them
+    // then the remaining batches all move to the new producer epoch, so that none can overtake
+    // another
     List<ScriptedNode.Produce> again = List.of(one.next(), one.next(), one.next());
     for (int i = 0; i < 3; i++) {
       assertThat(again.get(i).header().producerEpoch()).isOne();
@@ -336,7 +337,8 @@ class IsrLogClientTest {
     ScriptedNode.Produce produce = one.next();
     produce.commit(1);
 
-    // then the leader can accept it even if it never saw the previous batch
+    // then the batch starts a new producer epoch, so the leader can accept it even if it never saw
+    // the previous batch
     BatchHeader header = produce.header();
     assertThat(header.producerId()).isEqualTo(PRODUCER);
     assertThat(header.producerEpoch()).isOne();
@@ -396,7 +398,7 @@ class IsrLogClientTest {
       value = WireError.class,
       names = {"NOT_ENOUGH_REPLICAS", "NOT_LEADER", "OVERLOADED"})
   void shouldSayThatNothingWasStoredWhenEveryAttemptWasRefused(WireError error) throws Exception {
-    // given a leader so slow to refuse that an attempt is in flight half of the time
+    // given a leader that rejects requests so slowly that an attempt is in flight half of the time
     one.refuseAll(error, Duration.ofMillis(100));
     ReplicatedLog log = log("request.deadline", "5s", "failureDetection", "10s");
 
@@ -482,7 +484,7 @@ class IsrLogClientTest {
               .open("t", 0);
       CompletableFuture<Appended> append = append(log, "a");
 
-      // when the client has to look up the leader three times, as many times as there are nodes
+      // when the client has to look up the leader as many times as there are nodes
       for (int i = 0; i < 3; i++) {
         one.next().refuse(WireError.NOT_LEADER);
       }

@@ -114,7 +114,9 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
     epoch = newEpoch;
   }
 
-  /** Sets whether this node's replica reports that it is serving when this node is the leader. */
+  /**
+   * Sets whether this node reports that its replica is serving. This matters only while the node is the leader.
+   */
   void serve(boolean value) {
     serving = value;
   }

@@ -66,7 +66,9 @@ class CoordinationTest {
     }
   }
 
-  /** Z4: an earlier session's registration is replaced, and the new one outlives that session. */
+  /**
+   * Pitfall Z4: a restarted node replaces the registration of its earlier session, and stays registered when that session expires.
+   */
   @Test
   void shouldReplaceTheRegistrationOfAKilledLifeAtOnce() {
     // given
@@ -153,10 +155,12 @@ class CoordinationTest {
     }
   }
 
-  /** Z18: the session timeout that was granted is read back. */
+  /**
+   * Pitfall Z18: the node reads the session timeout that ZooKeeper granted, and rejects it if it is longer than requested.
+   */
   @Test
   void shouldRefuseALongerSessionThanAskedByName() {
-    // given that ZooKeeper grants at least two ticks
+    // given a requested timeout of one tick, although ZooKeeper grants at least two ticks
     try (Participant node =
         new Participant(
             zooKeeper.connectString(), 1, UUID.randomUUID(), null, Duration.ofMillis(TICK_MS))) {
@@ -193,7 +197,7 @@ class CoordinationTest {
     for (int start = 1; start <= 2; start++) {
       try (Participant node =
           new Participant(zooKeeper.connectString(), 1, UUID.randomUUID(), remembered)) {
-        // when, then a failed start does not create a new cluster, so the next one is refused too
+        // when, then both starts are refused, because a failed start does not create a new cluster
         assertThatThrownBy(node::start)
             .cause()
             .isInstanceOfSatisfying(
@@ -206,7 +210,9 @@ class CoordinationTest {
     }
   }
 
-  /** Z6: leadership is a fencing token. */
+  /**
+   * Pitfall Z6: the controller epoch is a fencing token, so the writes of a deposed controller are rejected.
+   */
   @Test
   void shouldElectOneControllerAndFenceTheEarlierOne() {
     // given
@@ -218,7 +224,7 @@ class CoordinationTest {
       assertThat(second.createTopic(firstEpoch, topic(), state(2, "a")))
           .isEqualTo(new WriteOutcome.Committed(0));
 
-      // when the controller's session expires without its knowledge
+      // when the controller's session expires before the controller notices
       zooKeeper.expire(sessionOf(second));
       Eventually.until(() -> "another controller", () -> !third.won.isEmpty());
 
@@ -313,7 +319,9 @@ class CoordinationTest {
     }
   }
 
-  /** Z2: if a write's response is lost, its outcome is unknown until a later write reveals it. */
+  /**
+   * Pitfall Z2: if a write's response is lost, its outcome is unknown until a later write reveals it.
+   */
   @Test
   void shouldFenceAWriteWhoseAnswerWasLost() {
     // given

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that no ZooKeeper handle is leaked. No server listens at the address, but even a handle
- * without a session has threads that must be stopped.
+ * Tests that no ZooKeeper handle is leaked. The tests need no server, because even a handle without a session has threads that must be stopped.
  */
 class HandlesTest {
   private final List<AbandonableZooKeeper> made = new ArrayList<>();

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Live nodes keep their sessions, and therefore their ISR membership. See Z22 and Z23 in the
- * package Javadoc.
+ * Tests that live nodes keep their sessions, and therefore their ISR membership. See pitfalls Z22 and Z23 in the package Javadoc.
  */
 class SessionKeepingTest {
   private LocalZooKeeper zooKeeper;
@@ -96,7 +95,9 @@ class SessionKeepingTest {
     }
   }
 
-  /** After a process pause, the client expires the session before it notices a disconnect. */
+  /**
+   * Simulates a process pause, after which the ZooKeeper client expires the session before it notices any disconnect.
+   */
   @Test
   void shouldBeSuspendedWhenTheClientGivesUpASessionWithoutAWordOfTheConnection() {
     try (Relay link = Relay.to(zooKeeper.port());

@@ -45,7 +45,9 @@ public final class StoredCluster {
     return List.of();
   }
 
-  /** The offsets up to which a node has reported its logs to be committed. */
+  /**
+   * Returns the committed offsets that a node has reported for its logs.
+   */
   public List<Long> reportedCommits(NodeId node) {
     ZNode report = read(paths.committed() + node.value());
     return report == null

@@ -28,9 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The pitfalls of ZooKeeper clients, Z1 to Z21 of the package Javadoc, against a real server behind
- * a link that can be cut. Z2, Z4, Z6 and Z18 are in {@link CoordinationTest}, Z12 in {@code
- * io.rvi.isr.protocol.ReassignmentTest}.
+ * Tests the ZooKeeper client pitfalls Z1 to Z21, which the package Javadoc lists. The tests use a real server behind a link that can be cut. Z2, Z4, Z6 and Z18 are tested in {@link CoordinationTest}, and Z12 is tested in {@code io.rvi.isr.protocol.ReassignmentTest}.
  */
 class ZooKeeperPitfallsTest {
   private static final int TICK_MS = 100;
@@ -108,7 +106,7 @@ class ZooKeeperPitfallsTest {
   @Test
   @DisplayName("Z5: the office of an earlier session is not taken for the present one's")
   void shouldNotTakeTheOfficeOfItsEarlierSessionForItsOwn() {
-    // given a controller that was killed, so that its znodes are still there
+    // given a controller that was killed and has left its ephemeral znodes behind
     UUID storage = UUID.randomUUID();
     Participant killed = new Participant(zooKeeper.connectString(), 1, storage, null);
     UUID cluster = killed.start();
@@ -122,7 +120,8 @@ class ZooKeeperPitfallsTest {
       again.start();
       Eventually.until(() -> "controller", () -> !again.won.isEmpty());
 
-      // then it has a new epoch, and the earlier one is fenced
+      // then the restarted node has a new controller epoch, and writes with the earlier epoch are
+      // fenced
       assertThat(again.won.get(0)).isGreaterThan(earlier);
       assertThat(
               again.write(
@@ -190,7 +189,7 @@ class ZooKeeperPitfallsTest {
                 }
               });
 
-      // when it joins while the state changes
+      // when a second node joins while the state is changing
       try (Participant joining = Participant.started(zooKeeper.connectString(), 2)) {
         writing.join();
 
@@ -300,7 +299,7 @@ class ZooKeeperPitfallsTest {
       long began = System.nanoTime();
       node.loop.execute(() -> await(release));
 
-      // when its event loop is blocked for longer than its session timeout
+      // when the node's event loop is blocked for longer than its session timeout
       createTopicBy(node, other);
       Eventually.until(
           () -> "two sessions long",
@@ -395,7 +394,8 @@ class ZooKeeperPitfallsTest {
         node.awaitState(PARTITION, version + 1);
       }
 
-      // then it has one incarnation per session, and the last session's registration remains
+      // then the node has had one incarnation per session, and is registered under its current
+      // session
       Eventually.until(
           () -> "registered in its present session",
           () -> zooKeeper.ownerOf(OWN_NODE) == node.sessionId());
@@ -415,7 +415,9 @@ class ZooKeeperPitfallsTest {
     createTopicBy(controller, controller);
   }
 
-  /** Creates the topic through whichever of the two is the controller. */
+  /**
+   * Creates the topic through whichever of the two participants is the controller.
+   */
   private static void createTopicBy(Participant one, Participant other) {
     Eventually.until(() -> "a controller", () -> !one.won.isEmpty() || !other.won.isEmpty());
     Participant controller = other.won.isEmpty() ? one : other;

@@ -17,10 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs seeded sequences of random writes, one disk fault and a restart. No record that was
- * acknowledged under the run's flush class may be lost without a report, and no damaged record may
- * be served. A failed start must name the file and offset. Afterwards, the log must accept more
- * writes and keep them.
+ * Performs seeded runs that each consist of random writes, one disk fault and a restart. No record that was acknowledged under the run's flush mode may be lost without a report, and no damaged record may be served. A failed start must name the file and offset. A log that restarts undamaged must accept more writes and keep them.
  */
 @Tag("slow")
 class DiskFaultCampaignTest {
@@ -157,7 +154,9 @@ class DiskFaultCampaignTest {
       disk.repair();
     }
 
-    /** The offset below which the checkpoint says that records are flushed or committed. */
+    /**
+     * Returns the higher of the recovery point and the high watermark in the checkpoint. The records below that offset are known to be flushed or committed.
+     */
     private long promised() throws IOException {
       try {
         Checkpoint noted = Checkpoint.read(Checkpoint.file(disk, DIRECTORY));

@@ -114,7 +114,9 @@ class FlushTest {
     return log;
   }
 
-  /** Otherwise a power loss could restore the truncated records in front of the new segment. */
+  /**
+   * The log must not start a new segment until a truncation is durable. Otherwise a power loss could bring back the truncated records in front of the new segment.
+   */
   @Test
   void shouldBeginNoSegmentBehindACutThatIsNotDurable() throws Exception {
     // given a truncation whose flush has not run
@@ -134,7 +136,7 @@ class FlushTest {
 
   @Test
   void shouldWaitForACutToBeDurableOnceASegmentIsFarTooLarge() throws Exception {
-    // given a truncation, and an owner that receives no flush callbacks
+    // given a truncation, and flush callbacks that never run on the thread that owns the log
     TestLog log = cut();
 
     // when
@@ -161,8 +163,7 @@ class FlushTest {
   }
 
   /**
-   * The first restart finds the epoch in a batch and must store it, because the second restart does
-   * not scan that batch.
+   * The first restart finds an epoch that is recorded only in a batch. It must store that epoch, because the second restart does not scan the batch.
    */
   @Test
   void shouldRememberAnEpochThatTheStartBeforeFoundInBatches() throws Exception {
@@ -279,7 +280,7 @@ class FlushTest {
     // then
     assertThat(disk.takeFsyncs()).isEmpty();
 
-    // and no fsync either after a reopen without changes
+    // and closing the log after a reopen without changes causes no fsync either
     TestLog reopened = log();
     disk.takeFsyncs();
     reopened.log().close();
@@ -302,7 +303,7 @@ class FlushTest {
 
   @Test
   void shouldFlushWhatWasCutJustBeforeItStops() throws Exception {
-    // given a truncation whose flush is queued behind a task with a pending callback
+    // given a truncation whose flush is queued behind a checkpoint whose callback has not run yet
     TestLog log = idle();
     log.log().checkpoint(1);
     assertThat(log.runPooled()).isTrue();
@@ -332,7 +333,8 @@ class FlushTest {
       // when
       own.losePower(new Random(seed));
 
-      // then all records survive, regardless of how much of the unflushed newest index survives
+      // then all records survive, even if part of the newest index is lost because it was not
+      // flushed
       TestLog reopened = TestLog.open(own, DIRECTORY);
       assertThat(reopened.log().recovery().damage()).as("seed %d", seed).isEmpty();
       assertThat(reopened.log().durableOffset()).as("seed %d", seed).isEqualTo(50);

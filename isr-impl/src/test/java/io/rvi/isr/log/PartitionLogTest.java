@@ -107,7 +107,8 @@ class PartitionLogTest {
           // when
           LogSlice slice = each.log().find(from, upTo, bytesMax);
 
-          // then the slice has whole batches, starts with the offset's batch, and obeys the limits
+          // then the slice has whole batches, starts with the batch that contains the offset, and
+          // obeys the limits
           String what = from + " to " + upTo + ", at most " + bytesMax;
           if (from / 3 * 3 + 3 > Math.min(upTo, 180) || from == 180) {
             assertThat(slice.bytes()).as(what).isZero();

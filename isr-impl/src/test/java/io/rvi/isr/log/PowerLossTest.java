@@ -51,10 +51,14 @@ class PowerLossTest {
     /** The texts of the records that were appended and not truncated. */
     private final List<String> expected = new ArrayList<>();
 
-    /** The log's content before each truncation that a power loss could still undo. */
+    /**
+     * Snapshots of the log's content, one from before each truncation that a power loss could still undo.
+     */
     private final List<List<String>> uncut = new ArrayList<>();
 
-    /** How many of those truncations predate the last restart; only a flush makes them durable. */
+    /**
+     * The number of snapshots in {@code uncut} that predate the last restart. Their truncations become durable only through an explicit flush.
+     */
     private int uncutBefore;
 
     /** Whether a flush was started since the last restart. */

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks on crafted directories that recovery repairs crash effects and reports other damage. */
+/**
+ * Tests that recovery repairs the effects of a crash and reports any other damage. Each test prepares the log's files accordingly.
+ */
 class RecoveryTest {
   private static final int RECORDS = 100;
 
@@ -29,7 +31,9 @@ class RecoveryTest {
     return TestLog.open(new RealDisk(), directory);
   }
 
-  /** Leaves a killed log of 100 records, with a high watermark of 60 and a recovery point of 0. */
+  /**
+   * Writes a log of 100 records and leaves its files as a killed process would. The checkpoint has a high watermark of 60 and a recovery point of 0.
+   */
   private void killed() throws IOException {
     TestLog log = log();
     for (int i = 0; i < RECORDS; i++) {
@@ -148,7 +152,9 @@ class RecoveryTest {
     assertWhole(log());
   }
 
-  /** The header can be rebuilt from the file name, and the batches after it are intact. */
+  /**
+   * A zeroed segment header loses no records, because it can be rebuilt from the file name and the batches after it are intact.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldKeepWhatFollowsAHeaderOfZeros(boolean cleanStop) throws Exception {
@@ -223,7 +229,7 @@ class RecoveryTest {
     // when
     TestLog log = log();
 
-    // then it counts as damage, although it is in the very last record
+    // then the flipped byte counts as damage, although it is in the very last record
     Damage damage = log.log().recovery().damage().orElseThrow();
     assertThat(damage.file()).isEqualTo(newest);
     assertThat(damage.offset()).isEqualTo(RECORDS - 1);

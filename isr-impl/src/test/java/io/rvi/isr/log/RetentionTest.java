@@ -147,7 +147,8 @@ class RetentionTest {
 
   @Test
   void shouldShowAStoppedLogFromItsStartThoughOlderFilesAreLeft() throws Exception {
-    // given a crash between the checkpoint and the deletion
+    // given a crash after retention has written the checkpoint, but before it has deleted the
+    // segments
     TestLog log = filled(KEEPS_LITTLE);
     long start = log.retain(RECORDS, 2_000);
     log.runPooled();

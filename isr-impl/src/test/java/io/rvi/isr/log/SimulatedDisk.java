@@ -29,7 +29,7 @@ final class SimulatedDisk implements Disk {
     byte[] flushed = new byte[0];
 
     /**
-     * The file's smallest size since the last flush. A power loss undoes all truncations or none.
+     * The smallest size to which the file was truncated since the last flush. A power loss undoes either all of these truncations or none of them.
      */
     int cutTo = Integer.MAX_VALUE;
 
@@ -105,7 +105,9 @@ final class SimulatedDisk implements Disk {
     return taken;
   }
 
-  /** Runs an action before each open returns. */
+  /**
+   * Sets an action that runs whenever a file is opened, just before {@code open} returns.
+   */
   synchronized void onOpen(Runnable action) {
     onOpen = action;
   }

@@ -125,8 +125,8 @@ class StorageDirectoryTest {
 
   @Test
   void shouldDoubtAfterAPowerLossUntilTheLogsWereJudged() throws Exception {
-    // given a power loss, and then a start that died while opening the logs and so lost the
-    // evidence
+    // given a power loss, and then a start that died while opening the logs, so that the boot token
+    // no longer shows the reboot
     open("c", 1, "boot-1").abandon();
     open("c", 1, "boot-2").abandon();
 
@@ -249,7 +249,8 @@ class StorageDirectoryTest {
 
   @Test
   void shouldNotTakeTheLogsOfAnotherStorageForItsOwn() throws Exception {
-    // given a logs volume that was unmounted for a while, so that everything was replicated again
+    // given a logs volume that was unmounted for a while, during which the node replicated
+    // everything again
     StorageDirectory storage = open();
     storage.judged(Set.of());
     makeLog(REPLICA);
@@ -430,7 +431,7 @@ class StorageDirectoryTest {
   void shouldGetANewIdentityWhereOneFileShowsThatTheDirectoryIsANodes(String file, String words)
       throws Exception {
     for (boolean junk : new boolean[] {true, false}) {
-      // given one of a node's files among foreign files
+      // given a directory that contains one file written by a node, next to unrelated files
       write(file, words + " and damaged behind it");
       write("notes.txt", "mine");
       if (junk) {

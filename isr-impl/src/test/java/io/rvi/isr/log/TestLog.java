@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A log whose owner is the test thread, and whose disk tasks run only when the test runs them. */
+/**
+ * Wraps a log so that the test controls its threading. The test thread acts as the log's owner thread, and background disk tasks run only when the test runs them.
+ */
 final class TestLog implements LogListener {
   static final LogSettings SMALL = new LogSettings(4 << 10, 256);
 
@@ -76,7 +78,9 @@ final class TestLog implements LogListener {
     failure = failed;
   }
 
-  /** Runs one disk task, but not its callback on the owner. */
+  /**
+   * Runs one queued disk task, but not the callback that the task posts to the owner thread. Returns false if no task was queued.
+   */
   boolean runPooled() {
     Runnable task = pooled.poll();
     if (task == null) {
@@ -93,7 +97,9 @@ final class TestLog implements LogListener {
     }
   }
 
-  /** Runs the pending callbacks on the owner. */
+  /**
+   * Runs the callbacks that are queued for the owner thread.
+   */
   void runOwned() {
     while (!owned.isEmpty()) {
       owned.remove().run();
@@ -110,7 +116,9 @@ final class TestLog implements LogListener {
         TestBatches.batch(log.endOffset(), count, (int) epoch, payloadBytes), epoch, 1_000);
   }
 
-  /** All records from an offset on, as texts up to the first dot. */
+  /**
+   * Returns the text of each record from an offset on, without the dots that pad it.
+   */
   List<String> texts(long from) throws LogFailure {
     List<String> texts = new ArrayList<>();
     for (LogRecord record : records(from)) {

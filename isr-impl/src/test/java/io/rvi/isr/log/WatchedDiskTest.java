@@ -105,7 +105,7 @@ class WatchedDiskTest {
     assertThat(forced).isNotDone();
     stall.countDown();
 
-    // then it fails, although the underlying fsync succeeded
+    // then the call fails, although the underlying fsync succeeded
     assertThatThrownBy(forced::join)
         .isInstanceOf(CompletionException.class)
         .rootCause()

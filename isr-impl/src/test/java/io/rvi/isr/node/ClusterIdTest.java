@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The {@code cluster-id} file of a real node. */
+/**
+ * Tests how a real node handles its {@code cluster-id} file.
+ */
 class ClusterIdTest {
   private static final NodeId NODE = new NodeId(1);
 

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Leadership moves to a node that the controller cannot reach, and the link stays cut. */
+/**
+ * Tests moving leadership to a node that the controller cannot reach, while the link between them stays cut.
+ */
 @Tag("slow")
 class ControllerLinkTest {
   @ParameterizedTest(name = "min.insync.replicas {0}, by preferred-leader election: {1}")
@@ -52,8 +54,9 @@ class ControllerLinkTest {
       cluster.linkBetween(controller, target).cut();
       cluster.linkBetween(target, controller).cut();
       if (preferred) {
-        // Reassign only now, so that no check can move leadership before the cut. Do not wait for
-        // the result, because it may need the controller's replica to be in sync.
+        // Reassign only now, so that no preferred-leader check can move leadership before the link
+        // is cut. Do not wait for the reassignment, because it may not complete until the
+        // controller's replica is in sync.
         var unused = client.reassign("t", 0, List.of(target, others.get(1), controller));
         Eventually.until(
             () -> target + " leads", () -> cluster.awaitLeader(topic, 0).equals(target));
@@ -70,8 +73,7 @@ class ControllerLinkTest {
   }
 
   /**
-   * A controller skips a preferred leader that has been silent for two retry intervals. A long
-   * interval keeps it from noticing the cut before its next preferred-leader check.
+   * Returns the settings with a long metadata retry interval. A controller does not elect a preferred leader that has been silent for two retry intervals. The long interval keeps the controller from noticing the cut link before its next preferred-leader check.
    */
   private static NodeSettings patient(NodeSettings settings) {
     ControllerConfig controller = settings.controller();

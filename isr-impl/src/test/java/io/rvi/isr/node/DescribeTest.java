@@ -53,7 +53,7 @@ class DescribeTest {
                 && described(client).inSync().equals(cluster.running.keySet());
           });
 
-      // then that view is correct, and clients see the same
+      // then the view on which the nodes agree is correct, and clients see the same values
       Seen last = rested.get(0);
       assertThat(last.epoch()).isGreaterThan(before.epoch());
       assertThat(last.highWatermark()).isEqualTo(end);

@@ -42,8 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A leader's disk hangs while its network and ZooKeeper session stay healthy, a failure that has
- * been reported for many systems.
+ * Tests a leader whose disk hangs while its network and ZooKeeper session stay healthy. This failure has been reported for many systems.
  */
 @Timeout(150)
 @Tag("slow")
@@ -90,8 +89,7 @@ class DiskStallTest {
   }
 
   /**
-   * Blocks the disk operation that an append waits for: the write with flush=none, and otherwise
-   * only the fsync.
+   * Blocks the disk operation that an append waits for. That is the write with flush=none, and the fsync in the other flush modes.
    */
   private static void stall(StallingDisk disk, Flush flush) {
     if (flush == Flush.NONE) {
@@ -164,7 +162,7 @@ class DiskStallTest {
   }
 
   /**
-   * One failure is enough even if the disk recovers at once, because it may have lost any write.
+   * A single I/O error must move leadership even if the disk recovers at once, because the disk may have lost any write.
    */
   @ParameterizedTest
   @EnumSource
@@ -193,7 +191,7 @@ class DiskStallTest {
           .contains("Input/output error", cluster.directory(old).toString());
       append(log, "after");
 
-      // and after a restart it has all records
+      // and the old leader catches up after a restart, and no record is lost
       cluster.stop(old);
       Eventually.until(() -> "it starts", () -> starts(cluster, old));
       cluster.awaitInSync(topic, 0, 3);
@@ -259,7 +257,9 @@ class DiskStallTest {
     }
   }
 
-  /** Creating a replica's log takes several fsyncs, and a topic may have many partitions. */
+  /**
+   * Creating logs must not block the node's other partitions, because each new log takes several fsyncs and a topic may have many partitions.
+   */
   @Test
   void shouldServeOthersWhileTheLogOfANewReplicaIsMade() throws Exception {
     try (TestCluster cluster = cluster(Flush.NONE, NEVER);

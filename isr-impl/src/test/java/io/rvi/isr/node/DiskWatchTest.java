@@ -20,7 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The watch runs on a simulated clock, but the disk operations really block. */
+/**
+ * Tests the detection of a hung disk. {@code DiskWatch} runs on a simulated clock, but the disk operations really block.
+ */
 @Timeout(60)
 class DiskWatchTest {
   private static final Duration STALL_MAX = Duration.ofSeconds(1);

@@ -57,7 +57,9 @@ class HostedReplicaTest {
     lone.close();
   }
 
-  /** The controller resends unacknowledged metadata, which then creates a new replica. */
+  /**
+   * A replica that is about to be deleted must not acknowledge new metadata. The controller then resends the metadata, which creates a new replica.
+   */
   @Test
   void shouldNotAcknowledgeNewsThatCameWhenItWasToBeDeleted() throws Exception {
     // given a replica that is removed and then assigned again in one event loop turn
@@ -78,7 +80,9 @@ class HostedReplicaTest {
     assertThat(lone.told()).containsExactly("deleted", "before");
   }
 
-  /** Waiting clients must learn of the failure, and the controller must elect another leader. */
+  /**
+   * An unexpected exception must halt the replica, so that waiting clients learn of the failure and the controller elects another leader.
+   */
   @Test
   void shouldHaltWhenATurnFailsWhereNothingShould() throws Exception {
     try (Transport server = Transport.start("server", 1, 1 << 20);
@@ -103,7 +107,9 @@ class HostedReplicaTest {
     }
   }
 
-  /** Records the incoming request, and leaves the response to the test. */
+  /**
+   * Starts a listener that records the incoming request and leaves the response to the test. Returns the listener's address.
+   */
   private Endpoint listen(Transport server) throws IOException {
     Endpoint address = FreePorts.next();
     server.listen(

@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Timeout;
  * covers frames that cannot be decoded.
  */
 class HostileRequestsTest {
-  /** The limit on requests in flight, so that the node rejects none because of overload. */
+  /**
+   * The maximum number of requests in flight. It is low enough that the node never rejects a request because of overload.
+   */
   private static final int UNDER_WAY = 64;
 
   private static final long[] EDGES = {
@@ -144,7 +146,9 @@ class HostileRequestsTest {
     return EDGES[random.nextInt(EDGES.length)];
   }
 
-  /** For a produce request, returns a payload that is not a valid batch. */
+  /**
+   * Returns a corrupted batch as the payload of a produce request, or null for any other request.
+   */
   private static @Nullable ByteBuf payload(Message request, Random random) {
     if (!(request instanceof ClientMessage.ProduceRequest)) {
       return null;

@@ -197,7 +197,8 @@ class IsrNodeTest {
   @Test
   void shouldNotTakeMetadataForALifeItHasNotHeardOfAsNoticed() throws StartException {
     try (TestCluster cluster = new TestCluster(1, settings(Flush.NONE))) {
-      // given metadata for the node's next incarnation, which the controller may see first
+      // given metadata addressed to the node's next incarnation, which the controller may learn of
+      // before the node does
       NodeId node = new NodeId(1);
       UUID topic = cluster.client.createTopic("t", 1, 1);
       cluster.awaitLeader(topic, 0);
@@ -217,7 +218,7 @@ class IsrNodeTest {
       WireClient.Answer answer =
           cluster.client.ask(node, new ReplicaMessage.StateRequest(List.of(metadata)), null).join();
 
-      // then the controller has to send it again
+      // then the node refuses the metadata, so the controller has to send it again
       assertThat(answer.message()).isInstanceOf(SessionMessage.Failure.class);
     }
   }

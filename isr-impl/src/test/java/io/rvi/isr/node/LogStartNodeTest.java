@@ -24,7 +24,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A cluster that deletes its oldest records. */
+/**
+ * Tests a cluster in which retention deletes the oldest records.
+ */
 class LogStartNodeTest {
   private static final LogSettings KEEPS_LITTLE =
       new LogSettings(2 << 10, 256, new Retention(4 << 10, Long.MAX_VALUE, 0));
@@ -60,7 +62,7 @@ class LogStartNodeTest {
         }
       }
 
-      // then it leads alone, with all the records that the others had retained
+      // then the wiped node leads alone, with all the records that the others had retained
       append(log, "after");
       appended.add("after");
       assertThat(cluster.awaitLeader(topic, 0)).isEqualTo(wiped);

@@ -44,7 +44,9 @@ final class LoneReplica implements AutoCloseable {
   private final EventLoop loop = transport.eventLoop();
   private final List<String> told = new CopyOnWriteArrayList<>();
 
-  /** The replica's notifications to its node, in order: reasons for halting, and deletion. */
+  /**
+   * Returns the notifications that the replica has sent to its node, in order. Each one reports either why the replica halted or that it was deleted.
+   */
   List<String> told() {
     return told;
   }
@@ -67,7 +69,9 @@ final class LoneReplica implements AutoCloseable {
     return start(directory, new ClusterView(), leader, new RealDisk(), Runnable::run, Flush.NONE);
   }
 
-  /** Starts a replica that is to lead, and that runs its fsyncs on the given pool. */
+  /**
+   * Starts a replica that the test will make the leader. The replica runs its fsyncs on the given pool.
+   */
   HostedReplica startToLead(Path directory, Disk disk, Executor pool, Flush flush)
       throws Exception {
     return start(directory, new ClusterView(), NOWHERE, disk, pool, flush);
@@ -108,7 +112,9 @@ final class LoneReplica implements AutoCloseable {
         bootToken);
   }
 
-  /** A replica whose ISR never changes needs no ZooKeeper. */
+  /**
+   * Creates the replica's context without ZooKeeper, which is not needed as long as the ISR never changes.
+   */
   @SuppressWarnings("NullAway")
   private ReplicaContext surroundings(@Nullable ClusterView view, Peers peers, Flush flush) {
     return new ReplicaContext(

@@ -31,7 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real nodes that all crash, and restart with logs that have lost acknowledged records. */
+/**
+ * Tests real nodes that all crash and then restart with logs that have lost acknowledged records.
+ */
 @Tag("slow")
 class LostTailTest {
   private static final NodeId N1 = new NodeId(1);
@@ -133,8 +135,7 @@ class LostTailTest {
   }
 
   /**
-   * The point at which the node that missed a recovery comes back with the records that the
-   * recovery gave up.
+   * When the node that missed a recovery comes back. That node still has the records that the recovery discarded.
    */
   enum Return {
     BEFORE_THE_OTHERS_RESTART,
@@ -265,7 +266,9 @@ class LostTailTest {
     cluster.awaitInSync(topic, 0, 3);
   }
 
-  /** Also rolls the checkpoint back, as if the crash had preceded the next periodic checkpoint. */
+  /**
+   * Truncates a node's log {@code bytes} bytes into the given record. Also rolls the checkpoint back, as if the node had crashed before its next periodic checkpoint.
+   */
   private void truncate(TestCluster cluster, NodeId node, int record, int bytes)
       throws IOException {
     Path segment = segment(cluster, node);

@@ -108,7 +108,9 @@ class NodeStorageTest {
     }
   }
 
-  /** Opens the underlying directory, so that a test can stage the state that a crash leaves. */
+  /**
+   * Opens the underlying storage directory, so that a test can set up the state that a crash would leave behind.
+   */
   private StorageDirectory below() throws LogFailure {
     return StorageDirectory.open(
         new RealDisk(),
@@ -116,7 +118,9 @@ class NodeStorageTest {
         new StorageDirectory.Tenant("c", NODE.value(), "boot-1", UUID::randomUUID));
   }
 
-  /** The topic's name resembles that of a deleted replica's leftover directory. */
+  /**
+   * Uses a topic whose name looks like the directory that a deleted replica leaves behind.
+   */
   @Test
   void shouldKeepTheReplicaOfATopicWhateverItIsCalled() throws Exception {
     // given
@@ -152,7 +156,8 @@ class NodeStorageTest {
     // when
     storage.create(List.of(FIRST));
 
-    // then it is recorded and its log exists, so no crash leaves a recorded replica without a log
+    // then the replica is recorded in the identity file and its log exists, so a crash cannot leave
+    // a recorded replica without a log
     assertThat(directory.resolve("identity")).content().contains("replica " + FIRST + "\n");
     assertThat(segmentOf(logOf(FIRST))).exists();
 
@@ -277,7 +282,7 @@ class NodeStorageTest {
 
   @Test
   void shouldGetANewIdentityAlsoWhenTheStartThatMissedAReplicaDied() throws Exception {
-    // given a start that replaces the identity and dies when it opens the other log
+    // given a start that replaces the node's identity and then fails to open the second log
     UUID before = killedWith(FIRST, SECOND);
     deleteTree(logOf(FIRST));
     Files.createDirectory(logOf(FIRST));
@@ -306,7 +311,7 @@ class NodeStorageTest {
     storage.remove(FIRST, 3);
     storage.abandon();
 
-    // then it is gone, and can be created and removed again
+    // then the replica is gone, and can be created and removed again
     assertThat(logOf(FIRST)).doesNotExist();
     NodeStorage again = open();
     assertThat(again.storageId()).isEqualTo(before);
@@ -368,7 +373,9 @@ class NodeStorageTest {
     assertThat(startAndKill()).isNotEqualTo(before);
   }
 
-  /** Converts to version 1, which listed no replicas and had no storage id in {@code logs}. */
+  /**
+   * Converts the node's directory to format version 1, which listed no replicas and had no storage id in {@code logs}.
+   */
   private void asVersionOneWroteIt() throws IOException {
     Path identity = directory.resolve("identity");
     List<String> lines = Files.readAllLines(identity);
@@ -381,7 +388,7 @@ class NodeStorageTest {
 
   @Test
   void shouldGetANewIdentityWhenTheStartAfterAPowerLossWasCutShort() throws Exception {
-    // given a start after a power loss that has opened one log, and cannot open the other
+    // given a power loss, followed by a start that opens one log but cannot open the other
     UUID before = killedWith(FIRST, SECOND);
     Files.writeString(bootToken, "boot-2\n");
     byte[] sound = makeNewer(segmentOf(logOf(SECOND)));

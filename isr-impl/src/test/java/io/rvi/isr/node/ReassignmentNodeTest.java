@@ -19,7 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests a reassignment's effect on disk, and failures of nodes and controllers during it. */
+/**
+ * Tests what a reassignment changes on disk, and how it copes with node and controller failures.
+ */
 class ReassignmentNodeTest {
   private static final String TOPIC = "t";
 
@@ -78,7 +80,8 @@ class ReassignmentNodeTest {
   void shouldFinishUnderTheNextController() throws Exception {
     try (TestCluster cluster = new TestCluster(3, ReportedFaultsTest.settings(1));
         LogClient client = cluster.connect("client", "30s")) {
-      // given a partition that cannot reach its target, as the link to it is cut
+      // given a reassignment that cannot finish, because the link from the new replica to the old
+      // one is cut
       ReplicatedLog log = log(client, 1);
       append(log, "r0");
       NodeId from = client.describe(TOPIC).join().partitions().get(0).replicas().get(0);

@@ -36,7 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests when a leader's produce requests share an fsync. */
+/**
+ * Tests when the produce requests that a leader receives share an fsync.
+ */
 class ReplicaFlushTest {
   @TempDir Path directory;
 
@@ -52,7 +54,7 @@ class ReplicaFlushTest {
   @CsvSource({"GROUP, 1", "EACH, 2"})
   void shouldShareAnFsyncBetweenRequestsOfATurnInClassGroupAlone(Flush flush, int fsyncs)
       throws Exception {
-    // given a leader without followers that has stored a record
+    // given a leader that has no followers and has stored one record
     AtomicInteger pieces = new AtomicInteger();
     Executor pool =
         work -> {

@@ -130,7 +130,8 @@ class ReportedFaultsTest {
       cluster.awaitInSync(topic, 0, 3);
       NodeId old = cluster.awaitLeader(topic, 0);
 
-      // when the leader alone loses ZooKeeper, and its links to clients and followers stay up
+      // when only the leader loses its link to ZooKeeper, while its links to clients and followers
+      // stay up
       cluster.zooKeeperLink(old).cut();
       Eventually.until(
           () -> "another leader",
@@ -212,7 +213,8 @@ class ReportedFaultsTest {
         Member before = Objects.requireNonNull(cluster.registration(follower));
         append(log, "a" + round);
 
-        // when its session expires, either just before it registers again or in a long outage
+        // when the follower's session expires, either by force or during a long loss of its
+        // ZooKeeper link
         if (round % 2 == 0) {
           cluster.expireSession(follower);
         } else {
@@ -251,7 +253,8 @@ class ReportedFaultsTest {
               .map(node -> Objects.requireNonNull(cluster.registration(node)))
               .toList();
 
-      // when all are cut off for several session timeouts, and then a follower dies
+      // when all nodes are cut off from ZooKeeper for several session timeouts, and then a follower
+      // dies
       cluster.running.keySet().forEach(node -> cluster.zooKeeperLink(node).cut());
       await(3 * SESSION_MS);
       cluster.running.keySet().forEach(node -> cluster.zooKeeperLink(node).heal());
@@ -350,7 +353,7 @@ class ReportedFaultsTest {
         cluster.isolate(leader);
         var orphan = cluster.client.append(leader, topic, 0, "orphan" + round);
 
-        // when it dies, another node takes over, and it restarts
+        // when the leader dies, another node takes over, and the old leader restarts
         cluster.zooKeeperLink(leader).cut();
         acknowledged.add("b" + round);
         append(log, "b" + round);
@@ -360,7 +363,7 @@ class ReportedFaultsTest {
         cluster.zooKeeperLink(leader).heal();
         cluster.start(leader);
 
-        // then its log matches the others
+        // then the old leader's log matches the other logs
         cluster.awaitInSync(topic, 0, 3);
         assertThat(readAll(log)).isEqualTo(acknowledged);
       }
@@ -471,7 +474,7 @@ class ReportedFaultsTest {
       cluster.heal(leader);
       await(2 * SESSION_MS);
 
-      // then there is no leader until it returns, and no record is lost
+      // then there is no leader until the old leader returns, and no record is lost
       assertThat(
               cluster.running.keySet().stream()
                   .flatMap(node -> cluster.reports(node, topic).stream())

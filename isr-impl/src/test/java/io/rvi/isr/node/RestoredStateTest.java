@@ -31,7 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real nodes, with one node's disk or ZooKeeper's data restored from an older backup. */
+/**
+ * Tests real nodes after one node's disk or ZooKeeper's data has been restored from an older backup.
+ */
 @Tag("slow")
 final class RestoredStateTest {
   private static final NodeId N1 = new NodeId(1);
@@ -152,8 +154,8 @@ final class RestoredStateTest {
         LoggedMessages logged = new LoggedMessages()) {
       create(cluster, 3);
       Backup zooKeeper = Backup.of(cluster.zooKeeper.directory(), backups);
-      // Get far ahead of the backup, so that the nodes' own commit reports cannot bring the
-      // restored server up to the transactions that the nodes have seen.
+      // Advance ZooKeeper's transaction id far beyond the backup. Otherwise the commit reports that
+      // the nodes write could bring the restored server back up to the last id that they saw.
       cluster.zooKeeper.write(100);
       moveLeadership(cluster);
 
@@ -322,7 +324,9 @@ final class RestoredStateTest {
     }
   }
 
-  /** Why the node with the only copy of some committed records cannot supply them. */
+  /**
+   * What prevents the node that has the only copy of some committed records from supplying them.
+   */
   enum Hindrance {
     NO_INBOUND,
     NO_PEERS,
@@ -377,7 +381,8 @@ final class RestoredStateTest {
       rollBackTheOnlyFollower(cluster);
       awaitCheckpoint(cluster);
       cluster.kill(N1);
-      // Even if this start times out, the node's earlier answer to a probe remains valid.
+      // This start may time out. Any answer that the node has given to a probe by then remains
+      // valid.
       Thread starting =
           new Thread(
               () -> {
@@ -459,7 +464,7 @@ final class RestoredStateTest {
             () -> "n1 is elected again", () -> cluster.reports(N1, topic).get(0).epoch() > 0);
       }
       case NO_ZOOKEEPER -> {
-        // Until a new epoch begins, n1 would still serve its records.
+        // Force a new epoch first, because n1 would still serve its records in the old one.
         List.of(N2, N3).forEach(node -> cluster.linkBetween(node, N1).cut());
         cluster.start(N2);
         awaitDetail(cluster, N2, "t-0 is waiting to compare logs");

@@ -21,7 +21,7 @@ final class SilentFirstLeaderTest {
     try (TestCluster cluster = new TestCluster(3, ReportedFaultsTest.steady(1))) {
       cluster.client.createTopic("first", 1, 3); // Waits for a controller.
       NodeId silent = another(cluster, cluster.controller());
-      // Only the client uses this link: a node never dials itself.
+      // Only the client uses this link, because a node never connects to itself.
       Relay relay = cluster.linkBetween(silent, silent);
       relay.cut();
       cluster.endpoints.put(silent, new Endpoint("127.0.0.1", relay.port()));

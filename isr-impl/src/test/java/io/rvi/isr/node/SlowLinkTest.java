@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Links on which one message takes several times as long as the default timeouts. */
+/**
+ * Tests links so slow that sending one message takes several times as long as the default timeouts.
+ */
 @Tag("slow")
 final class SlowLinkTest {
   private static final int MIB = 1 << 20;
@@ -26,8 +28,7 @@ final class SlowLinkTest {
   private static final NodeId OTHER = new NodeId(3);
 
   /**
-   * Starts a cluster with the default lag limit and a long session timeout, which keeps a busy
-   * machine from moving leadership.
+   * Starts a cluster with the default lag limit and a long session timeout. The long timeout prevents leader changes that are caused only by a busy machine.
    */
   private static TestCluster cluster() throws Exception {
     return new TestCluster(
@@ -96,7 +97,7 @@ final class SlowLinkTest {
     try (TestCluster cluster = cluster();
         LogClient direct = connect(cluster)) {
       createTopic(cluster, direct, 1);
-      // Only the client uses this link: a node never dials itself.
+      // Only the client uses this link, because a node never connects to itself.
       Relay relay = cluster.linkBetween(LEADER, LEADER);
       relay.throttle(MIB);
       cluster.endpoints.put(LEADER, new Endpoint("127.0.0.1", relay.port()));

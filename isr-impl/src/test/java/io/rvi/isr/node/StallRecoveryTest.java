@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A follower's disk hangs for longer than {@code storage.stall.max}, then responds again. */
+/**
+ * Tests a follower whose disk hangs for longer than {@code storage.stall.max} and then responds again.
+ */
 @Tag("slow")
 class StallRecoveryTest {
   private static final NodeId FOLLOWER = new NodeId(3);

@@ -53,8 +53,7 @@ final class StallingDisk implements Disk {
   }
 
   /**
-   * Allows this many more changes and fsyncs, then fails all further ones. A failing write stores
-   * half its bytes.
+   * Simulates a disk that fills up: allows {@code more} further changes and fsyncs, and fails all later ones. A failing write stores half of its bytes.
    */
   void fillUpAfter(int more) {
     changesLeft.set(more);

@@ -37,7 +37,9 @@ final class CatchUpPaceTest {
     assertThat(pace.isRested(nowMs, end, nowMs)).isTrue();
   }
 
-  /** A follower that kept a fixed pace would never catch up with fast producers. */
+  /**
+   * Checks that the follower stops pausing between fetches when it gains too little on the leader. At a fixed pace it would never catch up with fast producers.
+   */
   @Test
   void shouldNotRestWhenItWouldGainTooLittle() {
     rounds(20, 1_000, 790);
@@ -47,7 +49,9 @@ final class CatchUpPaceTest {
     assertThat(pace.isRested(nowMs, end, nowMs)).isTrue();
   }
 
-  /** Simulates fetches, with the given amounts replicated and newly appended in each round. */
+  /**
+   * Simulates {@code count} fetches. In each one, the follower's log grows by {@code storedEach} and the leader's log grows by {@code appendedEach}.
+   */
   private void rounds(int count, long storedEach, long appendedEach) {
     for (int i = 0; i < count; i++) {
       nowMs += 3;

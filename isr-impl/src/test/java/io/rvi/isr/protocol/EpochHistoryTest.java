@@ -43,13 +43,14 @@ final class EpochHistoryTest {
 
   @Test
   void shouldKeepTheStartOfAnEpochThatGoesOnAfterAnEmptyLaterOne() {
-    // given records of epoch 5 from offset 29 on, and a term as leader in epoch 6 without writes
+    // given a replica that has records of epoch 5 from offset 29 on, and that led epoch 6 without
+    // writing anything
     EpochHistory history = EpochHistory.empty();
     history.assign(4, 15);
     history.assign(5, 29);
     history.assign(6, 38);
 
-    // when another leader's records of epoch 5 follow
+    // when it receives more records of epoch 5 from another leader
     history.assign(5, 38);
 
     assertThat(history.entries())

@@ -27,7 +27,9 @@ final class Fixtures {
     return new Member(new NodeId(node), new UUID(9, node), incarnation);
   }
 
-  /** A node that came back with another disk. */
+  /**
+   * Returns an incarnation of a node that came back with a different disk.
+   */
   static Member wiped(int node, long incarnation) {
     return new Member(new NodeId(node), new UUID(99, incarnation), incarnation);
   }
@@ -106,7 +108,9 @@ final class Fixtures {
       core.settle(nowMs, out);
     }
 
-    /** Runs one turn. Only the effects of the latest turn are kept. */
+    /**
+     * Runs one turn, in which the replica handles the given events and then settles. Only the effects of the latest turn are kept.
+     */
     Driver turn(ReplicaEvent... events) {
       Effects out = new Effects();
       for (ReplicaEvent event : events) {
@@ -119,7 +123,9 @@ final class Fixtures {
       return this;
     }
 
-    /** Completes the write of an accepted epoch. The resulting effects belong to the same turn. */
+    /**
+     * Tells the replica that its accepted epoch is now on disk. The resulting effects are added to those of the current turn.
+     */
     private void accept(ReplicaEffect.PersistAcceptedEpoch accepted) {
       if (acceptsEpochs) {
         Effects out = new Effects();

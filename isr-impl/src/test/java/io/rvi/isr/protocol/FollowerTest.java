@@ -72,7 +72,7 @@ final class FollowerTest {
 
   @Test
   void shouldCutWhereTheLogsDepartAndFetchAgain() {
-    // given a log of epochs 2, 3 and 5, as in schedule S3
+    // given a log of epochs 2, 3 and 5, as in the simulator's schedule S3
     Driver behind =
         following(new Driver(M2, log(0, entry(0, 2), entry(1, 3), entry(2, 5)), CONFIG), 7);
 

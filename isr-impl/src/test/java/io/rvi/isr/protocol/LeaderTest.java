@@ -85,7 +85,9 @@ final class LeaderTest {
     assertThat(leader.only(ReplicaEffect.AnswerProduce.class).requestId()).isEqualTo(5);
   }
 
-  /** Appends wait only for members of the ISR. */
+  /**
+   * Checks that the leader paces only followers outside the ISR, because appends wait for the members of the ISR.
+   */
   @Test
   void shouldLetOnlyAFollowerOutsideTheInSyncSetRest() {
     leader.lead(1, M1, M2).produce(5, batch(7, 0, 100));
@@ -168,7 +170,7 @@ final class LeaderTest {
     flushing.turn(new ReplicaEvent.Flushed(flush.upTo(), flush.generation()));
     assertThat(flushing.all(ReplicaEffect.AnswerProduce.class)).isEmpty();
 
-    // then its durability report completes the append
+    // then the follower's durability report completes the append
     flushing.turn(
         new ReplicaEvent.DurableReported(new DurableReport(Fixtures.TOPIC_ID, 0, M2, 1, 1, 1)));
     assertThat(flushing.only(ReplicaEffect.AnswerProduce.class).error())
@@ -310,7 +312,9 @@ final class LeaderTest {
     assertThat(proposals).as("changes of the in-sync set in 100 s").isLessThan(5);
   }
 
-  /** Confirms the leader's ISR proposals as stored, and returns their number. */
+  /**
+   * Confirms each of the leader's ISR proposals as stored, and returns how many there were.
+   */
   private static int store(Driver leader) {
     int stored = 0;
     for (var all = leader.all(ReplicaEffect.ProposeIsr.class); !all.isEmpty(); stored++) {
@@ -330,7 +334,7 @@ final class LeaderTest {
     VersionedState elected = new VersionedState(state(N1, 2, M1, M2, M3), 1);
     leader.turn(new ReplicaEvent.MetadataReceived(metadata(M1, elected, M1, M2)));
 
-    // then it proposes the change immediately
+    // then the leader proposes the ISR change immediately
     assertThat(leader.only(ReplicaEffect.ProposeIsr.class).proposed().isr())
         .containsExactly(M1, M2);
   }
@@ -403,13 +407,14 @@ final class LeaderTest {
   void shouldAnswerALinearizableReadAfterEveryMemberHasFetchedAgain() {
     leader.lead(1, M1, M2, M3).fetchedBy(M2, 1, 0, NO_EPOCH).fetchedBy(M3, 1, 0, NO_EPOCH);
 
-    // when the read arrives, waiting fetches are answered at once with the new round number
+    // when a linearizable read arrives, the waiting fetches are answered at once with a new round
+    // number
     leader.turn(new ReplicaEvent.Read(4, -1, 100, 0, 99_999, Consistency.LINEARIZABLE));
     assertThat(leader.all(ReplicaEffect.AnswerFetch.class))
         .hasSize(2)
         .allMatch(answer -> answer.head().round() == 1);
 
-    // then both followers must echo the round
+    // then the read completes only after both followers have echoed that round number
     leader.fetchedBy(M2, 2, 0, 0, NO_EPOCH, 1);
     assertThat(leader.all(ReplicaEffect.AnswerRead.class)).isEmpty();
     leader.fetchedBy(M3, 2, 0, 0, NO_EPOCH, 1);

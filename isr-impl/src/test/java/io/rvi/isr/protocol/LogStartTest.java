@@ -15,11 +15,15 @@ import io.rvi.isr.protocol.Fixtures.Driver;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests how replicas behave when retention deletes old records (R20). */
+/**
+ * Tests how replicas behave when retention deletes old records (rule R20).
+ */
 final class LogStartTest {
   private static final ReplicaConfig CONFIG = config(1, Flush.NONE);
 
-  /** A leader of epoch 4 with records of epochs 1 and 3; the first five are committed. */
+  /**
+   * Returns a leader of epoch 4 that has records of epochs 1 and 3. The first five records are committed.
+   */
   private static Driver leader() {
     return new Driver(M1, log(5, 7, entry(0, 1), entry(4, 3)), CONFIG).lead(4, M1, M2);
   }
@@ -74,7 +78,8 @@ final class LogStartTest {
     // when
     FetchResponse answer = exchange(leader, follower);
 
-    // then it also knows the epoch of the preceding record, which it needs for its next fetch
+    // then the follower restarts its log at the leader's log start, and learns the epoch of the
+    // preceding record, which its next fetch needs
     assertThat(answer.error()).isEqualTo(FetchError.BEHIND_LOG_START);
     assertThat(follower.only(ReplicaEffect.RestartAt.class).position()).isEqualTo(entry(5, 3));
     assertThat(follower.core.status().highWatermark()).isEqualTo(5);

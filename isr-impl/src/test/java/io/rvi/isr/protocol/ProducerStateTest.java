@@ -45,7 +45,7 @@ final class ProducerStateTest {
 
   @Test
   void shouldForgetWhatIsCutAndNothingElse() {
-    // given batches at 0, 1, 2, 3, of which the first is committed
+    // given batches at offsets 0, 1, 2 and 3, of which the first is committed
     for (int i = 0; i < 4; i++) {
       producers.append(batch(7, i, 1), i, 1);
     }

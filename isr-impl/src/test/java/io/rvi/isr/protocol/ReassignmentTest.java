@@ -25,7 +25,9 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the steps of a reassignment, each of which follows from the stored state. */
+/**
+ * Tests the steps of a reassignment. Each step is derived from the stored partition state.
+ */
 final class ReassignmentTest {
   private static final ControllerConfig CONFIG = ControllerConfig.withDefaults(1);
   private static final NodeId N4 = new NodeId(4);
@@ -134,8 +136,7 @@ final class ReassignmentTest {
   }
 
   /**
-   * The first request names the current replicas and waits for one of them to catch up. Once it is
-   * superseded, its retry must not move the partition back.
+   * The first request asks for the current replicas, and waits for one of them to catch up. After a second request has superseded it, a retry of the first request must not move the partition back.
    */
   @Test
   void shouldReplaceAWishThatWaitsForAReplicaToBeInSync() {
@@ -169,7 +170,9 @@ final class ReassignmentTest {
     assertThat(all(ControllerEffect.WriteState.class)).isEmpty();
   }
 
-  /** Each client retries its request, but only the latest request may be stored again. */
+  /**
+   * Checks that when every client retries its reassignment request, the superseded requests are not stored again.
+   */
   @Test
   void shouldComeToRestHoweverManyWishesAreRepeated() {
     inOffice(4, state(N1, 3, M1, M2, M3), M1, M2, M3, M4);
@@ -220,8 +223,8 @@ final class ReassignmentTest {
     // when
     wish(2, N1, N2, N3);
 
-    // then the second request is not done yet, and the first request's target is replaced once it
-    // has been stored
+    // then the second request is not done yet, and its target replaces the first request's target
+    // as soon as the pending write completes
     assertThat(only(ControllerEffect.AnswerAdmin.class).result()).isEqualTo(AdminResult.NOT_NOW);
     handle(
         new ControllerEvent.WriteAnswered(
@@ -353,7 +356,9 @@ final class ReassignmentTest {
     assertThat(replica.all(ReplicaEffect.ConfirmState.class)).isEmpty();
   }
 
-  /** Z12: a recreated topic's versions restart at 0, so only its id distinguishes it. */
+  /**
+   * Checks that the state of a recreated topic with the same name is ignored (Z12). The versions of such a topic restart at 0, so only the topic id tells it from the old topic.
+   */
   @Test
   void shouldIgnoreAStateOfAnotherTopicOfTheSameName() {
     PartitionState other =

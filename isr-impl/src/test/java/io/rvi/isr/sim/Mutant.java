@@ -33,9 +33,7 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The protocol and its simulator with a {@link Mutation} applied. The changed sources are compiled
- * against the real classes, and a separate class loader then loads both packages again with the
- * changed classes. Production code needs no hooks for this.
+ * A copy of the protocol and its simulator with a {@link Mutation} applied. The changed sources are compiled against the real classes. A separate class loader then loads the protocol and simulator packages again, with the changed classes in place of the originals. Production code needs no hooks for this.
  */
 final class Mutant {
   private static final Path SOURCES = Path.of("src/main/java/io/rvi/isr");
@@ -63,7 +61,9 @@ final class Mutant {
     }
   }
 
-  /** The changed sources, by file. */
+  /**
+   * Applies a mutation's edits and returns the changed sources, keyed by file.
+   */
   private static Map<String, String> mutated(Mutation mutation) {
     Map<String, String> sources = new LinkedHashMap<>();
     for (Mutation.Edit edit : mutation.edits()) {
@@ -124,7 +124,9 @@ final class Mutant {
     }
   }
 
-  /** A source in memory. */
+  /**
+   * A source file that is held in memory.
+   */
   private static final class Source extends SimpleJavaFileObject {
     private final String text;
 
@@ -164,7 +166,9 @@ final class Mutant {
     }
   }
 
-  /** Loads the classes of both packages itself, the changed ones from memory. */
+  /**
+   * Loads the protocol and simulator classes itself instead of asking its parent. The changed classes come from memory.
+   */
   private static final class ChildFirst extends ClassLoader {
     private final Map<String, byte[]> changed;
 

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Small source edits that remove one rule of the protocol.
  *
- * @param id its id in the list of necessary rules
+ * @param id the id of the removed rule in the list of necessary rules
  * @param foundBy the fastest {@link MutantProbe} query that detects it
  * @param rule a description of the changed behavior
  */

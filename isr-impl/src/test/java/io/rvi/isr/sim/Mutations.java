@@ -224,7 +224,9 @@ final class Mutations {
                   "return uncleanAllowed ? unclean(replicas) : null;",
                   "return unclean(replicas);")));
 
-  /** Mutations that each remove a rule that this implementation was found to need. */
+  /**
+   * Mutations that each remove one additional rule, which turned out to be necessary in this implementation.
+   */
   static final List<Mutation> OF_OWN_RULES =
       List.of(
           Mutation.of(

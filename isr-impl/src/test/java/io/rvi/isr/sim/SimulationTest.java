@@ -28,8 +28,7 @@ final class SimulationTest {
   }
 
   /**
-   * A replica that is assigned again in the same turn that deletes it must be recreated and catch
-   * up.
+   * Checks that a replica is recreated and catches up if it is assigned to its node again at the moment when it is being deleted.
    */
   @Test
   void shouldHostAReplicaAgainThatComesBackWhileItIsDeleted() {

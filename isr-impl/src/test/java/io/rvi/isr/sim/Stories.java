@@ -9,8 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Additional schedules, for rules whose absence shows only in an order of events that random walks
- * rarely reach. The unmodified protocol passes all of them.
+ * Additional schedules for the simulator. Each one produces an order of events that random walks rarely reach, and that is needed to expose a missing rule. The unmodified protocol passes all of them.
  */
 final class Stories {
   private static final Map<String, Consumer<Stage>> ALL = new LinkedHashMap<>();
@@ -66,8 +65,7 @@ final class Stories {
   }
 
   /**
-   * Like {@link #lateFetch}, but the fetch is not delayed, so A receives it in its earlier epoch as
-   * leader.
+   * Like {@link #lateFetch}, but the fetch is not delayed. A receives it during the first of the two epochs that A leads.
    */
   private static void earlierEpoch(Stage stage) {
     withTail(stage)
@@ -81,8 +79,7 @@ final class Stories {
   }
 
   /**
-   * C, outside the ISR, fetches at the log end and is then wiped. Its old fetch reaches A after a
-   * new one.
+   * C, which is outside the ISR, sends a fetch at the log end and is then wiped. That fetch is delayed, and reaches A after a fetch that C sends after the wipe.
    */
   private static void lateFetchOfAnotherStorage(Stage stage) {
     stage
@@ -99,7 +96,9 @@ final class Stories {
         .late("C");
   }
 
-  /** B has x and misses the epoch in which A truncated it. A then leads again in a newer epoch. */
+  /**
+   * B has x, and misses the epoch in which A truncates x. A then leads again in a newer epoch.
+   */
   private static void missedEpoch(Stage stage) {
     withTail(stage)
         .replicate("B")
@@ -114,9 +113,7 @@ final class Stories {
   }
 
   /**
-   * B's log ends in epoch 3, which A lacks. That epoch ends in the middle of a batch that A has
-   * from another epoch. If A kept half of that batch, it would hold a batch that no leader wrote,
-   * with the same offset and epoch as a batch that a leader did write.
+   * The log of the leader B ends in epoch 3, which the follower A lacks. The end offset of that epoch falls in the middle of a batch that A has from another epoch. If A kept half of that batch, it would hold a batch that no leader wrote, with the same offset and epoch as a batch that a leader did write.
    */
   private static void cutInsideBatch(Stage stage) {
     stage
@@ -148,8 +145,7 @@ final class Stories {
   }
 
   /**
-   * A truncates x where its leader's log diverges, fetches y, and then receives the same truncation
-   * response again.
+   * A truncates x because its log diverges from its leader's, and fetches y. A then receives a duplicate of the response that made it truncate.
    */
   private static void answerTwice(Stage stage) {
     stage

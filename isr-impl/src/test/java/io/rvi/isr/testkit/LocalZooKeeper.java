@@ -35,7 +35,9 @@ public final class LocalZooKeeper implements AutoCloseable {
     this.tickMs = tickMs;
   }
 
-  /** Starts a server with no data; it grants session timeouts from 2 ticks to a minute. */
+  /**
+   * Starts a server with no data. The server grants session timeouts between 2 ticks and one minute.
+   */
   public static LocalZooKeeper start(int tickMs) {
     try {
       LocalZooKeeper zooKeeper =

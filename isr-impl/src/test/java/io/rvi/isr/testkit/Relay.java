@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** A TCP proxy to a fixed address, which tests can cut, throttle or make lose data. */
+/**
+ * A TCP proxy to a fixed address. Tests can cut it, throttle it, or have it drop data.
+ */
 public final class Relay implements AutoCloseable {
   private final ServerSocket listening;
   private final InetSocketAddress target;
@@ -109,7 +111,9 @@ public final class Relay implements AutoCloseable {
     }
   }
 
-  /** Breaks the connections of clients, but not those to the target, while requests are held. */
+  /**
+   * Closes the connections to clients. While requests are held back, their connections to the target stay open.
+   */
   public void dropClients() {
     clients.forEach(this::close);
     clients.clear();
@@ -149,8 +153,8 @@ public final class Relay implements AutoCloseable {
         }
         join(near);
       } catch (IOException e) {
-        // Either the listener was closed or this connection failed, in which case its peer sees it
-        // close.
+        // Either the listening socket was closed, or this one connection failed. In the second
+        // case, the client sees its connection close.
       }
     }
   }

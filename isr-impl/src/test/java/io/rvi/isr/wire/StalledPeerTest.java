@@ -199,7 +199,7 @@ class StalledPeerTest {
     FrameReader first = reader(room, true);
     first.read(frame(new SessionMessage.Ping(), 900_000).readSlice(250_000));
 
-    // when another client and a node start long frames, then only the client is rejected
+    // when another client and a node start sending long frames, then only that client is rejected
     ByteBuf beginning = frame(new SessionMessage.Ping(), 900_000).readSlice(200_000);
     assertThatThrownBy(() -> reader(room, true).read(beginning.duplicate()))
         .isInstanceOf(WireFormatException.class)
@@ -207,7 +207,8 @@ class StalledPeerTest {
     assertThatCode(() -> reader(room, false).read(beginning.duplicate()))
         .doesNotThrowAnyException();
 
-    // and when the first client is gone, then a lone frame may exceed the whole budget
+    // and when the first client is gone, then a frame may exceed the whole memory budget if it is
+    // the only one
     first.close();
     assertThatCode(
             () ->

@@ -41,7 +41,9 @@ record ClientLimits(
         settings.get(CommonSettings.FAILURE_DETECTION).dividedBy(4));
   }
 
-  /** The queuing delay that marks a node as overloaded; far below an election timeout. */
+  /**
+   * Returns the queuing delay above which a node counts as overloaded. This delay is far shorter than an election timeout.
+   */
   Duration overloadDelay() {
     return leaderCheckDelay.dividedBy(8);
   }

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes a topic by querying the status of every replica. */
 final class Describer {
-  /** The timeout of a status query. The description omits the state of a slower replica. */
+  /**
+   * The timeout of a status query. If a replica does not respond within this time, the topic description omits its state.
+   */
   private static final Duration ANSWER_MAX = Duration.ofMillis(500);
 
   private static final Duration PAUSE = Duration.ofMillis(100);

@@ -25,20 +25,23 @@ import org.jspecify.annotations.Nullable;
  * never sent, and is known not to be committed.
  */
 final class LeaderTracker {
-  /** The pause between rounds of queries grows in steps of this size up to {@link #ROUND_MAX}. */
+  /**
+   * The step by which the pause between rounds of queries grows, up to {@link #ROUND_MAX}.
+   */
   private static final Duration ROUND_MIN = Duration.ofMillis(10);
 
   private static final Duration ROUND_MAX = Duration.ofMillis(100);
 
   /**
-   * The pause between rounds once a search has outlasted a normal election. It is longer because
-   * reconnecting to an unreachable node in every round costs CPU time.
+   * The pause between rounds once a search has run for more than {@code ROUNDS_BEFORE_LATE} rounds, which is longer than a normal election. This pause is long because reconnecting to an unreachable node in every round costs CPU time.
    */
   private static final Duration ROUND_LATE = Duration.ofMillis(250);
 
   private static final int ROUNDS_BEFORE_LATE = 20;
 
-  /** For this many rounds, a search ignores a leader to which a request has just timed out. */
+  /**
+   * The number of rounds for which a search ignores a leader after a request to that leader has timed out.
+   */
   private static final int ROUNDS_OF_DOUBT = 4;
 
   /**
@@ -73,19 +76,27 @@ final class LeaderTracker {
   private long searchUntil;
   private int round;
 
-  /** The earliest time for the next rate-limited {@link #lookForNewer(Duration, Runnable)}. */
+  /**
+   * The earliest time at which {@link #lookForNewer(Duration, Runnable)} may send its next query.
+   */
   private long nextQueryAt;
 
-  /** Callbacks that share the next query for a newer leader; empty if none is scheduled. */
+  /**
+   * The callbacks that wait for the result of the next query for a newer leader. The list is empty if no such query is scheduled.
+   */
   private final List<Runnable> newerLeaderCallbacks = new ArrayList<>();
 
   /** The highest term in which a leader was found; never decreases. */
   private long termSeen;
 
-  /** Nodes with a search query in flight, so that queries do not pile up on a silent node. */
+  /**
+   * The nodes that have not yet answered a search query. They are not queried again, so that queries do not pile up on a silent node.
+   */
   private final Set<NodeId> asked = new HashSet<>();
 
-  /** Leaders with a stale term that are being asked whether a majority confirms them. */
+  /**
+   * The nodes that claim to lead in a stale term, and for which a check is in flight to see whether a majority confirms that claim.
+   */
   private final Set<NodeId> confirming = new HashSet<>();
 
   /**
@@ -94,7 +105,7 @@ final class LeaderTracker {
    * @param catalog the catalog's group, through which any node can be queried about other groups
    * @param replicas the nodes that may hold a replica of {@code group}
    * @param turns rate-limits the repeated queries of all the client's trackers
-   * @param groupCheck passes an error to its argument if it finds that the group no longer exists
+   * @param groupCheck checks whether the group still exists, and passes an error to the given callback if it does not
    */
   LeaderTracker(
       RaftGroupId catalog,
@@ -219,7 +230,9 @@ final class LeaderTracker {
     return known;
   }
 
-  /** The cause and remedy, if a search has been unsuccessful for longer than a normal election. */
+  /**
+   * Returns why the group has no leader, with the remedy. The result is empty unless a search has been unsuccessful for longer than a normal election takes.
+   */
   Optional<String> obstacle() {
     return Optional.ofNullable(obstacle);
   }
@@ -305,9 +318,7 @@ final class LeaderTracker {
   }
 
   /**
-   * Fails the search if a majority confirms a leader with a stale term. Usually such a leader has
-   * just been deposed. If a majority still confirms it, that majority has forgotten the later term,
-   * and the search would never end.
+   * Fails the search if a majority confirms a leader whose term is lower than one that this client has seen. Usually such a leader has just been deposed, and no majority confirms it. If a majority does, that majority has forgotten the later term, and the search would never end.
    */
   private void checkForRollback(NodeId node) {
     if (search == null || !confirming.add(node)) {

@@ -35,8 +35,7 @@ final class Links {
   }
 
   /**
-   * Returns advice about the transport setting, for the error when no node responds. It is empty if
-   * this client detects the nodes' transport itself.
+   * Returns advice about the transport setting, to add to the error message when no node responds. The advice is empty if this client detects the transport of the nodes automatically.
    */
   String transportAdvice() {
     return RaftSettings.requiredTransport(spec.settings())
@@ -50,7 +49,9 @@ final class Links {
         .orElse("");
   }
 
-  /** The shared connection to a node. A broken one is replaced. */
+  /**
+   * Returns the shared connection to a node, and replaces it first if it is broken.
+   */
   NodeLink shared(NodeId node) {
     NodeLink old;
     NodeLink link;
@@ -68,7 +69,9 @@ final class Links {
     return link;
   }
 
-  /** Opens a connection for one partition's appends, which the caller must {@link #drop}. */
+  /**
+   * Opens a connection for one partition's appends. The caller must {@link #drop} the connection when it is done.
+   */
   NodeLink forAppends(NodeId node) {
     NodeLink link = open(node);
     if (spec.settings().get(RaftSettings.EAGER_APPENDER)) {

@@ -8,13 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A serial executor with no thread of its own. A thread that submits a task to an idle mailbox runs
- * tasks in arrival order until the queue is empty. Tasks never overlap or nest, so the state that
- * they share needs no lock. Because there is no thread handoff, an uncontended append is sent on
- * its caller's thread.
- *
- * <p>An idle task runs whenever the queue drains. Work that many tasks need, such as sending the
- * records that they queued, is thus done once for all of them.
+ * A serial executor with no thread of its own. A thread that submits a task to an idle mailbox runs tasks in arrival order until the queue is empty. Tasks never overlap or nest, so the state that they share needs no lock. Because there is no thread handoff, an uncontended append is sent on its caller's thread.
+ * <p>The mailbox also runs an <em>idle task</em> whenever its queue becomes empty. The idle task can do shared work once for many tasks, such as sending the records that they queued.
  */
 final class Mailbox implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(Mailbox.class);
@@ -53,7 +48,7 @@ final class Mailbox implements Executor {
   private static void run(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException | Error e) { // If it escaped, no later task would ever run.
+    } catch (RuntimeException | Error e) { // An uncaught failure would block all later tasks.
       LOG.error("a task of the client failed; report this", e);
     }
   }

@@ -7,20 +7,14 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits how many of a client's partitions send to one node at a time while that node is
- * overloaded. A partition must hold a <em>turn</em> to send.
- *
- * <p>Each busy Raft group keeps several threads runnable. With dozens of busy groups, heartbeats
- * and the garbage collector wait so long for a core that followers start elections. Clients then
- * resend their appends, which adds more load. Records that wait in the client instead cost the node
- * nothing, and are sent in larger batches.
- *
- * <p>There is no limit at first. The limit halves when responses become slower than the node's best
- * response time, and otherwise grows by one per round. A distant node is slow at any load, so it is
- * not limited. This class is thread-safe, and all times are monotonic.
+ * Limits how many of a client's partitions send to one node at a time while that node is overloaded. A partition must hold a <em>turn</em> to send.
+ * <p>Each busy Raft group keeps several threads runnable. With dozens of busy groups, heartbeats and the garbage collector wait so long for a core that followers start elections. Clients then resend their appends, which adds more load. Records that wait in the client instead cost the node nothing, and are sent in larger batches.
+ * <p>There is no limit at first. The limit halves when a response takes much longer than the node's best response time, and otherwise grows by one per round trip. A node that is merely far away is equally slow at any load, so it causes no limit. This class is thread-safe, and all times are monotonic.
  */
 final class NodeTurns {
-  /** The lowest limit. With two turns, the node has work while a response travels back. */
+  /**
+   * The minimum limit. With two turns, the node can work for one partition while a response travels back to the other.
+   */
   private static final int LIMIT_MIN = 2;
 
   private final long toleranceNanos;
@@ -28,8 +22,7 @@ final class NodeTurns {
   private final Set<Turn> waiting = new LinkedHashSet<>();
 
   /**
-   * The number of turns that are granted or in use. It is below the limit only while no partition
-   * is waiting.
+   * The number of turns that are granted or in use. A partition waits in the queue only while this number has reached the limit.
    */
   private int held;
 
@@ -45,13 +38,17 @@ final class NodeTurns {
     IN_USE
   }
 
-  /** The node counts as overloaded when a response takes {@code tolerance} longer than usual. */
+  /**
+   * Creates an instance with no limit yet. The node counts as overloaded when a response takes more than {@code tolerance} longer than usual.
+   */
   NodeTurns(Duration tolerance, BooleanSupplier mayLimit) {
     this.toleranceNanos = tolerance.toNanos();
     this.mayLimit = mayLimit;
   }
 
-  /** Adjusts the limit to the response time of a stored batch. */
+  /**
+   * Adjusts the limit, based on how long the node took to acknowledge a batch as stored.
+   */
   synchronized void responded(long sentNanos, long nowNanos) {
     long tookNanos = nowNanos - sentNanos;
     unloadedNanos = Math.min(unloadedNanos, tookNanos);
@@ -86,8 +83,7 @@ final class NodeTurns {
     private State state = State.IDLE;
 
     /**
-     * Creates an idle turn. {@code onGrant} runs under a lock, so it must only schedule the next
-     * {@link #take}.
+     * Creates an idle turn. {@code onGrant} runs when the turn is granted. It runs under a lock, so it must do no more than schedule the next {@link #take}.
      */
     Turn(Runnable onGrant) {
       this.onGrant = onGrant;
@@ -137,8 +133,7 @@ final class NodeTurns {
     }
 
     /**
-     * Gives up a turn whose batch gets no response, and raises the limit. A stalled partition thus
-     * does not hold up the others, and all of them soon notice a node that has fallen silent.
+     * Releases the turn because its batch has received no response, and raises the limit by one. This keeps a stalled partition from blocking the others. If the whole node has stopped responding, it also lets all partitions notice that soon.
      */
     void stalled() {
       synchronized (NodeTurns.this) {

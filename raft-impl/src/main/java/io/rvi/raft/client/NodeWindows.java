@@ -8,13 +8,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the state that a client's partitions share for each node: the number of batches in flight,
- * and the {@link NodeTurns}.
+ * Holds the per-node state that all of a client's partitions share: the number of batches in flight to the node, and the node's {@link NodeTurns}.
  */
 final class NodeWindows {
   /**
-   * The number of partitions up to which turns are never limited. So few partitions cannot keep
-   * enough threads busy to overload a node.
+   * A client with at most this many partitions is never limited by {@code NodeTurns}. So few partitions cannot keep enough threads busy to overload a node.
    */
   private static final int PARTITIONS_FREE = 24;
 
@@ -22,15 +20,16 @@ final class NodeWindows {
   private final Map<NodeId, AtomicInteger> batches = new ConcurrentHashMap<>();
   private final Map<NodeId, NodeTurns> turns = new ConcurrentHashMap<>();
 
-  /** Returns the turns at a node. Every call must pass the same {@code tolerance}. */
+  /**
+   * Returns the {@code NodeTurns} of a node. Every call must pass the same {@code tolerance}.
+   */
   NodeTurns turnsAt(NodeId node, Duration tolerance) {
     return turns.computeIfAbsent(
         node, unused -> new NodeTurns(tolerance, () -> partitions.get() > PARTITIONS_FREE));
   }
 
   /**
-   * One partition's part of a node's count. A share is not thread-safe, but different threads may
-   * use different shares concurrently.
+   * One partition's contribution to the number of batches in flight to a node. A share is not thread-safe, but different threads may use different shares concurrently.
    */
   final class Share {
     private AtomicInteger total = new AtomicInteger();
@@ -40,7 +39,9 @@ final class NodeWindows {
       partitions.incrementAndGet();
     }
 
-    /** Sets this partition's count. If {@code leader} is null, the batches count toward no node. */
+    /**
+     * Sets the number of batches that this partition has in flight. If {@code leader} is null, the batches count toward no node.
+     */
     void set(@Nullable NodeId leader, int inFlight) {
       AtomicInteger next =
           leader == null
@@ -52,7 +53,9 @@ final class NodeWindows {
       own = inFlight;
     }
 
-    /** The batches that other partitions have in flight to this partition's leader. */
+    /**
+     * Returns the number of batches that other partitions have in flight to the node that leads this partition.
+     */
     int others() {
       return total.get() - own;
     }

@@ -29,7 +29,9 @@ final class Partition implements ReplicatedLog {
   private final Topics topics;
   private final GroupCalls calls;
 
-  /** The highest high watermark that this client has seen; only grows. */
+  /**
+   * The largest high watermark that this client has seen. It never decreases.
+   */
   private final AtomicLong seen = new AtomicLong();
 
   Partition(String topic, int number, PartitionAppender appender, Topics topics, GroupCalls calls) {
@@ -73,8 +75,7 @@ final class Partition implements ReplicatedLog {
   }
 
   /**
-   * Finds the start offset by reading at an invalid offset. The refusal contains the start offset,
-   * and nodes of every release send it.
+   * Finds the start offset by reading at an invalid offset. The error reply to such a read contains the start offset, whichever release the node runs.
    */
   @Override
   public CompletableFuture<Long> startOffset() {
@@ -103,10 +104,7 @@ final class Partition implements ReplicatedLog {
   }
 
   /**
-   * Retries until a reply is neither empty nor stale. A reply is stale if its high watermark is
-   * below the one that this client had seen when the read began. A stale reply usually comes from a
-   * deposed leader, so the retries are linearizable. A stale reply to a linearizable read proves
-   * that the cluster was rolled back.
+   * Sends a query to the leader, and retries until the reply is neither empty nor stale. A reply is stale if its high watermark is below the one that this client had seen when the read began. A stale reply usually comes from a deposed leader, so the retries are linearizable. A stale reply to a linearizable read proves that the cluster was rolled back.
    */
   private <R, T> CompletableFuture<T> ask(
       String what,
@@ -116,8 +114,8 @@ final class Partition implements ReplicatedLog {
       ToLongFunction<R> highWatermark,
       Function<R, T> result) {
     long deadline = calls.deadline();
-    // Read this once, not on each retry. Otherwise concurrent reads could keep raising it and make
-    // every reply look stale.
+    // Read the known high watermark once, not on each retry. Otherwise concurrent reads could keep
+    // raising it and make every reply look stale.
     long seenBefore = seen.get();
     AtomicBoolean linearizable = new AtomicBoolean(consistency == Consistency.LINEARIZABLE);
     Function<ByteString, @Nullable T> accept =

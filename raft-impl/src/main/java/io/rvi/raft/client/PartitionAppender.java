@@ -17,16 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a client's appends to one partition, as one producer in the partition's producer table.
- *
- * <p>Records wait in a queue until they are sent in a batch. Sent batches stay in a window, in
- * sequence order, until they complete. After a leader failure the whole window is resent in order,
- * and the producer table discards duplicates. A batch whose records have all expired is abandoned
- * with an unknown outcome. Each batch carries a floor: the lowest sequence number that the client
- * still awaits. The floor prevents an abandoned batch from being stored after later ones.
- *
- * <p>All mutable state is confined to the mailbox. Records are sent when the mailbox drains or a
- * batch is full. A burst of appends, as when a batch completes and its callers append again,
- * therefore shares one request.
+ * <p>Records wait in a queue until they are sent in a batch. Sent batches stay in a window, in sequence order, until they complete. After a leader failure the whole window is resent in order, and the producer table discards duplicates. A batch whose records have all expired is abandoned with an unknown outcome. Each batch carries a floor: the lowest sequence number that the client still awaits. The floor prevents an abandoned batch from being stored after later ones.
+ * <p>All mutable state is confined to the mailbox. Records are sent when the mailbox drains or a batch is full. The appends of a burst therefore share one request. Such a burst occurs, for example, when a batch completes and its callers all append again.
  */
 final class PartitionAppender {
   private static final Duration PAUSE_STEP = Duration.ofMillis(5);
@@ -50,7 +42,9 @@ final class PartitionAppender {
 
   private @Nullable Route route;
 
-  /** The route whose leader is transferring leadership, until the wait for a new leader ends. */
+  /**
+   * The route to a leader that is transferring its leadership. It is set while this appender waits for the new leader.
+   */
   private @Nullable Route leaving;
 
   private boolean lookingUp;
@@ -172,8 +166,7 @@ final class PartitionAppender {
   }
 
   /**
-   * Whether to send a batch now. If other partitions keep the leader busy ({@code crowded}), a
-   * partial batch waits for an empty window.
+   * Whether to send a batch now. If other partitions keep the leader busy ({@code crowded}), a batch that is not full waits until this partition has no batch in flight.
    */
   private boolean isDue(boolean crowded) {
     return window.isEmpty()
@@ -358,7 +351,8 @@ final class PartitionAppender {
     ticking = true;
     PendingRecord oldest = window.isEmpty() ? queue.first() : window.getFirst().records().get(0);
     Duration left = limits.deadline().minusNanos(clock.now() - oldest.arrived());
-    // Cap the wait even if the window is empty, because a batch may be sent at any moment.
+    // Tick within leaderCheckDelay even if the window is empty, because a batch may be sent at any
+    // moment.
     Duration wait =
         left.compareTo(limits.leaderCheckDelay()) < 0 ? left : limits.leaderCheckDelay();
     clock.after(wait.isNegative() ? PAUSE_STEP : wait, () -> mailbox.execute(this::tick));

@@ -36,7 +36,9 @@ final class PartitionMoves {
     this.clock = clock;
   }
 
-  /** Completes when the wanted nodes are exactly the partition's voters and one of them leads. */
+  /**
+   * Reassigns a partition. The future completes when the partition's voters are exactly the wanted nodes, and one of them leads.
+   */
   CompletableFuture<Void> reassign(
       String topic, int partition, List<NodeId> wanted, long deadline) {
     String complaint = ReassignmentCheck.complaint(topic + "/" + partition, wanted, nodes);
@@ -103,7 +105,9 @@ final class PartitionMoves {
                         }));
   }
 
-  /** Completes when the wanted node leads the partition. */
+  /**
+   * Transfers a partition's leadership. The future completes when the wanted node leads the partition.
+   */
   CompletableFuture<Void> transferLeadership(
       String topic, int partition, NodeId wanted, long deadline) {
     return topics
@@ -154,8 +158,7 @@ final class PartitionMoves {
   }
 
   /**
-   * Confirms that the wanted node really leads, and repeats the transfer if it does not. The
-   * tracker's cached leader may have been replaced.
+   * Confirms that the wanted node really leads, and repeats the transfer if it does not. The check is needed because the leader that the tracker has cached may be out of date.
    */
   private CompletableFuture<Void> confirm(Leader wanted, LeaderTracker leaders, long deadline) {
     return links

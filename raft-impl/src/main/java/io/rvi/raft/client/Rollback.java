@@ -4,8 +4,7 @@ import io.rvi.api.ErrorCode;
 import io.rvi.api.RequestFailedException;
 
 /**
- * Creates the error for a cluster that was rolled back, that is, one whose majority confirms an
- * earlier state than this client has already seen.
+ * Creates the error that reports a rolled-back cluster. A cluster counts as rolled back if a majority confirms a state that is older than one this client has already seen.
  */
 final class Rollback {
   private Rollback() {}

@@ -36,7 +36,9 @@ final class SentBatch {
     return sentAt;
   }
 
-  /** Returns the encoded request with the current floor, and records the send time. */
+  /**
+   * Returns the encoded request, and records the send time. The request's floor, which is the lowest sequence number that the client still awaits, is first set to {@code floorNow}.
+   */
   ByteString content(long floorNow, long now) {
     if (floorNow != floor) {
       floor = floorNow;
@@ -48,8 +50,7 @@ final class SentBatch {
   }
 
   /**
-   * Whether the batch was sent more than once. If so, the refusal of one attempt does not prove
-   * that no other attempt was stored.
+   * Whether the batch was sent more than once. If so, the batch may have been stored even though one attempt was refused.
    */
   boolean wasResent() {
     return sends > 1;
@@ -57,8 +58,8 @@ final class SentBatch {
 
   /** Whether all records of this batch have completed. */
   boolean ended() {
-    // Records can expire out of order, because appending threads read the clock before they
-    // enqueue.
+    // Check every record. Records can expire out of order, because appending threads read the clock
+    // before they enqueue.
     return records.stream().allMatch(PendingRecord::ended);
   }
 }

@@ -32,8 +32,7 @@ final class Topics {
   private static final Duration CATALOG_WAIT = Duration.ofMillis(500);
 
   /**
-   * Limits repeated leader queries to 100 rounds a second over all partitions. The first {@link
-   * #QUERY_BURST} rounds of a burst are not delayed.
+   * The spacing that limits repeated leader queries to 100 rounds per second across all partitions. The first {@link #QUERY_BURST} rounds of a burst are not delayed.
    */
   private static final Duration QUERY_SPACING = Duration.ofMillis(10);
 
@@ -76,8 +75,8 @@ final class Topics {
       return CompletableFuture.completedFuture(topic);
     }
     CompletableFuture<Topic> answer = new CompletableFuture<>();
-    // Any node that knows the topic will do, so partitions stay usable while the catalog has no
-    // quorum. Only the leader can say that a topic does not exist.
+    // Accept the answer of any node that knows the topic, so that partitions stay usable while the
+    // catalog has no quorum. Only the leader can say that a topic does not exist.
     for (NodeId node : nodes) {
       Futures.onEnd(
           links.shared(node).ask(catalog.group(), new Query.Lookup(name).encode()),
@@ -194,8 +193,9 @@ final class Topics {
             complaint -> {
               throw new RequestFailedException(ErrorCode.INVALID_ARGUMENT, complaint);
             });
-    // Move leaders to the preferred nodes only in the first half of the remaining time. The
-    // catalog's commit counts against that half: if the commit is slow, transfers are slow too.
+    // Move leaders to the preferred nodes only in the first half of the remaining time. That half
+    // includes the time that the catalog takes to commit the topic, because a slow commit means
+    // that leadership transfers will be slow too.
     long halfway = deadline - (deadline - clock.now()) / 2;
     return calls
         .untilAnswered(

@@ -27,7 +27,9 @@ public final class RaftParity {
     return effective(settings, NODES);
   }
 
-  /** Returns the items for a given cluster size, because more followers detect a crash sooner. */
+  /**
+   * Returns the description of each parity item for the given cluster size. The size matters because more followers detect a crash sooner.
+   */
   public static Map<ParityItem, String> effective(Settings settings, int nodes) {
     Map<ParityItem, String> stated = ParityItem.ofCommon(settings);
     int entries = settings.get(RaftSettings.FORCE_SYNC_NUM);
@@ -116,9 +118,7 @@ public final class RaftParity {
   }
 
   /**
-   * Returns the mean failure detection time. This is the common setting, unless Ratis's timeouts
-   * are set explicitly. In that case the result is empty if the maximum timeout is not twice the
-   * minimum.
+   * Returns the mean failure detection time. Normally this is the common {@code failureDetection} setting. If Ratis's timeouts are set explicitly, the time is computed from them instead, and the result is empty unless the maximum timeout is twice the minimum.
    */
   public static Optional<Duration> meanDetection(Settings settings, int nodes) {
     Duration asked = settings.get(CommonSettings.FAILURE_DETECTION);
@@ -154,7 +154,9 @@ public final class RaftParity {
                 + " ms");
   }
 
-  /** Reads the derived keys back from the properties that Ratis is given. */
+  /**
+   * Returns the values of the keys that are derived from other settings, as they appear in the properties that are passed to Ratis.
+   */
   public static Map<String, String> derived(Settings settings, int nodes) {
     RaftProperties server = RatisProperties.server(settings, nodes, new Endpoint("localhost", 1));
     RaftProperties client = RatisProperties.client(settings);

@@ -130,8 +130,7 @@ public final class RaftSettings {
           "Whether many groups share heartbeats, pace retries and stretch timeouts. Not a Ratis key.");
 
   /**
-   * The transport setting. Its value is only a default, and {@link #requiredTransport} decides
-   * which transport is required.
+   * The transport setting. Reading it alone gives only a default, because {@link #requiredTransport} decides which transport is required.
    */
   static final Setting<Transport> TRANSPORT =
       Setting.of(
@@ -157,8 +156,7 @@ public final class RaftSettings {
       bytes("raft.grpc.flow.control.window", "1MiB", "gRPC flow control window.");
 
   /**
-   * The keys that select gRPC when they are set, because the TCP transport would ignore them in
-   * whole or in part.
+   * The keys that imply the gRPC transport when they are set, because the TCP transport would ignore them partly or completely.
    */
   private static final List<Setting<?>> GRPC_KEYS =
       List.of(
@@ -307,7 +305,9 @@ public final class RaftSettings {
     return Setting.of(key, SettingType.DURATION, value, meaning);
   }
 
-  /** Defines a duration that must be positive, because a timeout of zero would always expire. */
+  /**
+   * Defines a timeout setting. Its value must be positive, because a timeout of zero would always expire.
+   */
   private static Setting<Duration> timeout(String key, String value, String meaning) {
     return new Setting<>(
         key, SettingType.DURATION, value, meaning, time -> time.isZero() ? "must be above 0" : "");

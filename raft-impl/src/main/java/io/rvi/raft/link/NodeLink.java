@@ -36,7 +36,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  */
 public final class NodeLink {
 
-  /** A minimum index that every replica has reached, so a stale read accepts any state. */
+  /**
+   * A minimum log index that every replica has reached. A stale read that passes this index is served whatever the replica's state.
+   */
   private static final long ANY_INDEX = -1;
 
   private final RaftPeerId peer;
@@ -66,7 +68,9 @@ public final class NodeLink {
     return to(node, endpoint, new Dialer(properties, NetworkThread::shared));
   }
 
-  /** Creates a link for the backend's own client, whose dialer has its own network thread. */
+  /**
+   * Creates a link that connects through the given dialer. The backend's client uses this method, because its dialer has a dedicated network thread.
+   */
   public static NodeLink to(NodeId node, Endpoint endpoint, Dialer dialer) {
     ClientId clientId = ClientId.randomId();
     RaftPeer peer =
@@ -76,16 +80,14 @@ public final class NodeLink {
   }
 
   /**
-   * Loads the transport without connecting. That takes seconds for the first link of a process on a
-   * busy machine.
+   * Loads the transport without connecting. On a busy machine, loading takes seconds for the first link that a process creates.
    */
   public void prepare() {
     rpc.prepare();
   }
 
   /**
-   * Completes successful requests on the network thread, so their callbacks must not block. Call it
-   * before the first request.
+   * Makes successful requests complete on the network thread, so their callbacks must not block. Call this method before the first request.
    */
   public void completeDirectly() {
     rpc.completeDirectly();

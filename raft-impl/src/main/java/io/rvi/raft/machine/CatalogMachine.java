@@ -117,8 +117,8 @@ public final class CatalogMachine extends BaseStateMachine {
         return CompletableFuture.completedFuture(
             leads ? Message.valueOf(status(group).encode()) : Message.EMPTY);
       }
-      // A replica that cannot take over gives an empty answer, so that the leader does not choose
-      // it as a caught-up successor.
+      // A replica that cannot take over leadership gives an empty answer, so that the leader does
+      // not choose it as a caught-up successor.
       if (query instanceof Query.Applied asked
           && host.appendRefusal().isEmpty()
           && host.mayTakeOver(RaftGroupId.valueOf(asked.group()))) {

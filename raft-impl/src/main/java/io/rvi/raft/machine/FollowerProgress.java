@@ -13,7 +13,9 @@ import org.apache.ratis.server.DivisionInfo;
  * @param silentMs the time since the follower's last response
  */
 public record FollowerProgress(RaftPeerId id, long matchIndex, long silentMs) {
-  /** The lag that is normal under load, and that a follower can make up during a transfer. */
+  /**
+   * The number of entries by which a follower may lag and still count as caught up. Such a lag is normal under load, and the follower can make it up during a leadership transfer.
+   */
   private static final long ENTRIES_BEHIND_MAX = 1_000;
 
   /**
@@ -27,7 +29,7 @@ public record FollowerProgress(RaftPeerId id, long matchIndex, long silentMs) {
   }
 
   /**
-   * Returns the progress of all followers of a group, or an empty list unless this node leads it.
+   * Returns the progress of all followers of a group, or an empty list if this node does not lead the group.
    *
    * @param info the group's replica on this node
    */

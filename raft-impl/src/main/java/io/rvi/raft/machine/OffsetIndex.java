@@ -65,8 +65,7 @@ final class OffsetIndex {
   }
 
   /**
-   * Forgets the records before an offset at which an entry begins. If the offset is beyond the end,
-   * the index continues there.
+   * Forgets the records before {@code offset}, which must be the first offset of an entry. If {@code offset} is beyond the end, the index becomes empty and continues at that offset.
    */
   synchronized void startAt(long offset) {
     if (offset <= start) {

@@ -31,13 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A partition's state machine, which assigns offsets to the records of applied batches.
- *
- * <p>The Raft log is its only store, so at startup Ratis replays all entries after the {@link
- * Snapshot}, if there is one. Ratis applies entries on one thread and runs queries on others.
- *
- * <p>A query reports errors in its answer instead of failing. Ratis returns only a {@code
- * StateMachineException} as a normal reply. On gRPC, any other failure closes the whole stream,
- * which fails the other requests on it too.
+ * <p>The Raft log is its only store, so at startup Ratis replays all entries after the {@link Snapshot}, if there is one. Ratis applies entries on one thread and runs queries on others.
+ * <p>A query reports errors in its answer instead of failing, because {@code StateMachineException} is the only failure that Ratis returns as a normal reply. On gRPC, any other failure closes the whole stream, which fails the other requests on it too.
  */
 public final class PartitionMachine extends BaseStateMachine {
   private final ReplicaHost host;
@@ -76,8 +71,7 @@ public final class PartitionMachine extends BaseStateMachine {
   /**
    * Replaces the oldest segments with a snapshot, and has Ratis delete them. Blocks on the disk.
    *
-   * @param expired closed and applied segments; when they were chosen, the first one directly
-   *     followed the snapshot
+   * @param expired the segments to delete, which must be closed and applied. The first one must have directly followed the latest snapshot when the segments were chosen.
    */
   public void purge(List<SegmentFile> expired, RaftServer.Division replica) throws IOException {
     SnapshotBuilder builder = new SnapshotBuilder(snapshots.latest());
@@ -109,12 +103,14 @@ public final class PartitionMachine extends BaseStateMachine {
     // Ratis installs a snapshot under this lock. Without the lock, a purge could commit a
     // half-installed snapshot.
     synchronized (replica) {
-      // The next start deletes any file that remains.
+      // If the purge leaves a file behind, the node deletes it at its next start.
       var unused = replica.getRaftLog().purge(snapshot.index());
     }
   }
 
-  /** Whether a leader's snapshot has arrived since the segments were chosen. */
+  /**
+   * Whether a snapshot from the leader has arrived since the segments were chosen for deletion.
+   */
   private boolean isReplaced(List<SegmentFile> expired) {
     return snapshots.index() >= expired.get(0).firstIndex();
   }
@@ -202,8 +198,7 @@ public final class PartitionMachine extends BaseStateMachine {
   }
 
   /**
-   * Leadership is confirmed on a network thread, which must not block. A status query may have to
-   * read the log, so it moves to the reader pool, as reads always do.
+   * Answers a query once leadership has been confirmed. The confirmation arrives on a network thread, which must not block. A status query may have to read the log, so it runs on the reader pool, as record reads always do.
    */
   private CompletableFuture<Message> answerConfirmed(GroupView view, Query query) {
     try {

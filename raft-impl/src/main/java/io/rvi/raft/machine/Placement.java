@@ -19,7 +19,9 @@ import java.util.List;
 final class Placement {
   private final List<NodeId> ring;
 
-  /** The existing replicas and preferred leaders, counted for each node of the ring. */
+  /**
+   * The number of existing replicas and of preferred leaders on each node, in ring order.
+   */
   private final long[] replicas;
 
   private final long[] leaders;
@@ -73,7 +75,9 @@ final class Placement {
     return (int) ((begin + partition * width + partition / evenEach + replica) % ring.size());
   }
 
-  /** Returns the sum of squares of the resulting loads. A smaller sum means a better balance. */
+  /**
+   * Returns the sum of the squares of the nodes' loads if the new topic starts at ring position {@code begin}. A smaller sum means a better balance.
+   */
   private long unevenness(int partitions, int width, int begin) {
     long[] carried = replicas.clone();
     long[] led = leaders.clone();

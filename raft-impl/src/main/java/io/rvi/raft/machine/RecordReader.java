@@ -15,7 +15,9 @@ final class RecordReader {
   /** The maximum payload bytes in a reply, well below the message limit of either transport. */
   static final int ANSWER_BYTES_MAX = 8 << 20;
 
-  /** The maximum records in a reply. Empty records have no payload but still take memory. */
+  /**
+   * The maximum number of records in a reply. This limit is needed because empty records have no payload but still take memory.
+   */
   static final int ANSWER_RECORDS_MAX = 1 << 16;
 
   private final OffsetIndex index;
@@ -40,7 +42,7 @@ final class RecordReader {
       }
     } catch (IOException | IllegalArgumentException e) {
       // The start offset advances before a purge, so a read that races with the purge is reported
-      // as out of range and never as damage.
+      // as out of range, and never as a damaged log.
       return offset < index.start()
           ? outOfRange()
           : new ReadReply(ReadReply.Verdict.FAILED, highWatermark, List.of(), e.toString());

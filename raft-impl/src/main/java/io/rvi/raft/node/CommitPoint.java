@@ -22,12 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last entry that a replica holds and knows to be committed. Unlike Ratis's commit index, it
- * outlasts both the closing of the replica and a restart.
- *
- * <p>Its file holds the term, the index and a CRC-32C of both. The file is overwritten in place,
- * which also works on a full disk, and is never fsynced. After a power loss it can therefore be
- * behind the log, ahead of it or empty, so it is checked against the log when read. Thread-safe.
+ * The last entry that a replica holds and knows to be committed. Unlike Ratis's commit index, the commit point is kept when the replica closes or the node restarts.
+ * <p>Its file holds the term, the index and a CRC-32C of both. The file is overwritten in place, which also works on a full disk, and is never fsynced. After a power loss it can therefore be behind the log, ahead of it or empty, so it is checked against the log when read. Thread-safe.
  */
 final class CommitPoint {
   private static final Logger LOG = LoggerFactory.getLogger(CommitPoint.class);
@@ -53,7 +49,7 @@ final class CommitPoint {
 
   /** Reads the commit point of the closed replica whose directory is {@code home}. */
   static CommitPoint read(Path home) throws IOException {
-    // A partly refilled log is about to be discarded.
+    // A log that was only partly refilled is about to be discarded, so it has no commit point.
     if (new RefillMarker(home).exists()) {
       return new CommitPoint(fileIn(home), Standing.NO_ENTRY);
     }
@@ -106,13 +102,12 @@ final class CommitPoint {
     if (get().getIndex() >= index) {
       TermIndex before = current == null ? null : LogHistory.entryAt(current, index - 1);
       known.set(Objects.requireNonNullElse(before, Standing.NO_ENTRY));
-      store(); // A stored point that names a truncated entry proves no commit.
+      store(); // The file must not name a truncated entry.
     }
   }
 
   /**
-   * Returns the current commit point, and never blocks on the disk. Ratis commits no entry before
-   * the local log has written it.
+   * Returns the current commit point, and never blocks on the disk. The local log always holds that entry, because Ratis commits no entry before the local log has written it.
    */
   TermIndex get() {
     RaftServer.Division current = replica;

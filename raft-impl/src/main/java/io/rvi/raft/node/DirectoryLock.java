@@ -36,7 +36,9 @@ final class DirectoryLock implements AutoCloseable {
     return root.resolve(NAME);
   }
 
-  /** Locks an existing directory, creating its lock file if needed; empty if already locked. */
+  /**
+   * Locks an existing directory, and creates its lock file if needed. Returns empty if the directory is already locked.
+   */
   static Optional<DirectoryLock> take(Path root) throws IOException {
     return take(root, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
   }

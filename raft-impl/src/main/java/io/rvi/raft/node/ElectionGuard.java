@@ -34,10 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a {@link PeerLogs} for each replica that is in doubt or has had no leader for a while. The
- * peers' reports decide which elections a replica may take part in, and explain why its group is
- * offline. The node sends a {@link CommitNotice} for these replicas, and for those that are not
- * open. A replica that has caught up and has a leader causes no requests. Thread-safe.
+ * Keeps a {@link PeerLogs} for each replica that has had no leader for a while, or is <em>in doubt</em>. A replica is in doubt if it was opened from disk and has not yet caught up with a leader, because it may be an older copy of itself. The reports of the peers decide which elections a replica may take part in, and explain why its group is offline.
+ *
+ * <p>The node sends a {@link CommitNotice} for these replicas, and for replicas that are not open. A replica that has caught up and has a leader causes no requests. Thread-safe.
  */
 final class ElectionGuard {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionGuard.class);
@@ -53,7 +52,9 @@ final class ElectionGuard {
   private final long startEpochSeconds = Instant.now().getEpochSecond();
   private final ScheduledThreadPoolExecutor thread;
 
-  /** A time limit that exceeds a normal election, so that a failover causes no extra requests. */
+  /**
+   * How long a group may lack a leader before it counts as offline. This is longer than a normal election, so that a failover causes no extra requests.
+   */
   private final long electionMaxNanos;
 
   /**
@@ -63,14 +64,16 @@ final class ElectionGuard {
   private final long deferenceMaxNanos;
 
   /**
-   * Keyed by replica instance and not by group id, because a reopened replica is in doubt again.
+   * The {@code PeerLogs} of each replica. The key is the replica instance and not the group id, because a reopened replica is in doubt again.
    */
   private final Map<RaftServer.Division, PeerLogs> peerLogsByGroup = new WeakHashMap<>();
 
   private final Map<RaftGroupId, Long> leaderlessSince = new ConcurrentHashMap<>();
   private final Map<RaftGroupId, String> obstacles = new ConcurrentHashMap<>();
 
-  /** The groups whose obstacle is in the node's status. Used only on the guard's thread. */
+  /**
+   * The groups that the node's status currently reports as unable to elect a leader. Used only on the guard's thread.
+   */
   private Set<String> reported = Set.of();
 
   ElectionGuard(NodeSpec spec, LocalReplicas localReplicas, CommitPoints commits, Repairs repairs) {
@@ -123,8 +126,8 @@ final class ElectionGuard {
     if (objection.isPresent()) {
       return OptionalLong.of(Math.max(objection.get().term(), replica.getInfo().getCurrentTerm()));
     }
-    // Report skipped logs only for a candidate that can get this vote. Without pre-votes, a request
-    // can also come from a candidate that Ratis is about to refuse.
+    // Report skipped peer logs only if the candidate can get this vote. When pre-votes are
+    // disabled, a request can also come from a candidate that Ratis is about to refuse.
     if (peerLogs.isInDoubt()
         && !request.getPreVote()
         && last.compareTo(standing(replica).last()) >= 0) {
@@ -156,8 +159,7 @@ final class ElectionGuard {
   }
 
   /**
-   * Records a peer's commit points. A replica that is not open yet is skipped, and gets them from
-   * the next notice.
+   * Records the commit points that a peer has sent. A local replica that is not open yet is skipped, and receives its commit point with the next notice.
    */
   void receive(CommitNotice notice) {
     skipped.returned(notice.sender());
@@ -200,7 +202,7 @@ final class ElectionGuard {
   }
 
   /**
-   * Whether a replica would veto its own election until some peer responds or the wait for it ends.
+   * Whether the local replica is still waiting for reports from its peers, and would therefore veto its own election. The wait ends when those peers respond or their time limit expires.
    */
   boolean awaitsPeers(RaftGroupId group) {
     return localReplicas.isOpening(group)
@@ -220,7 +222,8 @@ final class ElectionGuard {
   }
 
   Standing standing(RaftGroupId group) {
-    // Only an initial voter's replica is known to be complete before it is opened.
+    // An unopened replica counts as PLANNED only if it cannot have lost entries, which is known
+    // only for an initial voter's replica.
     Standing unopened =
         localReplicas.mayHaveLostEntries(group) ? Standing.ABSENT : Standing.PLANNED;
     return localReplicas.isOpening(group)
@@ -229,8 +232,7 @@ final class ElectionGuard {
   }
 
   /**
-   * Returns a replica's standing. It counts only flushed entries, because a replica whose disk
-   * hangs cannot be elected on the basis of its unflushed entries.
+   * Returns a replica's standing: its role, its term and its last log entry. Only flushed entries count, because a replica whose disk hangs cannot be elected on the basis of its unflushed entries.
    */
   private static Standing standing(RaftServer.Division replica) {
     if (!replica.getInfo().isAlive()) {
@@ -315,7 +317,7 @@ final class ElectionGuard {
               .map(entry -> entry.id(spec.cluster()))
               .filter(group -> !healthy.contains(group))
               .collect(Collectors.toMap(group -> group, commits::of)));
-    } catch (RuntimeException e) { // An uncaught exception would cancel all later rounds.
+    } catch (RuntimeException e) { // An uncaught exception would cancel all later polls.
       LOG.warn("{}: surveying its groups: {}", spec.id(), e.toString());
     }
   }

@@ -19,10 +19,14 @@ final class Failures {
 
   private static final int REPLICAS_SHOWN_MAX = 20;
 
-  /** The replicas that each cause has stopped, in order of first occurrence. */
+  /**
+   * Maps each cause to the replicas that it has stopped. The causes are in order of first occurrence.
+   */
   private final Map<String, Set<String>> replicasByCause = new LinkedHashMap<>();
 
-  /** Records a failure that concerns no single replica. */
+  /**
+   * Records a failure that is not tied to a particular replica.
+   */
   synchronized void add(String cause) {
     replicasByCause.putIfAbsent(cause, new TreeSet<>());
   }

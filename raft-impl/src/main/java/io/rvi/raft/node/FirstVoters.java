@@ -11,12 +11,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Announces the replicas for which this node is an initial voter and that it has never held.
+ * Announces this node's new replicas to the catalog. A replica qualifies if this node is one of its group's initial voters and has never held the replica.
  *
- * <p>Such a replica has promised nothing, so it may vote with an empty log and the group's initial
- * configuration, however the assignment has changed since. The group may need that vote to elect a
- * leader, even if the node is about to leave. A node reports a replica as ready before it opens it,
- * so one that was wiped never qualifies.
+ * <p>Such a replica has made no promises. It may therefore vote with an empty log and the group's initial configuration, even if the assignment has changed since. The group may need that vote to elect a leader, even if the node is about to leave. A wiped replica never qualifies, because a node reports a replica as ready before opening it.
  */
 final class FirstVoters {
   /**
@@ -39,17 +36,16 @@ final class FirstVoters {
   }
 
   /**
-   * Registers all such replicas of a topic as planned, and reports them as ready. Registering every
-   * replica before opening any means that segment sizes are computed from the final number of
-   * groups.
+   * Finds the topic's replicas that this node has never held and for which it is an initial voter. Registers them as planned, and reports them as ready. All are registered before any is opened, so that segment sizes are computed from the final number of groups.
    *
-   * @param topic as the catalog's leader has just returned it
+   * @param topic the topic, freshly read from the catalog's leader
    * @return the resulting topic; empty if the catalog did not respond
    */
   Optional<Topic> announce(Topic topic) throws StartException {
     List<Integer> absent =
         IntStream.range(0, topic.partitions()).filter(i -> isAbsent(topic, i)).boxed().toList();
-    // A row in generation 0 still holds its initial assignment, so no origin query is needed.
+    // A row in generation 0 still holds its initial assignment, so there is no need to ask the
+    // catalog for that assignment.
     boolean unchanged = absent.stream().allMatch(i -> topic.rows().get(i).generation() == 0);
     Optional<Topic> origin = unchanged ? Optional.of(topic) : catalog.origin(topic.name());
     if (origin.isEmpty()) {

@@ -3,28 +3,23 @@ package io.rvi.raft.node;
 import java.time.Duration;
 
 /**
- * Counts the terms in which one replica led but committed nothing, and derives how much longer it
- * should wait for a majority before it steps down again.
+ * Counts the terms in which a replica was leader but committed nothing. From that count it derives a factor that lengthens the time for which the replica, as leader, waits for a majority before stepping down.
  *
- * <p>On a slow link, heartbeats queue behind a large entry. The leader steps down and is elected
- * again, and the follower rejects the entry because its term has passed. Without a longer wait,
- * that repeats for ever. Times are monotonic. Not thread-safe.
+ * <p>On a slow link, heartbeats queue behind a large entry. The leader steps down and is elected again, and the follower rejects the entry because it was sent in an earlier term. Without a longer wait, that repeats for ever. Times are monotonic. Not thread-safe.
  */
 final class FutileTerms {
   private static final int GROWTH = 4;
   static final int FACTOR_MAX = 64;
 
   /**
-   * How long the factor stays raised after a term without a commit. This outlasts the next such
-   * term, and the retries of the append that caused them.
+   * How long the factor stays raised after a term without a commit. This is long enough to cover the next such term, and the retries of the append that caused these terms.
    */
   static final Duration MEMORY = Duration.ofMinutes(1);
 
   private static final long NONE = -1;
 
   /**
-   * The replica's term at the last call if it was then a leader without a commit in that term, and
-   * otherwise {@link #NONE}.
+   * The term in which the replica was leading without a commit at the last call of {@code observe}, or {@link #NONE} if the replica was not in that state.
    */
   private long unprovenTerm = NONE;
 
@@ -39,8 +34,7 @@ final class FutileTerms {
   }
 
   /**
-   * Records the replica's current role and term. Returns the factor for its timeout, which is 1
-   * unless it leads.
+   * Records the replica's current role and term. Returns the factor by which to multiply the replica's timeout. The factor is always 1 for a follower.
    */
   int observe(Role role, long term, long nowNanos) {
     if (unprovenTerm != NONE && (role == Role.FOLLOWS || term != unprovenTerm)) {

@@ -71,12 +71,16 @@ record GroupEntry(String name, List<NodeId> replicas, State state) {
     return topic + "/" + partition;
   }
 
-  /** The topic. Not valid for the catalog. */
+  /**
+   * Returns the topic name. Must not be called on the catalog's entry.
+   */
   String topic() {
     return name.substring(0, name.lastIndexOf('/'));
   }
 
-  /** The partition number. Not valid for the catalog. */
+  /**
+   * Returns the partition number. Must not be called on the catalog's entry.
+   */
   int partition() {
     return Integer.parseInt(name.substring(name.lastIndexOf('/') + 1));
   }

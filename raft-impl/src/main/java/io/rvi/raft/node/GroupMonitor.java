@@ -73,10 +73,14 @@ final class GroupMonitor {
   private final long stallMaxNanos;
   private final long gapMaxNanos;
 
-  /** Accessed only by the monitoring thread. */
+  /**
+   * The monitoring state of each group. Accessed only by the monitoring thread.
+   */
   private final Map<RaftGroupId, Watched> watched = new HashMap<>();
 
-  /** When the last check ended, or the watch started. */
+  /**
+   * When the last check ended or, before the first check, when monitoring started.
+   */
   private long idleSinceNanos;
 
   private final ScheduledThreadPoolExecutor timer;
@@ -94,15 +98,13 @@ final class GroupMonitor {
   }
 
   /**
-   * Creates a watch that is idle until {@link #start}.
+   * Creates a monitor that is idle until {@link #start}.
    *
-   * @param open supplies the running groups; neither the supplier nor the groups' getters may block
-   *     on the disk
+   * @param open supplies the running groups; neither the supplier nor the groups' getters may block on the disk
    * @param handOver transfers the leadership of groups, blocking for a few seconds at most
    * @param mark updates a group's marker file, given the monotonic time; may block indefinitely
    * @param mayHaveLostEntries false for a replica that is open for the first time
-   * @param observer receives, at each check, the open groups and the milliseconds since the last
-   *     check ended; must not block
+   * @param observer receives, at each check, the open groups and the milliseconds since the last check ended; must not block
    */
   GroupMonitor(
       NodeSpec spec,
@@ -131,7 +133,9 @@ final class GroupMonitor {
         marker.scheduleWithFixedDelay(this::mark, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
   }
 
-  /** Returns within seconds even if the disk hangs, leaving a blocked daemon thread behind. */
+  /**
+   * Stops monitoring. Returns within seconds even if the disk hangs, in which case a blocked daemon thread is left behind.
+   */
   void close() {
     marker.shutdownNow(); // Interrupt the marker thread first, so both threads stop concurrently.
     Timers.end(timer, spec.id() + "-watch");

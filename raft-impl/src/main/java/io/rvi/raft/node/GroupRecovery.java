@@ -21,24 +21,22 @@ final class GroupRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
 
   /**
-   * The minimum free disk space. With less, a failure to open a group does not imply that its files
-   * are damaged.
+   * The minimum free disk space. If less is free, a group can fail to open even though its files are intact.
    */
   private static final long FREE_BYTES_MIN = 1 << 20;
 
   private GroupRecovery() {}
 
   /**
-   * Truncates a torn write before Ratis opens the log. Rejects damage that Ratis would mistake for
-   * a shorter log, because the replica could then vote for a candidate that lacks entries that the
-   * replica has acknowledged.
+   * Truncates a torn write before Ratis opens the log. Throws if the log has damage that Ratis would mistake for a shorter log. With a shorter log, the replica could vote for a candidate that lacks acknowledged entries.
    */
   static void repairLog(GroupEntry entry, Path home) throws StartException {
     Optional<LogDamage> damage;
     Path vote = VoteFile.in(home);
     try {
       VoteFile.createIfNew(home);
-      // A truncated term parses as an earlier term, in which this replica could vote again.
+      // Reject an incomplete vote file. A truncated term would parse as an earlier term, in which
+      // this replica could vote again.
       if (Files.exists(vote) && !MetadataFile.text(vote).endsWith("\n")) {
         throw openFailure(entry, home, "vote file " + vote + " is incomplete", null);
       }
@@ -130,7 +128,9 @@ final class GroupRecovery {
         cause);
   }
 
-  /** Locates the damage for the operator, because Ratis does not say where a bad checksum is. */
+  /**
+   * Explains why a group failed to open. Scans the log to locate any damage for the operator, because Ratis does not say where a bad checksum is.
+   */
   private static String reason(Path home, Exception cause) {
     try {
       Optional<LogDamage> damage = LogDamage.find(home);

@@ -25,17 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transfers the leadership of groups to followers. Ratis itself does not transfer leadership when
- * it shuts down.
+ * Transfers the leadership of groups to followers. Ratis itself does not transfer leadership when it shuts down.
  *
- * <p>Once a transfer starts, Ratis rejects all writes until there is a new leader or the transfer
- * times out. This class therefore first waits, for a limited time, until a follower is caught up.
- * If that follower fails to take over, the next one is tried. A transfer ends only when the
- * successor serves, because its first commit may need this node's replica.
+ * <p>Once a transfer starts, Ratis rejects all writes until there is a new leader or the transfer times out. This class therefore first waits, for a limited time, until a follower is caught up. If that follower fails to take over, the next one is tried. A transfer counts as complete only once the new leader has committed an entry, because that first commit may need this node's replica.
  *
- * <p>Ratis refuses every transfer during a voter change, and until the leader has applied the first
- * entry of its term. Neither ends while the leader's disk hangs, so a leader that is still refused
- * after {@link #CATCH_UP_MAX} steps down instead.
+ * <p>Ratis refuses every transfer during a voter change, and also until the leader has applied the first entry of its term. Both conditions persist while the leader's disk hangs. If the transfer is still refused after {@link #CATCH_UP_MAX}, the leader therefore steps down instead.
  */
 final class HandOver {
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
@@ -61,10 +55,14 @@ final class HandOver {
 
   /** Queries other nodes about their replicas of a group. */
   interface Peers extends AutoCloseable {
-    /** The last index that a node has applied in a group; fails if the node does not report it. */
+    /**
+     * Asks a node for the last index that it has applied in a group. The future fails if the node does not report the index.
+     */
     CompletableFuture<Long> applied(RaftPeerId node, RaftGroupId group);
 
-    /** Whether a node leads a group and has committed in its term; fails if it does not answer. */
+    /**
+     * Asks a node whether it leads a group and has committed an entry in its term. The future fails if the node does not answer.
+     */
     CompletableFuture<Boolean> serves(RaftPeerId node, RaftGroupId group);
 
     @Override
@@ -170,8 +168,7 @@ final class HandOver {
     }
 
     /**
-     * Starts the next attempt if one is due. Returns true once a successor serves or no follower is
-     * responsive.
+     * Starts the next attempt if one is due. Returns true once a new leader is serving requests, or if no follower is responsive.
      */
     boolean isOver(Duration waited) {
       if (!division.getInfo().isLeader()) {
@@ -196,7 +193,9 @@ final class HandOver {
       return false;
     }
 
-    /** A non-voting follower usually means that a voter change is waiting for it to catch up. */
+    /**
+     * Whether Ratis may be refusing the transfer, because the leader is not ready or a voter change is in progress. A non-voting follower counts as a sign of a voter change, because such a change is usually waiting for that follower to catch up.
+     */
     private boolean mayBeRefused() {
       return !division.getInfo().isLeaderReady()
           || division.getRaftConf().getLogEntryIndex()

@@ -47,11 +47,13 @@ final class LocalReplicas {
   private static final Logger LOG = LoggerFactory.getLogger(LocalReplicas.class);
 
   /**
-   * Opening a group reads its whole log. An open that takes longer than this is considered hung.
+   * How long opening a group may take before it is considered hung. The limit is high because opening a group reads its whole log.
    */
   private static final long OPEN_MAX_S = 600;
 
-  /** How long a group may take to close before it is deleted or reopened. */
+  /**
+   * How long to wait for a group to close when it is being deleted or reopened.
+   */
   private static final Duration CLOSE_MAX = Duration.ofSeconds(30);
 
   private static final int DELETIONS_MAX = 3;
@@ -63,13 +65,17 @@ final class LocalReplicas {
   private final NewestSegments newest;
   private final CommitPoints commits;
 
-  /** Groups being opened or next in line. Looking one up may block until its log is read. */
+  /**
+   * The groups that are being opened or are waiting to be opened. Looking up such a group in Ratis may block until its log has been read.
+   */
   private final Set<RaftGroupId> opening = ConcurrentHashMap.newKeySet();
 
   /** Groups that failed for good. They are not reopened until the node restarts. */
   private final Set<RaftGroupId> givenUp = ConcurrentHashMap.newKeySet();
 
-  /** Groups that this incarnation of the node created as an initial voter. */
+  /**
+   * The groups that this node has created as an initial voter since it last started.
+   */
   private final Set<RaftGroupId> firstOpened = ConcurrentHashMap.newKeySet();
 
   LocalReplicas(
@@ -95,8 +101,7 @@ final class LocalReplicas {
   }
 
   /**
-   * Reads all commit points up front, so that the node can report them without waiting for any log
-   * to open.
+   * Reads each group's commit point (its last entry known to be committed) up front, so that the node can report the commit points without waiting for any log to open.
    */
   void loadCommitPoints() throws StartException {
     for (GroupEntry entry : created()) {
@@ -113,8 +118,7 @@ final class LocalReplicas {
   }
 
   /**
-   * Opens the catalog and the created groups, and finishes interrupted deletions. Partitions that
-   * are only planned are left to {@link ReplicaReconciler}.
+   * Opens the catalog and the created groups other than {@code deferred}, and finishes interrupted deletions. Partitions that are only planned are left to {@link ReplicaReconciler}.
    */
   void openAllExcept(List<GroupEntry> deferred) throws StartException {
     registry.requireOnly(spec.peers().keySet());
@@ -129,7 +133,9 @@ final class LocalReplicas {
     directory.upgrade();
   }
 
-  /** Registers and opens a group that has never had an election, unless it is registered. */
+  /**
+   * Registers and opens a group that has never had an election. Does nothing if the group is already registered.
+   */
   void openNew(GroupEntry entry) throws StartException {
     if (!registry.contains(entry.name())) {
       planFirstVoters(List.of(entry));
@@ -180,7 +186,8 @@ final class LocalReplicas {
           Files.deleteIfExists(path);
         }
       } catch (IOException | UncheckedIOException e) {
-        // A server that was closed during the same deletion may still be removing files.
+        // Retry, because a server that was closed in the middle of this deletion may still be
+        // removing files.
         if (attempt == DELETIONS_MAX) {
           throw new IOException("cannot delete " + tree + ": " + e, e);
         }
@@ -221,8 +228,9 @@ final class LocalReplicas {
       openEnded(entry);
     } finally {
       // If a shutdown interrupts this thread, Ratis keeps opening the group. Closing the group now
-      // would miss the threads that Ratis has yet to start. The group therefore stays marked as
-      // opening, so that only the server's close, which waits for the open, closes it.
+      // would miss the threads that Ratis has yet to start. So leave the group marked as opening.
+      // It is then closed only when the server closes, and the server first waits for the group to
+      // open.
       if (!Thread.currentThread().isInterrupted()) {
         opening.remove(entry.id(spec.cluster()));
       }
@@ -361,8 +369,7 @@ final class LocalReplicas {
   }
 
   /**
-   * See {@link NewestSegments#beforeTruncation} and {@link PendingTruncation}. May block on the
-   * disk.
+   * Prepares for a truncation of a group's log: calls {@link NewestSegments#beforeTruncation} and records a {@link PendingTruncation}. May block on the disk.
    */
   void beforeTruncation(RaftGroupId group, long index) {
     try {
@@ -373,7 +380,9 @@ final class LocalReplicas {
     }
   }
 
-  /** Whether this node has a replica whose log it has yet to finish reading. */
+  /**
+   * Whether this node has a replica of the group and has not finished reading its log.
+   */
   boolean isOpening(RaftGroupId group) {
     return opening.contains(group);
   }
@@ -410,7 +419,8 @@ final class LocalReplicas {
    * be reopened: the leader may add it again, or the group may need its vote to finish removing it.
    */
   boolean endedAsNonVoter(GroupEntry entry) {
-    // Ratis closes a non-voter only if it is a candidate or leader. A closed follower has crashed.
+    // Ratis deliberately closes a non-voter only while it is a candidate or leader. A replica that
+    // closed as a follower must have crashed.
     return hasEnded(entry)
         && !isGivenUp(entry)
         && !isVoter(entry)
@@ -425,8 +435,7 @@ final class LocalReplicas {
   }
 
   /**
-   * Marks a group as failed for good: its log or the catalog's log cannot be written, or the group
-   * keeps stopping.
+   * Marks a group as permanently failed. Called when the group's log or the catalog's log cannot be written, or when the group keeps stopping.
    */
   void giveUp(RaftGroupId group) {
     givenUp.add(group);

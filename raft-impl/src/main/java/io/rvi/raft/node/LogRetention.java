@@ -29,8 +29,7 @@ final class LogRetention {
   private static final long PERIOD_MS = 500;
 
   /**
-   * The maximum number of segments to delete per partition and round, so that one long log delays
-   * neither the other partitions nor a shutdown.
+   * The maximum number of segments that one round deletes from a partition, so that one long log delays neither the other partitions nor a shutdown.
    */
   private static final int SEGMENTS_MAX = 16;
 
@@ -83,11 +82,10 @@ final class LogRetention {
   }
 
   /**
-   * Returns the oldest segments that are applied, and therefore committed, and past retention.
+   * Returns the oldest segments that are past retention and whose entries are all applied, and therefore committed. The result ends at the first gap, because a directory listing can miss a file that is being renamed.
    *
-   * @param segments in index order. The last one is always kept.
-   * @param firstIndex the index after the snapshot. A listing can miss a file that is being
-   *     renamed, so the result ends at the first gap.
+   * @param segments the segments in index order; the last one is always kept
+   * @param firstIndex the first index after the snapshot
    */
   static List<SegmentFile> expired(
       RetentionLimits limits, List<Segment> segments, long firstIndex, long appliedIndex) {
@@ -132,8 +130,7 @@ final class LogRetention {
   }
 
   /**
-   * Deletes a replica's expired segments. Returns true if it reached the limit of one round, so
-   * that more may remain.
+   * Deletes a replica's expired segments. Returns true if the per-round limit was reached, in which case more expired segments may remain.
    */
   private boolean tryToPurge(RaftServer.Division replica, Set<String> stillBlocked) {
     RaftGroupId group = replica.getMemberId().getGroupId();

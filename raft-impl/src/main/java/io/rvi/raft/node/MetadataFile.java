@@ -56,7 +56,9 @@ enum MetadataFile {
         file, "is damaged, or was written by a later release (no valid checksum)");
   }
 
-  /** Rewrites a file as version 2, if it exists and has version 1. */
+  /**
+   * Rewrites a version 1 file as version 2. Does nothing if the file is missing or already has version 2.
+   */
   void upgrade(Path file) throws IOException {
     if (Files.exists(file)) {
       String content = read(file);

@@ -68,7 +68,7 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Returns the transport that the node last used. Releases that had only gRPC did not record it.
+   * Returns the transport that the node last used. Earlier releases supported only gRPC and did not record the transport.
    */
   Transport transport() throws StartException {
     Path file = root.resolve(TRANSPORT);
@@ -95,12 +95,16 @@ final class NodeDirectory implements AutoCloseable {
     return groupsOf(root);
   }
 
-  /** Like {@link #groups}, without opening the directory. */
+  /**
+   * Returns the same path as {@link #groups}, for a data directory that has not been opened.
+   */
   static Path groupsOf(Path root) {
     return root.resolve("groups");
   }
 
-  /** Like {@link #registry}, without opening the directory. */
+  /**
+   * Returns the same path as {@link #registry}, for a data directory that has not been opened.
+   */
   static Path registryOf(Path root) {
     return root.resolve("groups.list");
   }
@@ -251,8 +255,7 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Requires the node list and the group registry if any group directory exists. A node writes both
-   * files before it creates its first group.
+   * Checks that the node list and the group registry exist if any group directory does. A node writes both files before it creates its first group.
    */
   private void requireMetadata() throws IOException {
     for (Path file : List.of(root.resolve(NODES), registry())) {

@@ -102,7 +102,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   public void admit(RaftServer.Division replica, AppendEntriesRequestProto request)
       throws IOException {
     if (!replica.getInfo().isAlive()) {
-      return; // Ratis refuses the request.
+      return; // Ratis itself will refuse the request.
     }
     RaftGroupId group = replica.getMemberId().getGroupId();
     long committed = parts.get().commits().of(group).getIndex();
@@ -110,7 +110,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     OptionalLong conflict = prefix.conflictWith(request);
     if (conflict.isPresent() && prefix.isDispensableFrom(conflict.getAsLong())) {
       if (conflict.getAsLong() <= replica.getRaftLog().getLastCommittedIndex()) {
-        // Ratis replaces an entry that it has applied only after a restart.
+        // Ratis cannot replace an applied entry until the node restarts.
         throw stop(group, "its leader's log lacks a committed entry; restart this node");
       }
       parts.get().commits().withdrawFrom(group, conflict.getAsLong());
@@ -136,8 +136,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Returns the instructions for discarding the conflicting records. They cover all of the node's
-   * replicas, because other replicas may be closed before a leader contacts them.
+   * Returns the operator's instructions for discarding the conflicting records. The instructions cover all of the node's replicas, because the other replicas may be closed before a leader contacts them.
    */
   private String giveUpRemedy(RaftServer.Division replica, long conflict) {
     return conflict <= SnapshotStore.of(replica).index()
@@ -152,9 +151,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Whether a request adds records, and so must be refused when the heap is full. Elections and
-   * catalog changes continue, because reads depend on them. Uncommitted entries of earlier terms
-   * are accepted too, because a new leader serves only after it has committed them.
+   * Whether a request adds records, and so must be refused when the heap is full. Entries for elections and catalog changes are still accepted, because reads depend on them. Uncommitted entries of earlier terms are accepted too, because a new leader serves requests only after it has committed them.
    */
   private static boolean addsRecords(
       RaftServer.Division replica, AppendEntriesRequestProto request) {
@@ -175,8 +172,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Answers {@link Query.Standings} without a replica. The catalog's state machine could answer
-   * too, but a full disk closes the catalog along with the other replicas.
+   * Answers a {@link Query.Standings} query, which asks for the state of this node's replicas, without going through a state machine. The catalog's state machine could answer too, but a full disk closes the catalog along with the other replicas.
    */
   @Override
   public Optional<ByteString> answer(ByteString query) {
@@ -212,8 +208,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Refuses a transfer if the replica is unreadable or would veto its own election, because a
-   * transfer deposes the leader even if the target then does not campaign.
+   * Refuses a leadership transfer to this node if its replica is unreadable or would veto its own election. A transfer deposes the leader even if the target does not campaign afterwards.
    */
   @Override
   public boolean mayTakeOver(RaftGroupId group) {

@@ -72,8 +72,8 @@ public final class OfflinePartition implements OfflineLog {
 
   @Override
   public long highWatermark() {
-    // Ratis's log metadata is disabled, so the commit index is not stored in the log. Only the
-    // records that retention has deleted are known to be committed.
+    // Only the records that retention has deleted are known to be committed. The commit index is
+    // not stored in the log, because Ratis's log metadata is disabled.
     return startOffset;
   }
 
@@ -116,7 +116,7 @@ public final class OfflinePartition implements OfflineLog {
       }
       file = files.next();
       if (file.firstIndex() != nextIndex) {
-        // Any later record would get a wrong offset.
+        // Stop here, because all later records would get wrong offsets.
         throw new IOException(
             "log file " + name(file) + " is damaged or follows a gap: expected index " + nextIndex);
       }

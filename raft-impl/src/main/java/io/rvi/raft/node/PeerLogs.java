@@ -19,29 +19,18 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the other nodes' reports about one group, and decides which candidates the local replica
- * may support.
+ * Stores the other nodes' reports about one group, and decides which candidates the local replica may support.
  *
- * <p>A candidate that lacks an entry which a peer has reported as <b>committed</b> is always
- * refused. Only a later report from that peer lifts the refusal, even if the peer falls silent. A
- * majority of intact replicas always has a member with that entry, so this rule never blocks such a
- * majority.
+ * <p>If a peer has reported an entry as <b>committed</b>, any candidate that lacks the entry is refused. The refusal stands even if the peer falls silent, and only a later report from that peer can lift it. This rule never blocks a majority of intact replicas, because such a majority always has a member with that entry.
  *
- * <p>A replica that was opened from disk may be an older copy of itself, which has forgotten
- * entries that it acknowledged and votes that it cast. It is <i>in doubt</i> until it has caught up
- * with a leader. Until then it compares each candidate's log with those of the peers that respond
- * and could lead. A report need not be fresh: the peers already had anything that the replica has
- * forgotten before the replica was opened.
+ * <p>A replica that was opened from disk may be an older copy of itself, and so may have forgotten entries that it acknowledged and votes that it cast. The replica is <i>in doubt</i> until it has caught up with a leader. Until then it compares each candidate's log with the logs of the peers that respond and could lead. A report need not be fresh, because anything that the replica has forgotten had reached the peers before the replica was opened.
  *
  * <ul>
- *   <li>A peer whose log is merely <b>newer</b> may hold acknowledged entries, but usually has an
- *       uncommitted tail. The replica defers to it for a limited time, in which a healthy peer
- *       wins. That time does not run while the peer leads, and restarts whenever entries arrive.
- *   <li>A peer whose log is <b>unknown</b> is awaited for a limited time.
+ * <li>If a peer's log is merely <b>newer</b>, its extra entries may have been acknowledged, but usually they are uncommitted. The replica <i>defers</i> to that peer: it refuses the candidate for a limited time, which is long enough for a healthy peer to win. This timer pauses while the peer leads, and restarts whenever entries arrive.
+ * <li>If a peer's log is <b>unknown</b>, the replica waits a limited time for the peer's report.
  * </ul>
  *
- * <p>All nodes are asked, because an older copy may not know the current voters. Times are
- * monotonic. Thread-safe.
+ * <p>All nodes are asked, because an older copy may not know the current voters. Times are monotonic. Thread-safe.
  */
 final class PeerLogs {
   /**
@@ -50,21 +39,21 @@ final class PeerLogs {
    */
   static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  /** How long a peer may take to open its log. Its disk may hang, or it may keep crashing. */
+  /**
+   * How long to wait for a peer to open its log. The wait is limited because the peer's disk may hang, or the peer may keep crashing.
+   */
   static final Duration OPENING_MAX = Duration.ofSeconds(30);
 
   /** How long a report counts as evidence that its peer is running. */
   static final Duration FRESH = Duration.ofMillis(500);
 
   /**
-   * The minimum time before the same arrival restarts the waits again. Otherwise a peer that keeps
-   * crashing would extend the waits each time it returns.
+   * The minimum time between two restarts of the waits that are caused by the same {@code Arrival}. Without this limit, a peer that keeps crashing would extend the waits each time it returns.
    */
   static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
 
   /**
-   * The replica defers to a newer log for at least this many rounds of voting, however long this
-   * node pauses.
+   * The minimum number of voting rounds for which the replica defers to a peer with a newer log, even if this node has a long pause.
    */
   private static final int DEFERRED_ROUNDS_MIN = 4;
 
@@ -79,10 +68,14 @@ final class PeerLogs {
 
   private final Map<NodeId, TermIndex> logEnds = new HashMap<>();
 
-  /** The end of the local log at the last review. */
+  /**
+   * The end of the local log at the last call of {@code review}.
+   */
   private @Nullable TermIndex ownLast;
 
-  /** The arrivals of the peers that have not fallen silent since they arrived. */
+  /**
+   * The recorded arrivals. A peer's arrivals are removed when the peer falls silent.
+   */
   private final Set<Arrival> present = new HashSet<>();
 
   /** When each arrival last restarted the waits. */
@@ -94,7 +87,9 @@ final class PeerLogs {
    */
   private final Set<NodeId> crashed = new HashSet<>();
 
-  /** When each peer first reported that it is opening. Kept when the peer restarts. */
+  /**
+   * When each peer first reported that it is opening its log. A restart of the peer does not reset this time.
+   */
   private final Map<NodeId, Long> openingSinceNanos = new HashMap<>();
 
   private boolean inDoubt;
@@ -109,14 +104,12 @@ final class PeerLogs {
   private boolean defers = true;
 
   /**
-   * The first report of the newest leader, which this replica must catch up with. Later reports of
-   * that leader do not replace it, so that the replica can also catch up under load.
+   * The state that this replica must catch up with, which is the first report received from the newest leader. Later reports from that leader do not replace it, so that the replica can catch up even under load.
    */
   private @Nullable Standing goal;
 
   /**
-   * The event that a peer's replica has appeared, either opening or open. Opening and open count
-   * separately, because the peer starts its own waits once it is open.
+   * The event that a peer's replica has appeared, either still opening or fully open. The two states count as separate events, because the peer starts its own waits only once its replica is open.
    */
   private record Arrival(NodeId peer, boolean open) {}
 
@@ -125,7 +118,7 @@ final class PeerLogs {
   /**
    * Why a candidate is not supported.
    *
-   * @param term a term that the candidate has to exceed or equal; 0 if that is not the reason
+   * @param term the term that the candidate must reach or exceed, or 0 if the objection is not about the term
    * @param text the cause and the remedy
    */
   record Objection(long term, String text) {}
@@ -143,7 +136,8 @@ final class PeerLogs {
   synchronized void heard(NodeId peer, Standing standing, long nowNanos) {
     reports.put(peer, new Report(standing, nowNanos, false));
     crashed.remove(peer);
-    // A peer that is still opening its log may have yet to read its commit point.
+    // Ignore an empty commit point from a peer that is still opening its log, because the peer may
+    // not have read its commit point yet.
     if (standing.role() != Role.OPENING || !standing.committed().equals(Standing.NO_ENTRY)) {
       committed(peer, standing.committed());
     }
@@ -206,8 +200,7 @@ final class PeerLogs {
   }
 
   /**
-   * Restarts the deference and refreshes the reports of peers with newer logs. On a slow link, the
-   * replies of such a peer queue behind the entries that it sends.
+   * Handles the arrival of new entries. Restarts the timer for deferring to a newer log, and marks the reports of peers with newer logs as fresh. On a slow link, such a peer can seem silent, because its replies queue behind the entries that it sends.
    */
   private void entriesArrived(TermIndex last, long nowNanos) {
     restartDeference();
@@ -236,9 +229,9 @@ final class PeerLogs {
   }
 
   /**
-   * Ends the doubt if the replica leads, or has the log of a leader that no peer has superseded.
+   * Clears the in-doubt state if the replica is the leader, or if it has caught up with a leader and no peer has reported a later term.
    *
-   * @param own the local replica
+   * @param own the state of the local replica
    */
   synchronized void review(Standing own, long nowNanos) {
     if (ownLast != null && !ownLast.equals(own.last())) {
@@ -290,9 +283,7 @@ final class PeerLogs {
   }
 
   /**
-   * Counts a vote request towards the time limit for deferring to a newer log, provided that there
-   * is no other objection to the candidate. Only then has the peer with the newer log had the same
-   * chance to win.
+   * Counts a vote request towards the time limit for deferring to a newer log. The request counts only if there is no other objection to the candidate, because only then has the peer with the newer log had an equal chance to win.
    */
   synchronized void countDeference(
       TermIndex last, Set<NodeId> voters, long limitNanos, long nowNanos) {
@@ -312,8 +303,7 @@ final class PeerLogs {
   }
 
   /**
-   * Whether other peers may still be waiting for a replica that is stuck opening. A peer that
-   * started after this replica stops waiting correspondingly later.
+   * Whether other peers may still be waiting for a replica that is stuck opening its log. A peer that started later than this replica also stops waiting later.
    */
   private boolean peersMayAwaitAnOpening(long nowNanos) {
     return nowNanos - waitingSinceNanos < OPENING_MAX.toNanos()
@@ -334,10 +324,7 @@ final class PeerLogs {
   }
 
   /**
-   * Finds a peer whose log proves that a sole voter's log, which ends at {@code last}, is an older
-   * copy. A second voter may be ahead by entries that the sole voter sent but never flushed. The
-   * second voter cannot be ahead by a term, because a leader changes the voters only after a commit
-   * in its own term.
+   * Finds a peer whose log proves that a sole voter's log, which ends at {@code last}, is an older copy. A peer that was added as the second voter is proof only if its log ends in a later term. Within the same term, it may simply have entries that the sole voter sent but never flushed. Such entries cannot be from a later term, because a leader changes the voters only after a commit in its own term.
    */
   synchronized Optional<NodeId> supersedingSoleVoter(TermIndex last) {
     return newerThan(
@@ -349,7 +336,9 @@ final class PeerLogs {
         .or(() -> witness(last));
   }
 
-  /** Whether these peers have all just responded, one as leader and the rest as voters in sync. */
+  /**
+   * Whether all the given peers have responded recently, one of them is the leader, and the others are in-sync voters.
+   */
   synchronized boolean areHealthy(List<NodeId> nodes, long nowNanos) {
     Standing leader = goal;
     if (leader == null) {
@@ -381,7 +370,9 @@ final class PeerLogs {
         .findFirst();
   }
 
-  /** Checks that the term of an election has neither passed nor had a leader. */
+  /**
+   * Checks the term of an election. While the replica is in doubt, returns an objection if the peers' reports show that the term has passed or has already had a leader.
+   */
   synchronized Optional<Objection> toTerm(long term) {
     return reports.values().stream()
         .map(Report::standing)
@@ -470,9 +461,7 @@ final class PeerLogs {
   }
 
   /**
-   * Returns the peers whose logs are unknown and still awaited. The wait for a silent peer ends
-   * only after a failed request and not by time alone, because this node may have stalled without
-   * asking that peer.
+   * Returns the peers whose logs are unknown and that the replica is still waiting for. Elapsed time alone does not end the wait for a silent peer. A request to the peer must also have failed, because this node may have stalled and never asked it.
    */
   synchronized List<NodeId> awaited(long nowNanos) {
     return peers.stream()

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * An empty file that exists while Ratis truncates a log. Ratis deletes, shortens and renames
- * segments in several steps, and a crash between any two leaves what looks like a damaged log.
+ * An empty file that exists while Ratis truncates a log. Ratis deletes, shortens and renames segments in several steps, and a crash between any two steps leaves what looks like a damaged log.
  *
  * @param home the group's directory
  * @param index the first entry to remove
@@ -45,8 +44,8 @@ record PendingTruncation(Path home, long index) {
     }
     for (Matcher name : names) {
       PendingTruncation pending = new PendingTruncation(home, Long.parseLong(name.group(1)));
-      // Never truncate committed entries: Ratis ignores a failed truncation and goes on writing.
-      // The normal damage checks handle such a log.
+      // Never truncate committed entries. The file can outlive a failed truncation, because Ratis
+      // ignores the failure and goes on writing. The normal damage checks handle such a log.
       if (pending.index > committedIndex) {
         LoggerFactory.getLogger(PendingTruncation.class)
             .warn("finishing the interrupted truncation of {} at index {}", home, pending.index);
@@ -86,7 +85,7 @@ record PendingTruncation(Path home, long index) {
     SegmentScanner scanner = SegmentScanner.open(segment);
     for (long next = segment.firstIndex(); next < index; next++) {
       if (scanner.next().isEmpty()) {
-        return; // The truncation did not cause this; the damage checks handle it.
+        return; // Unrelated damage; the damage checks handle it.
       }
     }
     try (FileChannel channel = FileChannel.open(segment.path(), StandardOpenOption.WRITE)) {

@@ -14,10 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically returns leadership to the preferred leaders. Otherwise failures and restarts would
- * eventually leave one node leading everything. Ratis rejects writes during a transfer, so groups
- * are transferred one at a time, and only to a replica that is caught up. A node whose heap is full
- * prefers any replica that has room.
+ * Periodically returns leadership to the preferred leaders. Otherwise failures and restarts would eventually leave one node leading everything. Ratis rejects writes during a transfer, so groups are transferred one at a time, and only to a replica that is caught up. If this node's heap is full, it transfers leadership to any replica whose heap is not.
  */
 final class PreferredLeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(PreferredLeaderElection.class);
@@ -92,7 +89,9 @@ final class PreferredLeaderElection {
     }
   }
 
-  /** The preferred leader; empty if it is this node or the partition is being reassigned. */
+  /**
+   * Returns the group's preferred leader, or empty if that is this node or if the partition is being reassigned.
+   */
   private Optional<NodeId> preferred(GroupEntry entry) {
     Row row = entry.isCatalog() ? null : replicas.row(entry);
     return row != null && row.replicas().equals(row.target())

@@ -47,7 +47,9 @@ public final class RaftNode implements LogNode {
   /** The maximum number of queued reads. Clients retry a rejected read. */
   private static final int READS_QUEUED_MAX = 4_096;
 
-  /** The maximum number of queued tasks that close failed groups, one per log failure. */
+  /**
+   * The maximum number of queued tasks that close failed groups. Each log failure queues one task.
+   */
   private static final int CHANGES_QUEUED_MAX = 65_536;
 
   /**
@@ -236,8 +238,8 @@ public final class RaftNode implements LogNode {
       heartbeats.start(); // The TCP transport has its own timer.
     }
     localReplicas.introduceAll();
-    // Read the logs only after the port is open, because peers wait longer for a node that
-    // responds.
+    // Read the logs only after the port is open, because peers wait longer for a node that responds
+    // than for a silent one.
     localReplicas.loadCommitPoints();
     reconnector.start();
     commits.start();
@@ -282,7 +284,7 @@ public final class RaftNode implements LogNode {
 
   private void disconnect(RaftPeerId peer) {
     heartbeats.disconnect(peer);
-    // Ratis waits up to 3 s for each channel's streams to end, unless the thread is interrupted.
+    // Set the interrupt flag, or Ratis would wait up to 3 s for each channel's streams to end.
     Thread.currentThread().interrupt();
     try {
       server.getServerRpc().handleException(peer, new IOException("it was unreachable"), true);
@@ -387,7 +389,8 @@ public final class RaftNode implements LogNode {
 
   private void closeServer() {
     closer().closeAll(localReplicas.open());
-    // Bound this close too: Ratis waits forever for a group whose open hangs on the disk.
+    // Limit the time for closing the server too, because Ratis waits forever for a group that hangs
+    // on the disk while opening.
     closer().closeAll(List.of(server));
   }
 
@@ -423,7 +426,8 @@ public final class RaftNode implements LogNode {
     localReplicas.giveUp(group);
     failedGroups.add(group);
     if (group.equals(Names.catalog(spec.cluster()))) {
-      // Clients find leaders through the catalog, so this node's leaders would be unreachable.
+      // Without the catalog, give up all other groups too. Clients find leaders through the
+      // catalog, so they could not reach the leaders on this node.
       for (RaftServer.Division open : localReplicas.open()) {
         localReplicas.giveUp(open.getMemberId().getGroupId());
         failedGroups.add(open.getMemberId().getGroupId());

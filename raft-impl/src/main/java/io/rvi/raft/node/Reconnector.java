@@ -26,12 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Replaces the connections to a peer that was unreachable, as soon as it is reachable again.
  *
- * <p>While packets are lost, TCP doubles the pause between retransmissions, up to two minutes. An
- * old connection therefore stays silent after the repair for about as long as the fault lasted.
+ * <p>While packets are lost, TCP doubles the pause between retransmissions, up to two minutes. After the network recovers, an old connection therefore stays silent for about as long as the outage lasted.
  *
- * <p>A peer that does not answer is dialled until it accepts a connection. A peer that is merely
- * slow or paused accepts the first one, and keeps its connections with all that is queued on them.
- * Peers that answer cause no traffic. Thread-safe.
+ * <p>This class dials a peer that does not answer until the peer accepts a connection. A peer that is merely slow or paused accepts the first attempt, so its existing connections and their queued data are kept. Peers that answer are never dialled. Thread-safe.
  */
 final class Reconnector {
   private static final Logger LOG = LoggerFactory.getLogger(Reconnector.class);
@@ -104,8 +101,7 @@ final class Reconnector {
   }
 
   /**
-   * Whether the peer has recently responded as a follower. On a slow link, a dial can time out in
-   * the queue although the existing connections work.
+   * Whether the peer has recently responded as a follower. On a slow link, a dial can time out behind queued data even though the existing connections work.
    */
   private boolean answers(NodeId peer) {
     try {

@@ -71,7 +71,9 @@ final class Repairs {
     return summarize(all);
   }
 
-  /** One line for a node's status, of limited length however many groups are affected. */
+  /**
+   * Joins the given messages into one line for a node's status. Only the first few are shown, so the line stays short even if many groups are affected.
+   */
   static String summarize(List<String> all) {
     String shown =
         all.stream().limit(SHOWN_MAX).collect(Collectors.joining("; ")).replace('\n', ' ');

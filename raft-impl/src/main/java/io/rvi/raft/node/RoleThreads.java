@@ -21,8 +21,7 @@ final class RoleThreads {
   private static final Logger LOG = LoggerFactory.getLogger(RoleThreads.class);
 
   /**
-   * The time limit of {@link #end}. It is twice as long as a leader that steps down can hold the
-   * division's lock.
+   * The time limit of {@link #end}. A leader holds the division's lock while it steps down, and this limit is twice the longest time that this can take.
    */
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
@@ -36,7 +35,8 @@ final class RoleThreads {
    */
   static void end(RaftServer.Division division) {
     long startNanos = System.nanoTime();
-    // Interrupt only after the close has finished, because a role thread may be running it.
+    // Interrupt only after the close has finished, because a role thread may be the one that is
+    // closing the division.
     while (division.getInfo().getLifeCycleState() != LifeCycle.State.CLOSED
         || interruptAny(division)) {
       if (System.nanoTime() - startNanos > WAIT_MAX.toNanos()) {

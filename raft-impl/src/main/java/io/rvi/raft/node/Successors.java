@@ -62,8 +62,7 @@ final class Successors {
   }
 
   /**
-   * Whether no follower serves as leader yet, but one still may. Each call queries the followers
-   * again, except those whose previous query is pending or has failed.
+   * Whether a takeover is pending: no follower is serving as leader yet, but one may still do so. Each call queries the followers again, except those whose previous query is pending or has failed.
    */
   boolean isTakeOverPending() {
     boolean pending = false;
@@ -106,7 +105,9 @@ final class Successors {
     return candidates().stream().filter(candidate -> candidate.id().equals(follower)).findFirst();
   }
 
-  /** Whether a responsive voter could get this node's vote if this node stepped down. */
+  /**
+   * Whether some responsive voter has this node's whole log, and so could get this node's vote if this node stepped down.
+   */
   boolean anyVoterHasWholeLog() {
     try {
       long lastIndex = division.getRaftLog().getNextIndex() - 1;
@@ -117,7 +118,9 @@ final class Successors {
     }
   }
 
-  /** Whether this node replicates to a follower, responsive or not, that is not a voter. */
+  /**
+   * Whether any follower of this node is a non-voter. Unresponsive followers count too.
+   */
   boolean anyIsNoVoter() {
     return FollowerProgress.of(division.getInfo()).stream()
         .anyMatch(follower -> !isVoter(follower.id()));

@@ -5,11 +5,7 @@ import java.util.List;
 
 /**
  * The factor by which an overloaded node with many replicas lengthens its election timeouts.
- *
- * <p>Under load, one garbage collection can outlast the timeout and start an election in every
- * group. These elections then delay each other's votes beyond the timeout, and repeat without end,
- * even after the load has stopped. A node that has just been paused expects longer pauses, and one
- * with many unfinished elections gives them longer. Pure; not thread-safe.
+ * <p>Under load, one garbage collection can outlast the timeout and start an election in every group. These elections then delay each other's votes beyond the timeout, and repeat without end, even after the load has stopped. The factor therefore rises after a pause, since longer pauses are likely to follow. It also rises when many elections are unfinished, to give them more time. Does no I/O and reads no clock. Not thread-safe.
  */
 final class TimeoutStretch {
   /** A node with up to this many replicas always keeps the configured failure detection time. */
@@ -24,8 +20,7 @@ final class TimeoutStretch {
   private static final int PAUSES_PER_TIMEOUT = 6;
 
   /**
-   * The number of simultaneous elections that counts as an election storm. Fewer do not overload a
-   * node.
+   * The number of simultaneous elections that counts as an election storm. Fewer elections do not overload a node.
    */
   private static final int STORM_ELECTIONS = 8;
 
@@ -58,8 +53,8 @@ final class TimeoutStretch {
     double wantedMs = Math.max(PAUSES_PER_TIMEOUT * (sinceLastMs - periodMs), stormMs);
     double decayed = factor * Math.pow(0.5, (double) sinceLastMs / HALF_LIFE.toMillis());
     double wanted = replicas > REPLICAS_FREE ? Math.min(FACTOR_MAX, wantedMs / timeoutMinMs) : 1;
-    // Lower the factor gradually, because Ratis may combine the old minimum timeout with the new
-    // maximum.
+    // Lower the factor gradually, because Ratis may read the old minimum timeout together with the
+    // new maximum.
     factor = Math.max(1, Math.max(decayed, wanted));
     return factor;
   }

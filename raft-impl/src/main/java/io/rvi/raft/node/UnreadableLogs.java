@@ -28,19 +28,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles replicas whose log fails to read while they run. Ratis would let such a replica keep
- * leading.
+ * Handles running replicas whose log cannot be read. Ratis would let such a replica keep leading.
  *
- * <p>The replica transfers leadership, and its files are then checked. If they are damaged, it
- * stays <i>unreadable</i> until {@link ReplicaReconciler} replaces it or the node restarts. It
- * still votes and acknowledges, because it may be needed for a majority. It leads only if no other
- * replica can, and keeps trying to hand over. Thread-safe.
+ * <p>The replica transfers leadership, and its files are then checked. If they are damaged, the replica stays marked as <i>unreadable</i> until {@link ReplicaReconciler} replaces it or the node restarts. It still votes and acknowledges entries, because it may be needed for a majority. It leads only if no other replica can, and then keeps trying to transfer leadership. Thread-safe.
  */
 final class UnreadableLogs {
   private static final Logger LOG = LoggerFactory.getLogger(UnreadableLogs.class);
   private static final long PERIOD_MS = 100;
 
-  /** The pause after a failed transfer. Ratis rejects writes during each attempt. */
+  /**
+   * The pause after a failed leadership transfer. It is long because Ratis rejects writes during each attempt.
+   */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
 
   /**
@@ -141,15 +139,16 @@ final class UnreadableLogs {
     calls.close();
   }
 
-  /** Records a failed read. The result completes once a transfer has been tried. */
+  /**
+   * Records a failed read. The returned future completes once a leadership transfer has been tried.
+   */
   CompletableFuture<Void> add(RaftGroupId group, String cause) {
     Failure failure = failures.computeIfAbsent(group, id -> new Failure(cause, peers));
     return failure.transferTried.copy().completeOnTimeout(null, ANSWER_MAX_S, TimeUnit.SECONDS);
   }
 
   /**
-   * Records that a replica that was never opened must not be used. The reason gives the cause and
-   * the remedy.
+   * Marks a replica as unusable before it has been opened. {@code reason} gives the cause and the remedy.
    */
   void reject(GroupEntry entry, String reason) {
     Failure failure = new Failure(reason, peers);
@@ -163,7 +162,9 @@ final class UnreadableLogs {
     return failures.containsKey(group);
   }
 
-  /** Whether the check of the files has confirmed the failure. */
+  /**
+   * Whether a scan of the replica's files has confirmed that they are damaged.
+   */
   boolean isDamaged(GroupEntry entry) {
     Failure failure = failures.isEmpty() ? null : failures.get(entry.id(spec.cluster()));
     return failure != null && failure.damaged;
@@ -174,10 +175,7 @@ final class UnreadableLogs {
   }
 
   /**
-   * Whether a replica is damaged and can safely be replaced. That requires that another replica
-   * leads, that no voter change is pending, and that all other replicas, of which there are at
-   * least two, have just reported that they are in sync. Most of a damaged log is still intact, so
-   * it is not deleted while fewer copies exist.
+   * Whether a replica is damaged and can safely be replaced. Another replica must be the leader, and no voter change may be pending. There must also be at least two other replicas, and all of them must have just reported that they are in sync. Most of a damaged log is still intact, so the log is not deleted while there are fewer healthy copies than that.
    */
   boolean isReplaceable(GroupEntry entry, Row row) {
     Failure failure = failures.isEmpty() ? null : failures.get(entry.id(spec.cluster()));
@@ -204,7 +202,9 @@ final class UnreadableLogs {
             == row.target().size();
   }
 
-  /** Called once a replica has been deleted. */
+  /**
+   * Forgets a replica's failure. Called once the replica has been deleted.
+   */
   void forget(GroupEntry entry) {
     failures.remove(entry.id(spec.cluster()));
   }

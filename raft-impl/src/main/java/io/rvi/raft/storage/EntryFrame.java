@@ -19,7 +19,7 @@ record EntryFrame(int start, int body, int length) {
   static final int LENGTH_BYTES_MAX = 5;
 
   /**
-   * Reads the frame at {@code start}, or returns empty if there is no length as Ratis encodes it.
+   * Reads the frame at {@code start}. Returns empty if the bytes there are not a valid length in Ratis's encoding.
    *
    * @param end the exclusive limit of the bytes that may be read
    */
@@ -29,7 +29,8 @@ record EntryFrame(int start, int body, int length) {
     for (int at = start; at < stop; at++) {
       length |= (bytes[at] & 0x7fL) << (7 * (at - start));
       if (bytes[at] >= 0) {
-        // The last byte is never 0: the length would be 0, or fit in fewer bytes.
+        // The last byte of a valid length is never 0, because the length would then be 0 or would
+        // fit in fewer bytes.
         return bytes[at] > 0 && length <= Integer.MAX_VALUE
             ? Optional.of(new EntryFrame(start, at + 1, (int) length))
             : Optional.empty();
@@ -76,7 +77,8 @@ record EntryFrame(int start, int body, int length) {
     if (written >= end()) {
       return false;
     }
-    // The entry is complete and its checksum is partly written. That part must be correct.
+    // The entry is complete but its checksum is only partly written. The checksum bytes that were
+    // written must be correct.
     byte[] right = ByteBuffer.allocate(CHECKSUM_BYTES).putInt(checksum(bytes)).array();
     int from = (int) checksumAt;
     return Arrays.equals(right, 0, written - from, bytes, from, written);

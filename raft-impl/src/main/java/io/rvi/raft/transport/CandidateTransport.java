@@ -18,8 +18,7 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps the gRPC transport for Ratis's candidates. Vote requests pass through {@link Candidacy},
- * and a failed one makes its channel reconnect. All other calls are forwarded unchanged.
+ * Wraps the gRPC transport for Ratis's candidates. Vote requests pass through {@link Candidacy}, and a failed vote request makes its channel reconnect. All other calls are forwarded unchanged.
  */
 final class CandidateTransport implements InvocationHandler {
   private final GrpcServices transport;
@@ -63,8 +62,8 @@ final class CandidateTransport implements InvocationHandler {
     try {
       return transport.requestVote(request);
     } catch (StatusRuntimeException e) {
-      // Skip the reconnect backoff, which can grow to two minutes. Ratis resets it only in a
-      // leader's appenders.
+      // Skip the reconnect backoff, which can grow to two minutes. Ratis resets the backoff only
+      // for a leader's appenders, not for a candidate.
       PeerChannels.skipBackoff(
           (GrpcServicesImpl) transport,
           RaftPeerId.valueOf(request.getServerRequest().getReplyId()));

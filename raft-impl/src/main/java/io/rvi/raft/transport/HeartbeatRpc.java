@@ -14,8 +14,7 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * The gRPC call that carries the heartbeats of many groups, and their replies in the same order.
- * Both are Ratis's own messages, each preceded by its length.
+ * The gRPC call that sends the heartbeats of many groups and returns their replies in the same order. Heartbeats and replies are ordinary Ratis messages, each preceded by its length.
  */
 final class HeartbeatRpc {
   /**
@@ -33,7 +32,9 @@ final class HeartbeatRpc {
               .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Send"))
               .build();
 
-  /** Tells the leader to send this group's heartbeats separately. */
+  /**
+   * The reply that tells the leader to send a group's heartbeats separately.
+   */
   static final AppendEntriesReplyProto DECLINED =
       AppendEntriesReplyProto.newBuilder()
           .setResult(AppendEntriesReplyProto.AppendResult.INCONSISTENCY)

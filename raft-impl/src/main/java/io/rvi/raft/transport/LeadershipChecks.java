@@ -11,16 +11,9 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Confirms that a node still leads a group. If a majority has responded to messages sent after a
- * check began, no other leader had been elected when it began (Ongaro, "Consensus: Bridging Theory
- * and Practice", section 6.4).
- *
- * <p>Ratis 3.3.0 does the same for its own linearizable reads, but skips the check if nothing has
- * been committed since the previous one ({@code ReadIndexHeartbeats.addAppendEntriesListener}). A
- * leader that was paused while the others elected a new one has committed nothing, so it serves
- * stale data when it resumes. This backend therefore does not use Ratis's linearizable reads.
- *
- * <p>A lease would depend on clocks, and an empty entry per read would cost an fsync on a majority.
+ * Confirms that a node still leads a group. If a majority has responded to messages sent after a check began, no other leader had been elected when it began (Ongaro, "Consensus: Bridging Theory and Practice", section 6.4).
+ * <p>Ratis 3.3.0 does the same for its own linearizable reads, but skips the check if nothing has been committed since the previous one ({@code ReadIndexHeartbeats.addAppendEntriesListener}). A leader that was paused while the others elected a new one has committed nothing, so it serves stale data when it resumes. This backend therefore does not use Ratis's linearizable reads.
+ * <p>The alternatives are worse: a leader lease would depend on clocks, and logging an empty entry for each read would cost an fsync on a majority.
  */
 public final class LeadershipChecks {
   private static final String KEY = LeadershipChecks.class.getName();
@@ -39,7 +32,9 @@ public final class LeadershipChecks {
     parameters.put(KEY, this, LeadershipChecks.class);
   }
 
-  /** The checks that were {@linkplain #putInto put into} the parameters, or else new ones. */
+  /**
+   * Returns the instance that was {@linkplain #putInto put into} the parameters, or a new instance if there is none.
+   */
   public static LeadershipChecks of(Parameters parameters) {
     return Objects.requireNonNullElseGet(
         parameters.get(KEY, LeadershipChecks.class), LeadershipChecks::new);

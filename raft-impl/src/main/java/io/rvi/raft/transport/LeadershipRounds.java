@@ -18,8 +18,7 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending leadership checks of one group. They are resolved in rounds of heartbeats. All checks
- * that arrive during a round share the next one, so many checks cost no more than one.
+ * The pending leadership checks of one group. They are resolved in rounds of heartbeats. All checks that arrive during a round share the next round, so a large number of checks costs no more than a single check.
  */
 final class LeadershipRounds {
   private final Set<LogAppender> appenders = new HashSet<>();
@@ -28,10 +27,14 @@ final class LeadershipRounds {
   /** For each follower, the call id of the first message sent after the round began. */
   private final Map<LogAppender, Long> firstCalls = new HashMap<>();
 
-  /** The appenders that have sent an extra heartbeat in this round. One each is enough. */
+  /**
+   * The appenders that have sent an extra heartbeat in this round. Each appender sends at most one.
+   */
   private final Set<LogAppender> askedAgain = new HashSet<>();
 
-  /** The result of the current round. It is usually null, so replies test it without the lock. */
+  /**
+   * The result of the current round, or null if no round is running. It is usually null, so the reply handler tests it without taking the lock.
+   */
   private volatile @Nullable CompletableFuture<Boolean> running;
 
   private @Nullable CompletableFuture<Boolean> next;
@@ -139,7 +142,7 @@ final class LeadershipRounds {
     long call = reply.getServerReply().getCallId();
     if (appender.getCallIdComparator().compare(call, first) < 0) {
       if (askedAgain.add(appender)) {
-        appender.triggerHeartbeat(); // Ratis may have taken the older message for our heartbeat.
+        appender.triggerHeartbeat(); // Ratis may have counted the older message as our heartbeat.
       }
       return null;
     }

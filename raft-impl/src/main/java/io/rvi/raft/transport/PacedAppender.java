@@ -47,8 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PacedAppender extends GrpcLogAppender {
   /**
-   * The number of groups on a follower that need no extra pause. Each additional group adds 1 ms
-   * between polls of a full stream.
+   * The number of groups that can share a follower without an extra pause between polls of a full stream. Each additional group adds 1 ms to that pause.
    */
   private static final int POLLING_GROUPS_FREE = 4;
 
@@ -78,8 +77,7 @@ final class PacedAppender extends GrpcLogAppender {
   private volatile boolean triggered;
 
   /**
-   * Whether the follower has reported a log shorter than its match index since its last successful
-   * reply.
+   * Whether, since its last successful reply, the follower has reported a log that ends before its match index.
    */
   private final AtomicBoolean reportedLess = new AtomicBoolean();
 
@@ -88,7 +86,9 @@ final class PacedAppender extends GrpcLogAppender {
   private final AwaitForSignal signal = new LatchedSignal(this);
   private final UnansweredEntries unanswered = new UnansweredEntries();
 
-  /** The match index at the last shared round. Only the timer uses this and {@code stuckRounds}. */
+  /**
+   * The follower's match index at the last round of shared heartbeats. Only the timer thread uses this field and {@code stuckRounds}.
+   */
   private long lastMatch = -1;
 
   private int stuckRounds;
@@ -134,7 +134,9 @@ final class PacedAppender extends GrpcLogAppender {
     }
   }
 
-  /** Ratis calls this under the appender's lock, and then opens a stream if it has none. */
+  /**
+   * Builds the next request, skipping entries that are still in flight. Ratis calls this under the appender's lock, and then opens a stream if the appender has none.
+   */
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
@@ -196,7 +198,7 @@ final class PacedAppender extends GrpcLogAppender {
   private void prepareStream() {
     unanswered.clear();
     try {
-      if (isEager) { // Repeat for each stream, as the channel may have been replaced.
+      if (isEager) { // Do this for each stream: the channel may have been replaced.
         DirectReplies.fromFollower(getServerRpc(), getFollowerId());
       }
     } catch (IOException closed) {
@@ -235,7 +237,9 @@ final class PacedAppender extends GrpcLogAppender {
         && !getLeaderState().isFollowerBootstrapping(getFollower());
   }
 
-  /** The heartbeat for the next shared message; null when this appender must send its own. */
+  /**
+   * Returns this appender's heartbeat for the next shared message, or null if the appender must send the heartbeat itself.
+   */
   @Nullable AppendEntriesRequestProto sharedHeartbeat() {
     try {
       if (isStuck()) {
@@ -332,15 +336,15 @@ final class PacedAppender extends GrpcLogAppender {
       return IDLE_WAIT_MS;
     }
     long timeoutMs = getServer().properties().maxRpcTimeoutMs();
-    // Entries that were sent and never acknowledged need a heartbeat whose reply Ratis handles.
+    // If entries were sent but never acknowledged, a separate heartbeat must follow, because Ratis
+    // does not see the replies to shared heartbeats.
     return hasAppendEntries()
         ? timeoutMs
         : timeoutMs - getFollower().getLastRpcSendTime().elapsedTimeMs();
   }
 
   /**
-   * Applies Ratis's heartbeat schedule to the configured election timeout. This replica's timeout
-   * may have been lengthened, while the follower still uses the configured one.
+   * Returns the milliseconds until the next heartbeat is due, using Ratis's schedule with the configured election timeout. This replica's timeout may have been lengthened, while the follower still uses the configured one.
    */
   private long configuredHeartbeatWaitMs() {
     return Math.max(
@@ -349,9 +353,7 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Returns the pause between polls of a stream that is not ready, which is Ratis's only use of
-   * this value. With a pause of 1 ms, the polls of many groups would starve the network thread that
-   * they are waiting for. Ratis reads the value when it opens a stream.
+   * Returns the pause between polls of a stream that is not ready. Ratis uses this value for nothing else, and reads it when it opens a stream. With a pause of 1 ms, the polls of many groups would starve the network thread that they are waiting for.
    */
   @Override
   protected TimeDuration getWaitTimeMin() {
@@ -378,7 +380,7 @@ final class PacedAppender extends GrpcLogAppender {
       try {
         silence.awaitTurn();
       } catch (InterruptedException e) {
-        Thread.currentThread().interrupt(); // The appender checks next whether it must stop.
+        Thread.currentThread().interrupt(); // The appender then checks whether it must stop.
       }
     }
   }
@@ -397,16 +399,14 @@ final class PacedAppender extends GrpcLogAppender {
           rest.sleep();
         }
       } catch (InterruptedException e) {
-        Thread.currentThread().interrupt(); // The appender checks next whether it must stop.
+        Thread.currentThread().interrupt(); // The appender then checks whether it must stop.
       }
     }
     return super.shouldSendAppendEntries();
   }
 
   /**
-   * Ratis falls back to the match index whenever a follower reports a lower index. It then never
-   * gets past the conflicting tail of a follower that was restored from an older copy. A single
-   * such report may be a late reply from a healthy follower, so only a repeated one is trusted.
+   * Returns the index at which to resume after the follower has rejected a request. Ratis falls back to the match index whenever a follower reports a lower index, and so never gets past the conflicting tail of a follower that was restored from an older copy. This method uses the lower index instead, but only if the follower reports one twice. A single report may be a late reply from a healthy follower.
    */
   @Override
   protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {

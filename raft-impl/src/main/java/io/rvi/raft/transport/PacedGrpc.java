@@ -30,13 +30,19 @@ public final class PacedGrpc implements RpcType {
   /** The property that, when false, keeps Ratis's waits and thread handoffs on the append path. */
   public static final String EAGER_KEY = "appender.eager";
 
-  /** The property that, when false, leaves heartbeats, retries and timeouts to each group. */
+  /**
+   * The property that, when false, makes each group handle its heartbeats, retries and timeouts independently.
+   */
   public static final String SHARED_KEY = "appender.shared";
 
-  /** The maximum attempts to create an appender while another one of its group is stopping. */
+  /**
+   * The maximum number of attempts to create an appender while another appender of the same group is stopping.
+   */
   private static final int TRIES = 20;
 
-  /** Retries that all groups together send to a silent peer per minimum election timeout. */
+  /**
+   * The total number of retries that all groups may send to a silent peer within one minimum election timeout.
+   */
   private static final int RETRIES_PER_TIMEOUT = 16;
 
   /** Called by Ratis through reflection. */
@@ -46,7 +52,9 @@ public final class PacedGrpc implements RpcType {
     return properties.getBoolean(EAGER_KEY, true);
   }
 
-  /** The configured minimum election timeout; the replica's own may have been lengthened. */
+  /**
+   * Returns the configured minimum election timeout in milliseconds. The timeout that the replica currently uses may be longer.
+   */
   static long timeoutMinMs(RaftServer.Division replica) {
     return RaftServerConfigKeys.Rpc.timeoutMin(replica.getRaftServer().getProperties())
         .toLong(TimeUnit.MILLISECONDS);

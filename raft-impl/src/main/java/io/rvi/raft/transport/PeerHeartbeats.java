@@ -20,10 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The sending side of {@link SharedHeartbeats}, for one peer. */
 final class PeerHeartbeats {
-  /** With fewer groups, Ratis's own heartbeats are cheap and are not replaced. */
+  /**
+   * The minimum number of groups for which heartbeats are shared. With fewer groups, Ratis's separate heartbeats are cheap enough.
+   */
   static final int GROUPS_MIN = 8;
 
-  /** The rounds that still run after sharing ends, so that no appender misses a heartbeat. */
+  /**
+   * The number of rounds that still run after sharing ends, so that no appender misses a heartbeat.
+   */
   private static final int ROUNDS_TO_WAKE = 2;
 
   private final Endpoint endpoint;
@@ -32,7 +36,9 @@ final class PeerHeartbeats {
   private volatile boolean active;
   private int roundsLeft;
 
-  /** Opened on first use; guarded by this. */
+  /**
+   * The channel to the peer, which is opened on first use. Guarded by this.
+   */
   private @Nullable ManagedChannel channel;
 
   private boolean closed;
@@ -129,8 +135,7 @@ final class PeerHeartbeats {
     }
 
     /**
-     * Ignores a peer that is down or slow, because separate heartbeats would not reach it either.
-     * After any other failure, the groups send their own heartbeats.
+     * Handles a failed call. The failure is ignored if the peer is down or slow, because separate heartbeats would not reach the peer either. After any other failure, the groups send their heartbeats separately.
      */
     @Override
     public void onError(Throwable failure) {

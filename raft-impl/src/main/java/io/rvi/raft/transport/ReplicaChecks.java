@@ -13,12 +13,11 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Lets either transport consult and notify its node about replica state that Ratis does not track.
- * No method may block on routine requests.
+ * The callbacks through which a transport (gRPC or TCP) asks and notifies its node about replica state that Ratis does not track. No method may block on routine requests.
  */
 public interface ReplicaChecks {
   /**
-   * Checks whether a replica may send this request as a candidate, or may consider it as a voter.
+   * Checks whether a candidate may send this vote request, or whether a voter may consider it.
    *
    * @return empty if it may; otherwise the term to put in the rejection
    */
@@ -34,12 +33,16 @@ public interface ReplicaChecks {
   default void admit(RaftServer.Division replica, AppendEntriesRequestProto request)
       throws IOException {}
 
-  /** The answer to a query that needs no open replica; empty if a state machine has to answer. */
+  /**
+   * Answers a query that needs no open replica. Returns empty if a state machine has to answer the query.
+   */
   default Optional<ByteString> answer(ByteString query) {
     return Optional.empty();
   }
 
-  /** Called when a peer has requested a replica's vote, or has responded to its request. */
+  /**
+   * Called when a peer has requested a replica's vote, or has responded to the replica's vote request.
+   */
   default void contacted(RaftServer.Division replica, RaftPeerId peer) {}
 
   /** Called when a request to a peer has failed, or its sender has stopped waiting for it. */
@@ -66,13 +69,17 @@ public interface ReplicaChecks {
   /** Called when a leader cannot read the entries that a follower needs. */
   default void appenderReadFailed(RaftGroupId group, IOException cause) {}
 
-  /** The checks that were {@linkplain #putInto put into} the parameters, or else none. */
+  /**
+   * Returns the checks that were {@linkplain #putInto put into} the parameters, or an instance that checks nothing if there are none.
+   */
   static ReplicaChecks of(Parameters parameters) {
     return Objects.requireNonNullElse(
         parameters.get(ReplicaChecks.class.getName(), ReplicaChecks.class), new ReplicaChecks() {});
   }
 
-  /** Makes the transport of a node that is built with these parameters use these checks. */
+  /**
+   * Stores these checks in a node's parameters, so that the node's transport uses them.
+   */
   default void putInto(Parameters parameters) {
     parameters.put(ReplicaChecks.class.getName(), this, ReplicaChecks.class);
   }

@@ -15,9 +15,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
 /**
- * Sends a leader's snapshot to one follower over gRPC, while heartbeats go on. Ratis would block
- * the appender until the reply, send a snapshot to a follower that is down, and count the reply as
- * an acknowledgement.
+ * Sends a leader's snapshot to one follower over gRPC, while heartbeats continue. Ratis's implementation is not used, because it blocks the appender until the reply arrives, sends snapshots to a follower that is down, and counts the reply as an acknowledgement.
  */
 final class SnapshotSender {
 
@@ -54,7 +52,9 @@ final class SnapshotSender {
     return index <= snapshots.index();
   }
 
-  /** Sends the snapshot if the follower needs it and responds. Call it on the appender's thread. */
+  /**
+   * Sends the snapshot if the follower needs it and is responsive. Call it on the appender's thread.
+   */
   void sendIfDue() {
     if (!replaces(follower.getNextIndex())
         || inFlight

@@ -37,20 +37,23 @@ public final class DirectReplies {
     pool.shutdown();
   }
 
-  /** Handles replies directly on all streams of entries that a leader later opens to a follower. */
+  /**
+   * Makes a leader handle a follower's replies directly on the network thread. Applies to the streams for entries that the leader opens after this call.
+   */
   public static void fromFollower(GrpcServicesImpl leader, RaftPeerId follower) throws IOException {
     PeerProxyMap<?> peers = leader.getProxies();
     intercept(RatisInternals.get().peerStub, peers.getProxy(follower));
   }
 
-  /** Handles replies directly on all streams that a client later opens to a server. */
+  /**
+   * Makes a client handle a server's replies directly on the network thread. Applies to the streams that the client opens after this call.
+   */
   public static void fromServer(GrpcClientRpc client, RaftPeerId server) throws IOException {
     intercept(RatisInternals.get().clientStub, client.getProxies().getProxy(server));
   }
 
   /**
-   * Replaces the stub, because Ratis offers no hook into its channels. Groups share a connection,
-   * so this method is idempotent.
+   * Replaces a connection's stub with one that has the interceptor, because Ratis offers no hook into its channels. This method is idempotent, because groups share a connection.
    */
   private static void intercept(PrivateField<?> member, Object connection) {
     @SuppressWarnings("unchecked") // A stub's methods return stubs of its own class.
@@ -69,7 +72,9 @@ public final class DirectReplies {
         || (reply instanceof RaftClientReplyProto client && client.getRpcReply().getSuccess());
   }
 
-  /** Moves all callbacks but successful replies off the network thread. */
+  /**
+   * Runs the callbacks for successful replies on the network thread, and moves all other callbacks off that thread.
+   */
   private static final class Interceptor implements ClientInterceptor {
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(

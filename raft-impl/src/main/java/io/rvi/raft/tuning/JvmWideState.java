@@ -11,7 +11,7 @@ import org.apache.ratis.util.ExitUtils;
  */
 public final class JvmWideState {
   /**
-   * {@link GrpcFactory} sets this to false, which is also the default of the Netty that reads it.
+   * The system property that {@link GrpcFactory} sets to false. False is also the default in the Netty version that reads the property.
    */
   private static final String CACHE_PROPERTY =
       "org.apache.ratis.thirdparty.io.netty.allocator.useCacheForAllThreads";
@@ -19,8 +19,7 @@ public final class JvmWideState {
   private JvmWideState() {}
 
   /**
-   * Makes Ratis throw if it cannot bind its port, instead of exiting the JVM. That initializes
-   * {@link ExitUtils}, which replaces the default handler for uncaught exceptions.
+   * Makes Ratis throw if it cannot bind its port, instead of exiting the JVM. Doing so initializes {@link ExitUtils}, which replaces the default handler for uncaught exceptions, so this method restores the previous handler.
    */
   public static synchronized void disableExit() {
     Thread.UncaughtExceptionHandler own = Thread.getDefaultUncaughtExceptionHandler();

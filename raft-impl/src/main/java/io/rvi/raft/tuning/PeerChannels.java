@@ -29,7 +29,9 @@ public final class PeerChannels {
     return (RaftServerProtocolServiceStub) RatisInternals.get().peerStub.get(peers.getProxy(peer));
   }
 
-  /** Discards a half-built message, which would fail the next one. Needs the appender's lock. */
+  /**
+   * Discards a half-built message, which would otherwise make the next message fail. The caller must hold the appender's lock.
+   */
   public static void dropUnsentEntries(GrpcLogAppender appender) {
     ((DataQueue<?>) RatisInternals.get().unsentEntries.get(appender)).clear();
   }

@@ -30,7 +30,9 @@ public final class UnsyncedWrites {
   private final RatisInternals ratis = RatisInternals.get();
   private @Nullable Object writer;
 
-  /** The flush future of a segment that was only marked as synced. */
+  /**
+   * The flush future of a segment that was marked as synced without an fsync.
+   */
   private final class Unsynced extends CompletableFuture<@Nullable Void> {
     private final Object segment;
 
@@ -84,7 +86,8 @@ public final class UnsyncedWrites {
     try {
       ratis.flushBuffer.invoke(segment);
     } catch (InvocationTargetException e) {
-      return CompletableFuture.failedFuture(e.getTargetException()); // Ratis fails the log.
+      // Ratis then marks the log as failed.
+      return CompletableFuture.failedFuture(e.getTargetException());
     } catch (IllegalAccessException e) {
       return CompletableFuture.failedFuture(e);
     }

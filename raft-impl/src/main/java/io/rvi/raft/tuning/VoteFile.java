@@ -17,10 +17,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 
 /**
  * Stores a replica's term and vote in Ratis's format, in place of Ratis's own writer.
- *
- * <p>That writer renames its temporary file over the good one even after the write has failed, so a
- * full disk erases the vote. Ratis also carries on in a term that it could not store. Here a failed
- * write leaves the previous file intact and is reported. Thread-safe.
+ * <p>Ratis's writer renames its temporary file over the valid file even after the write has failed, so a full disk erases the vote. Ratis also continues in a term that it could not store. In this class, a failed write leaves the previous file intact and is reported. Thread-safe.
  */
 public final class VoteFile implements RaftStorageMetadataFile {
   private final Path file;
@@ -39,7 +36,9 @@ public final class VoteFile implements RaftStorageMetadataFile {
     return home.resolve("current").resolve("raft-meta");
   }
 
-  /** Writes the first vote file of a new group, which Ratis would write with its own writer. */
+  /**
+   * Writes the first vote file of a new group, so that Ratis does not create it with its own writer.
+   */
   public static void createIfNew(Path home) throws IOException {
     Path file = in(home);
     if (Files.notExists(file)
@@ -66,7 +65,9 @@ public final class VoteFile implements RaftStorageMetadataFile {
     writer.set(new VoteFile(file, storage.getMetadataFile().getMetadata(), onFailure));
   }
 
-  /** Whether a replica may be in a term that it would forget at its next start. */
+  /**
+   * Whether a write of the replica's vote file has failed. If so, the replica may be in a term that it would forget at its next start.
+   */
   public static boolean hasFailed(RaftServer.Division replica) {
     return replica.getRaftStorage().getMetadataFile() instanceof VoteFile votes && votes.failed;
   }
@@ -87,7 +88,7 @@ public final class VoteFile implements RaftStorageMetadataFile {
       stored = next;
     } catch (IOException e) {
       failed = true;
-      // The exception has no cause, because a node's status shows only the innermost message.
+      // Do not set the exception's cause, because a node's status shows only the innermost message.
       IOException failure =
           new IOException("can't store term " + next.getTerm() + " in " + file + ": " + e);
       failure.addSuppressed(e);

@@ -12,7 +12,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** A request to a replica's state machine that does not change replicated state. */
 public sealed interface Query {
-  /** The kind byte of {@link Linearizable}, which precedes the encoding of the wrapped query. */
+  /**
+   * The kind byte of a {@link Linearizable} query. The encoding of the wrapped query follows this byte.
+   */
   byte LINEARIZABLE = 7;
 
   /** Serializes the query as one byte for its kind, followed by its fields. */
@@ -34,10 +36,7 @@ public sealed interface Query {
   }
 
   /**
-   * Requests the {@link ReplicaStatus} of a node's replica of a group. The reply is empty if the
-   * node does not host the group. The query can be sent to the catalog, which every node hosts.
-   * That matters on gRPC, where Ratis closes the whole stream if a request addresses a group that
-   * the node does not host.
+   * Requests the {@link ReplicaStatus} of a group's replica on the receiving node. The reply is empty if the node does not host the group. The query can be addressed to the catalog group, which every node hosts. That matters on gRPC, where Ratis closes the whole stream if a request addresses a group that the node does not host.
    */
   record Status(UUID group) implements Query {
     @Override
@@ -47,10 +46,7 @@ public sealed interface Query {
   }
 
   /**
-   * Asks whether a node's replica of a group is a leader that is ready to serve. The reply is its
-   * {@link ReplicaStatus} if so, and otherwise empty. Unlike {@link Status}, which counts all
-   * unapplied records, this adds no work for a replica that is replaying its log. Send it to the
-   * catalog, for the reason given at {@link Status}.
+   * Asks whether the receiving node leads a group and is ready to serve. The reply is the {@link ReplicaStatus} if so, and is empty otherwise. Unlike {@link Status}, which counts all unapplied records, this query adds no work for a replica that is replaying its log. Address it to the catalog group, for the reason given at {@link Status}.
    */
   record Leading(UUID group) implements Query {
     @Override
@@ -77,9 +73,7 @@ public sealed interface Query {
   }
 
   /**
-   * Requests the last applied index of a node's replica of a group. The reply is encoded by {@link
-   * #answer}. It is empty if the node does not host the group or is not fit to take over its
-   * leadership. Send it to the catalog, for the reason given at {@link Status}.
+   * Requests the last applied index of a group's replica on the receiving node. The reply is encoded by {@link #answer}. It is empty if the node does not host the group or is not fit to become the group's leader. Address the query to the catalog group, for the reason given at {@link Status}.
    */
   record Applied(UUID group) implements Query {
     @Override
@@ -110,9 +104,7 @@ public sealed interface Query {
   }
 
   /**
-   * Asks the catalog for a topic's initial assignment. The reply is a {@link Topic} whose rows hold
-   * the initial voters, and list as ready every node that has ever reported a replica. It is empty
-   * if the topic does not exist.
+   * Asks the catalog for a topic's initial assignment. The reply is a {@link Topic}, or is empty if the topic does not exist. Each row of the topic lists the partition's initial voters. A row marks a node as ready if that node has ever reported a replica.
    */
   record Origin(String topic) implements Query {
     @Override
@@ -122,11 +114,9 @@ public sealed interface Query {
   }
 
   /**
-   * Asks a node about its replicas of several groups. The reply has one {@link Standing} per group,
-   * in order. Send it to the catalog.
+   * Asks a node about its replicas of several groups. The reply has one {@link Standing} per group, in order. Address the query to the catalog group.
    *
-   * <p>Version 2 also requests the committed entries. It ends with a reserved id instead of having
-   * a new kind, so that a node of an earlier release still answers it, in version 1.
+   * <p>Version 2 of the query also requests each replica's last committed entry. Version 2 is marked by a reserved id at the end of the list, rather than by a new kind byte. A node of an earlier release can therefore still answer it, with a version 1 reply.
    */
   record Standings(List<UUID> groups) implements Query {
     private static final UUID VERSION_2 = new UUID(0, 2);
@@ -169,8 +159,7 @@ public sealed interface Query {
   }
 
   /**
-   * Asks a node why a group has no leader. The reply is the cause and remedy in UTF-8, for display
-   * only, or empty if the node knows of no cause. Send it to the catalog.
+   * Asks a node why a group has no leader. The reply is UTF-8 text, for display only, that gives the cause and the remedy. It is empty if the node knows of no cause. Address the query to the catalog group.
    */
   record Obstacle(UUID group) implements Query {
     @Override

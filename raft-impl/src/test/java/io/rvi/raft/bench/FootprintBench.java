@@ -37,8 +37,7 @@ final class FootprintBench {
   private static final Variant OURS = Variant.ours("rvi", WINDOW, CALM);
 
   /**
-   * Keeps the default failure detection, so that a restart waits for an election as long as it
-   * normally would.
+   * The variant for restart measurements. It keeps the default failure detection time, so that a restart waits for an election as long as it normally would.
    */
   private static final Variant RESTARTED =
       Variant.ours("rvi", WINDOW, Map.of("request.deadline", "60s"));
@@ -124,7 +123,8 @@ final class FootprintBench {
         print("closed %3d times: %s", i, Footprint.now());
       }
     }
-    // gRPC keeps as many threads as were busy at once, until they have been idle for a minute.
+    // gRPC's pool grows to the peak number of busy threads, and releases them only after they have
+    // been idle for a minute.
     TimeUnit.SECONDS.sleep(GRPC_IDLE_S);
     print("%d s later: %s", GRPC_IDLE_S, Footprint.now());
   }

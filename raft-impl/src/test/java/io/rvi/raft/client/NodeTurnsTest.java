@@ -21,7 +21,9 @@ final class NodeTurnsTest {
       IntStream.range(0, 16).mapToObj(i -> node.new Turn(() -> granted.add(i))).toList();
   private long now;
 
-  /** Lets all partitions ask for a turn at once, and returns how many get one. */
+  /**
+   * Makes all partitions ask for permission to send at the same time, and returns how many are admitted.
+   */
   private long round(long responseTime) {
     long admitted = turns.stream().filter(NodeTurns.Turn::take).count();
     long sent = now;

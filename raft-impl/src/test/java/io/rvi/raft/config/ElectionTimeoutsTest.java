@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ElectionTimeoutsTest {
   private static final int TRIALS = 40_000;
 
-  /** Followers start this many timeouts before the crash, so that their sleeps are not aligned. */
+  /**
+   * How long the followers run before the crash, in maximum election timeouts. The warm-up keeps their sleeps from being aligned.
+   */
   private static final double WARM_UP = 40;
 
   @ParameterizedTest
@@ -42,7 +44,7 @@ final class ElectionTimeoutsTest {
   }
 
   /**
-   * Simulates followers that draw T, sleep for T, and campaign if nothing arrived in the last T.
+   * Returns the simulated mean time until the first follower campaigns, in milliseconds. Each follower repeatedly picks a random timeout, sleeps for that long, and campaigns if no message arrived during the sleep.
    */
   private static double simulatedMeanMs(ElectionTimeouts timeouts, int nodes, long seed) {
     Random random = new Random(seed);
@@ -57,7 +59,9 @@ final class ElectionTimeoutsTest {
     return sum / TRIALS;
   }
 
-  /** When a follower becomes a candidate; the leader's last message and crash are at time 0. */
+  /**
+   * Returns the time at which one follower becomes a candidate, in milliseconds. The leader sends its last message and crashes at time 0.
+   */
   private static double candidateAt(ElectionTimeouts timeouts, Random random) {
     double min = timeouts.min().toMillis();
     double max = timeouts.max().toMillis();

@@ -30,8 +30,7 @@ final class RaftParityTest {
   }
 
   /**
-   * The transport must be named before the colon, because citations quote only that part of the
-   * description.
+   * The implementation's description must name the transport before its colon, because citations quote only the text before the colon.
    */
   @ParameterizedTest
   @CsvSource({

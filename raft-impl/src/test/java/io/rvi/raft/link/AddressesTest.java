@@ -36,7 +36,9 @@ final class AddressesTest {
     assertThat(Addresses.parse(Addresses.of(endpoint))).isEqualTo(endpoint);
   }
 
-  /** Building a channel neither looks the name up nor connects. */
+  /**
+   * This test needs no network, because building a channel neither resolves the name nor connects.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"app_node_1", "node.1a", "dns", "unix"})
   void shouldAcceptNamesThatGrpcAloneRefuses(String host) {
@@ -45,7 +47,9 @@ final class AddressesTest {
     assertThat(channel.shutdownNow().authority()).isEqualTo(host + ":9000");
   }
 
-  /** The short form 127.1 takes the same path as a name with an underscore. */
+  /**
+   * The short address 127.1 exercises the same code path as a host name with an underscore.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "localhost", "::1", "[::1]", "::ffff:127.0.0.1", "127.1"})
   void shouldReachAServer(String host) throws IOException {

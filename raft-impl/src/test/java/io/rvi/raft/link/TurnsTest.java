@@ -6,11 +6,15 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests when callers get their turns. */
+/**
+ * Tests how long {@code Turns} makes each caller wait, given a burst size and a minimum spacing.
+ */
 final class TurnsTest {
   private static final Duration SPACING = Duration.ofNanos(10);
 
-  /** The clock overflows during each test. */
+  /**
+   * A start time so close to the maximum that the clock overflows during each test.
+   */
   private final long start = Long.MAX_VALUE - SPACING.toNanos();
 
   private final Turns turns = new Turns(SPACING, 3, start);

@@ -72,7 +72,9 @@ final class CatalogRowsTest {
     assertThat(row().ready()).contains(before.get(0)).doesNotContain(out);
   }
 
-  /** The group may already count the node's vote, so it must not be treated as a new replica. */
+  /**
+   * A node that was ready for an earlier target must not be treated as a new replica, because the group may already count its vote.
+   */
   @Test
   void shouldRememberWhoWasReadyOnTheWayToAnEarlierTarget() {
     List<NodeId> before = row().replicas();

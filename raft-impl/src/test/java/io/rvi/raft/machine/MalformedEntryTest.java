@@ -28,7 +28,9 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
-/** A leader rejects a malformed entry, and a replica survives one that is already in its log. */
+/**
+ * Tests that a leader rejects a malformed entry, and that a replica survives one that is already in its log.
+ */
 final class MalformedEntryTest {
   private static final ByteString BATCH =
       AppendRequest.encode(

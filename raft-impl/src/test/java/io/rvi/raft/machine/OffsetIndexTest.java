@@ -60,7 +60,7 @@ final class OffsetIndexTest {
       assertThat(index.locate(offset)).as("seed %d", seed).isEqualTo(oracle.get(offset));
     }
 
-    // and when its start rises
+    // and the offsets are still found as the index's start offset advances
     for (int offset = 0; offset < oracle.size(); offset++) {
       index.startAt(oracle.get(offset).firstOffset());
       assertThat(index.locate(offset)).as("seed %d", seed).isEqualTo(oracle.get(offset));

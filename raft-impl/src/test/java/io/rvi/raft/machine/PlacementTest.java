@@ -27,7 +27,7 @@ final class PlacementTest {
     Map<NodeId, Integer> led = zeros(nodes);
 
     for (List<NodeId> row : rows) {
-      // when one more partition is counted, then
+      // when one more partition is counted, then the placement is still balanced
       assertThat(row).hasSize(replicas).doesNotHaveDuplicates();
       row.forEach(node -> carried.merge(node, 1, Integer::sum));
       led.merge(row.get(0), 1, Integer::sum);

@@ -43,7 +43,7 @@ final class ProducerTableTest {
     // given that the producer abandoned batch 0..2, which was never stored
     AppendRequest next = batch(3, 3, 1);
 
-    // when, then the next batch is stored, and the abandoned one no longer can be
+    // when the next batch is stored, then the abandoned batch can no longer be stored
     assertThat(table.check(next)).isEqualTo(ProducerTable.Verdict.NEW);
     table.stored(next, 0);
     assertThat(table.check(batch(0, 0, 3))).isEqualTo(ProducerTable.Verdict.SETTLED);

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class GroupRecoveryTest {
   @TempDir Path home;
 
-  /** Only a power loss would show a missing fsync, so the test asks the JVM's flight recorder. */
+  /**
+   * A missing fsync would show only after a power loss, so the test looks for the call in the JVM's flight recorder.
+   */
   @Test
   void shouldFsyncTheNewestSegmentEvenIfNothingIsTruncated() throws Exception {
     Path segment = Files.createDirectory(home.resolve("current")).resolve("log_inprogress_0");

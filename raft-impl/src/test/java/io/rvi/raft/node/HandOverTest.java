@@ -195,7 +195,9 @@ final class HandOverTest {
         .all(List.of(division(new long[] {0, 0}, matchIndices)));
   }
 
-  /** Creates a handover in which {@code willing} followers take over and others refuse at once. */
+  /**
+   * Creates a handover in which the {@code willing} followers accept the leadership, and all other followers refuse it at once.
+   */
   private HandOver handOver(Map<RaftPeerId, Long> applied, List<RaftPeerId> willing) {
     RaftServer server =
         (RaftServer)

@@ -32,7 +32,9 @@ final class NewestSegmentsTest {
     assertThat(marks.missing(GROUP, home)).map(LogDamage::index).contains(5L);
   }
 
-  /** A majority that lost power without fsync can elect a leader that lacks committed entries. */
+  /**
+   * A leader can truncate a committed segment, because a majority that lost power without fsync can elect a leader that lacks committed entries.
+   */
   @Test
   void shouldAcceptACommittedSegmentThatALeaderTruncatesButStillMissAnOlderOne(@TempDir Path home)
       throws IOException {
@@ -48,7 +50,7 @@ final class NewestSegmentsTest {
   }
 
   /**
-   * Creates and marks a log of three segments, the second of which holds the last committed entry.
+   * Creates a log of three segments, and returns a {@code NewestSegments} that has recorded it. The second segment holds the last committed entry.
    */
   private static NewestSegments markThreeSegments(Path home) throws IOException {
     Path current = Files.createDirectory(home.resolve("current"));

@@ -31,7 +31,9 @@ public final class ObservedNodes {
             });
   }
 
-  /** Whether the node's latest instance still restricts its votes after reopening its replicas. */
+  /**
+   * Whether the most recently started instance of a node still restricts its votes, as a node does after it reopens its replicas.
+   */
   public boolean isInDoubt(NodeId node) {
     return Objects.requireNonNull(started.get(node)).isInDoubt();
   }

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests which elections a replica supports while it may be an older copy of itself. */
+/**
+ * Tests which candidates a replica votes for while its own log may have been rolled back to an older copy.
+ */
 final class PeerLogsTest {
   private static final NodeId A = new NodeId(2);
   private static final NodeId B = new NodeId(3);
@@ -118,7 +120,9 @@ final class PeerLogsTest {
     assertThat(campaignUntilSupported(rounds * ROUND)).isEqualTo(rounds * ROUND + LIMIT);
   }
 
-  /** The peer may have restarted too, and then waits for the same silent node. */
+  /**
+   * The time limit for deferring to a peer's newer log starts only when the wait for a silent node ends. That peer may have restarted too, in which case it is waiting for the same silent node.
+   */
   @Test
   void shouldBeginTheDeferenceOnlyOnceNoPeerIsAwaited() {
     peerLogs.heard(B, NEW, 0);
@@ -271,7 +275,9 @@ final class PeerLogsTest {
         .doesNotContain("restore");
   }
 
-  /** Requests a vote for the old log once per round, and returns when it was first supported. */
+  /**
+   * Requests a vote for the old log once per round, and returns the time at which the vote is first granted.
+   */
   private long campaignUntilSupported(long startNanos) {
     for (long now = startNanos; now < startNanos + 10 * LIMIT; now += ROUND) {
       peerLogs.countDeference(OLD.last(), VOTERS, LIMIT, now);

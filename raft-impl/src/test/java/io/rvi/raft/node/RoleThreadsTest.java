@@ -43,7 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Closes a real single-voter group while one of its role changes is held halfway. */
+/**
+ * Closes a real single-voter group while one of its role changes is paused halfway.
+ */
 final class RoleThreadsTest {
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
@@ -64,7 +66,8 @@ final class RoleThreadsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldEndAFollowerThatStartsAfterTheClose(boolean wholeServer) throws Exception {
-    // given a leader that is stepping down, and continues only once its division is closed
+    // given a leader that is paused while stepping down, and resumes only after its division has
+    // closed
     RaftServer.Division division =
         start(
             properties(),
@@ -90,7 +93,7 @@ final class RoleThreadsTest {
     closed.get();
 
     // then
-    synchronized (division) { // The role change ends when it releases this lock.
+    synchronized (division) { // Waits for the role change to finish.
       assertThat(roleThreads()).isEmpty();
     }
   }
@@ -109,7 +112,8 @@ final class RoleThreadsTest {
             return super.getInt(name, defaultValue);
           }
         };
-    // An idle leader wakes once per election timeout, and would then fail on its closed log.
+    // Use a long election timeout, but a short one for the first election. An idle leader wakes
+    // once per election timeout, and would then fail on its closed log.
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, TimeDuration.ONE_MILLISECOND);
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, TimeDuration.ONE_SECOND);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_MINUTE);

@@ -15,7 +15,9 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 
-/** A node shuts down once, however many callers ask for it. */
+/**
+ * Tests that a node shuts down only once, however many callers request it.
+ */
 final class ShutdownTest {
   private static final long WAIT_MAX_S = 30;
 
@@ -26,7 +28,7 @@ final class ShutdownTest {
 
   @Test
   void shouldCutTheWaitForAHangingLogShortAndReturnFromAHaltWhenAllIsOver() throws Exception {
-    // given an orderly end that waits for a log whose disk hangs
+    // given an orderly shutdown that is waiting for a log whose disk hangs
     CountDownLatch begun = new CountDownLatch(1);
     AtomicBoolean over = new AtomicBoolean();
     CompletableFuture<Void> closing =
@@ -60,7 +62,7 @@ final class ShutdownTest {
                     }));
     assertThat(failing.handle((nothing, failure) -> failure).join()).isNotNull();
 
-    // when, then it returns
+    // when an immediate shutdown follows, then it returns without blocking
     shutdown.atOnce(() -> {});
     assertThat(shutdown.isBegun()).isTrue();
   }

@@ -18,7 +18,9 @@ public final class StoredGroups {
     return data.resolve("groups").resolve(group);
   }
 
-  /** The file that says how far a topic's first partition is committed. */
+  /**
+   * Returns the file that stores the commit point of a topic's first partition.
+   */
   public static Path commitFile(Path data, String topic) throws IOException {
     return CommitPoint.fileIn(home(data, topic));
   }
@@ -32,7 +34,9 @@ public final class StoredGroups {
     }
   }
 
-  /** Registers a topic's first partition as it was before its directory was created. */
+  /**
+   * Resets the registry entry of a topic's first partition to {@code PLANNED}, the state that it had before its directory was created.
+   */
   public static void markPlanned(Path data, String topic) throws IOException, StartException {
     GroupRegistry registry = GroupRegistry.read(data.resolve("groups.list"));
     GroupEntry entry = Objects.requireNonNull(registry.find(GroupEntry.name(topic, 0)));

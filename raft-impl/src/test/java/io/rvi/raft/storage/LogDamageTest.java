@@ -35,7 +35,9 @@ final class LogDamageTest {
   private static final int SEGMENT_BYTES_MAX = 32 << 20;
   private static final int PREALLOCATED_BYTES = 4 << 20;
 
-  /** Roughly how many prefixes of a torn entry are tried. For a short entry, all are tried. */
+  /**
+   * The approximate number of prefixes of a torn entry to test. For a short entry, every prefix is tested.
+   */
   private static final int BEGINNINGS = 100;
 
   @TempDir private Path group;
@@ -130,7 +132,9 @@ final class LogDamageTest {
     assertThat(Files.readAllBytes(file)).isEqualTo(whole);
   }
 
-  /** Ratis treats an entry that extends past the end of its file as the end of the log. */
+  /**
+   * This damage needs a separate check, because Ratis treats an entry that extends past the end of its file as the end of the log.
+   */
   @ParameterizedTest
   @CsvSource({"50", "500", "20480"})
   void shouldTellALengthThatPointsPastTheEndOfAClosedFile(int payloadBytes) throws IOException {
@@ -204,14 +208,16 @@ final class LogDamageTest {
   @Test
   @Timeout(60)
   void shouldGiveUpOnTooManyBytesThatLookLikeEntries() throws IOException {
-    // given a torn write full of fake entry starts: a length of 2 MiB, term 127 and index 127
+    // given a torn write full of bytes that look like entry headers, each with a length of 2 MiB,
+    // term 127 and index 127
     byte[] beginning = {(byte) 0x80, (byte) 0x80, (byte) 0x80, 1, 8, 127, 16, 127};
     byte[] bytes = new byte[SEGMENT_BYTES_MAX];
     System.arraycopy(SegmentScanner.HEADER, 0, bytes, 0, SegmentScanner.HEADER.length);
     for (int at = SegmentScanner.HEADER.length; at < bytes.length / 2; at += beginning.length) {
       System.arraycopy(beginning, 0, bytes, at, beginning.length);
     }
-    // and before them a length of about 16 MiB, which reaches into the unwritten space
+    // and, before those headers, a length field of about 16 MiB that reaches into the unwritten
+    // space
     byte[] torn = {(byte) 0x80, (byte) 0x80, (byte) 0x80, 8, 127, 127, 127, 127};
     System.arraycopy(torn, 0, bytes, SegmentScanner.HEADER.length, torn.length);
     Path file = current.resolve("log_inprogress_0");
@@ -275,7 +281,9 @@ final class LogDamageTest {
     return end;
   }
 
-  /** Flips a bit in the bytes and in the file. */
+  /**
+   * Flips the same bit in the array and in the file.
+   */
   private static void flip(Path file, byte[] bytes, int bit) {
     bytes[bit / 8] ^= (byte) (1 << (bit % 8));
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A signal that arrives before its thread waits must not be lost. */
+/**
+ * Tests that a signal is not lost if it arrives before the thread starts waiting.
+ */
 final class LatchedSignalTest {
   @Test
   void shouldEndTheNextWaitAndNoOther() throws Exception {

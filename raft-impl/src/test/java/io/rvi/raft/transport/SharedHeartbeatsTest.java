@@ -25,7 +25,9 @@ final class SharedHeartbeatsTest {
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
   private static final int PARTITIONS = 2 * PeerHeartbeats.GROUPS_MIN;
 
-  /** Enough rounds to exceed the failure detection time. */
+  /**
+   * The number of heartbeat rounds to wait for. Together they take longer than the failure detection time.
+   */
   private static final int ROUNDS = 12;
 
   @AfterEach
@@ -76,7 +78,9 @@ final class SharedHeartbeatsTest {
     }
   }
 
-  /** Blocks the next appender that sends an entry, until the end of its term interrupts it. */
+  /**
+   * Blocks the next appender that sends an entry. The appender stays blocked until it is interrupted at the end of its leader's term.
+   */
   private static void hangNextAppender() {
     AtomicBoolean first = new AtomicBoolean(true);
     CodeInjectionForTesting.put(

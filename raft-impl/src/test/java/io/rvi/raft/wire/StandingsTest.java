@@ -9,7 +9,9 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
-/** Nodes of two releases exchange their standings during a rolling upgrade. */
+/**
+ * Tests that nodes of two different releases can exchange their standings, as in a rolling upgrade.
+ */
 final class StandingsTest {
   private static final List<UUID> GROUPS = List.of(new UUID(1, 1), new UUID(1, 2));
   private static final Standing WITHOUT_COMMIT = new Standing(Role.VOTER, 3, 2, 9);

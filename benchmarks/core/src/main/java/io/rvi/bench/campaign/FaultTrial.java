@@ -94,7 +94,7 @@ public final class FaultTrial {
   }
 
   /**
-   * Waits until the cluster is healthy, so that no load time is spent on replicas still joining.
+   * Waits until the cluster is healthy, so that the load does not start while replicas are still joining.
    */
   private static void awaitWhole(Cluster cluster) {
     Optional<String> sick = new Health(cluster, TOPIC).await(PATIENCE);
@@ -164,8 +164,8 @@ public final class FaultTrial {
     }
     for (NodeId node : cluster.nodes()) {
       if (cluster.status(node).state() != NodeStatus.State.STOPPED) {
-        // Nodes are killed because the last ones have no quorum, which could slow a graceful
-        // shutdown.
+        // Kill the nodes instead of stopping them. The last nodes have no quorum, which could slow
+        // a graceful shutdown.
         cluster.kill(node);
       }
     }

@@ -12,7 +12,9 @@ import java.util.List;
  * @param verdict the checker's verdict on the history, which applies even to a void trial
  */
 public record FaultTrialFinding(FaultOutcome faults, Verdict verdict) {
-  /** Lines of text with each fault, the reason if the trial is void, and the verdict. */
+  /**
+   * Returns lines of text that list each fault, the reason why the trial is void if it is, and the verdict.
+   */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     for (FaultOutcome.Event event : faults.events()) {

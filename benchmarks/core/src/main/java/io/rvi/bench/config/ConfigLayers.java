@@ -54,14 +54,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigLayers implements HostKeys.Values {
   /**
-   * The settings that a run sets once for all backends. They exclude {@code flush}, which is a
-   * dimension of the run's grid.
+   * The settings that a run sets once for all backends. They exclude {@code flush}, because a run can compare several flush classes.
    */
   static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
 
   /**
-   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The
-   * default run ({@link #FIRST_LOOK_NODES}) adds three of each for fsync.
+   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The default run ({@link #FIRST_LOOK_NODES}) adds three nodes of each backend that run with fsync.
    */
   private static final int BRIEF_NODES = 10;
 
@@ -83,9 +81,9 @@ final class ConfigLayers implements HostKeys.Values {
   private final String home;
 
   /**
-   * Reports unknown keys and invalid values to {@code problems}, and leaves them out.
+   * Merges the sources. Unknown keys and invalid values are reported to {@code problems} and left out.
    *
-   * @param overridden the JMH option that overrides each key, which a workload file must not set
+   * @param overridden the keys that JMH options override, each mapped to its option. A workload file must not set these keys
    */
   ConfigLayers(
       Collection<LogBackend> builtIn,
@@ -98,8 +96,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Merges the sources, and also the {@code weakest} inputs, which the caller has read from a file
-   * of its own and which every source overrides.
+   * Merges the sources and the {@code weakest} inputs. The caller has read those inputs from a separate file, and every source overrides them.
    */
   ConfigLayers(
       Collection<LogBackend> builtIn,
@@ -134,7 +131,8 @@ final class ConfigLayers implements HostKeys.Values {
     deviations.addAll(values.overridden());
     for (String key : given.keySet()) {
       if (!names.all().containsKey(key)) {
-        // Register this pass-through key, so that from now on it is listed like a declared key.
+        // The backend does not declare this key, but accepts it as a pass-through key. Register it,
+        // so that it is listed like a declared key.
         String prefix = key.substring(0, key.indexOf('.') + 1);
         names.addYielding(prefix, List.of(names.find(key).orElseThrow().setting()));
       }
@@ -156,8 +154,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Replaces each {@linkplain SharedKeys shared key} with the keys of the backends that will run. A
-   * backend's own key wins, unless it comes from a source with lower precedence.
+   * Replaces each {@linkplain SharedKeys shared key} with the keys of the backends that will run. A key that was set for one backend wins over the shared key, unless it comes from a source with lower precedence.
    */
   void share(Collection<String> selected, Problems problems) {
     for (Setting<?> shared : SharedKeys.of(available)) {
@@ -198,9 +195,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Expands {@code ~} in a backend's own paths and in the paths of recorded delays, because the
-   * code that reads them does not know the home directory. The run's other paths are expanded where
-   * they are used.
+   * Expands {@code ~} in the paths of backend settings and in the paths of recorded delays, because the code that reads them does not know the home directory. The run's other paths are expanded where they are used.
    */
   private String withHome(String key, String text) {
     if (backends.contains(key.split("\\.", 2)[0]) && text.startsWith("~/")) {
@@ -248,11 +243,12 @@ final class ConfigLayers implements HostKeys.Values {
       }
     }
     if (preset == Preset.THREE_ZONES && value(RunKeys.TOPOLOGY).isRemote()) {
-      // The delay simulates the links between zones, and remote hosts have real ones.
+      // Drop the simulated delay between zones, because remote hosts have real network links.
       texts.remove("linkDelay");
     }
     if (given.containsKey("experiment")) {
-      // A preset skips these trials to save time, but only if it also chooses the experiments.
+      // A preset turns off the slowMatchedWindows trials to save time. Ignore that if the user has
+      // chosen the experiments.
       texts.remove("slowMatchedWindows");
     }
     return texts;
@@ -289,17 +285,14 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns a deviation if one backend cannot run in this JVM, and so forces a latency preview to
-   * run all backends as separate processes.
+   * Returns a deviation if one backend cannot run in this JVM, which forces a preview run to start all backends as separate processes. Otherwise the list is empty.
    */
   List<Deviation> lostShortcuts() {
     return lostShortcuts;
   }
 
   /**
-   * Whether the user set only keys that allow the default run to stay in one JVM. Any other key
-   * selects separate processes, even at its default value, so that a series of runs that vary the
-   * key is measured in the same way.
+   * Whether the user set only keys that allow the default run to stay in one JVM. Setting any other key selects separate processes, even if it is set to its default value. This ensures that runs that differ only in that key are measured in the same way.
    */
   private boolean isFirstLook() {
     return FIRST_LOOK_KEYS.containsAll(given.keySet());
@@ -317,8 +310,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Restricts a list that the user did not set to the wanted values. If none of its values remains,
-   * the first wanted value is used.
+   * Removes the values that are not in {@code wanted} from a list setting, unless the user set that setting. If no value remains, the first wanted value is used.
    */
   <T> void narrow(Setting<List<T>> key, List<T> wanted) {
     if (!isUsers(key) && !wanted.isEmpty() && !wanted.containsAll(value(key))) {
@@ -347,8 +339,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns the selected backends before the other keys are parsed. Invalid values are ignored
-   * here, and reported later together with those of the other keys.
+   * Returns the names of the selected backends. This runs before the other keys are parsed, so invalid values are ignored here and reported later with all other problems.
    */
   private static List<String> selected(List<Input> inputs) {
     KeyNames only = new KeyNames().add("", List.of(RunKeys.BACKEND, RunKeys.PRESET));
@@ -368,7 +359,8 @@ final class ConfigLayers implements HostKeys.Values {
     if (path.equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
       return;
     }
-    // If JMH parameters set the partition count, JMH checks it against the consumer count.
+    // If JMH parameters set the partition count, do not limit the consumers here. The JMH command
+    // compares the two counts later.
     int partitions =
         overridden.containsKey(WorkloadKeys.PARTITIONS)
             ? Integer.MAX_VALUE
@@ -383,7 +375,8 @@ final class ConfigLayers implements HostKeys.Values {
               partitions,
               problems);
       given.putAll(workload.values());
-      // If JMH parameters set the rate, warm-up or duration, JMH checks the length of the load.
+      // If JMH parameters set the rate, warm-up or duration, do not shorten the load here. The JMH
+      // command checks its length later.
       if (Stream.of(RunKeys.RATE_PER_SECOND, RunKeys.WARMUP, RunKeys.DURATION)
           .noneMatch(overridden::containsKey)) {
         workload.shorten(
@@ -506,8 +499,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns the values that were set for one backend, as one map for each listed min ISR in
-   * ascending order.
+   * Returns the values that were set for one backend. There is one map for each listed min ISR value, in ascending order of that value.
    */
   List<Map<String, String>> sweepOf(String backend) {
     Map<String, String> texts = givenTo(backend);
@@ -524,7 +516,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns the values that were set for all backends, overridden by those set for this backend.
+   * Returns the values that were set for this backend, merged with those that were set for all backends. The backend-specific values win.
    */
   private Map<String, String> givenTo(String backend) {
     Map<String, String> texts = new TreeMap<>();
@@ -563,8 +555,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Whether a backend's key is displayed. The backend must be selected, and its prefixed copy of a
-   * common key is shown only if that copy was set.
+   * Whether a backend's key is displayed. The backend must be selected. A common key with a backend prefix, such as {@code isr.linger}, is displayed only if it was set.
    */
   private boolean isShown(String key, Setting<?> setting, Collection<String> selected) {
     boolean copy = COMMON.stream().anyMatch(common -> common.key().equals(setting.key()));

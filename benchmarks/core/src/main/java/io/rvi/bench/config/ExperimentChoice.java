@@ -9,11 +9,10 @@ import java.util.TreeSet;
  * The experiments that a run includes, and their settings.
  *
  * @param kinds the selected experiments, without duplicates
- * @param minInSync the values of {@code min.insync.replicas} at which failure tolerance is
- *     measured, as written in the configuration; empty for only the backend's own setting
+ * @param minInSync the values of {@code min.insync.replicas} at which failure tolerance is measured, as written in the configuration; empty for only the backend's own setting
  * @param lossRecords the records in each topic of a disk-loss trial; 0 for no such trials
- * @param outageTrials the trials of each outage event at the counts in {@code outageReplicas}
- * @param outageTrialsElsewhere the trials of each event at the other replica counts; 0 for none
+ * @param outageTrials the number of trials of each outage event at the counts in {@code outageReplicas}
+ * @param outageTrialsElsewhere the number of trials of each event at the other replica counts; 0 for none
  * @param outageReplicas the replica counts that get {@code outageTrials} trials
  * @param outageRatePerSecond appends per second during outage trials
  * @param outageEvents the names of the events to inject, or only {@link #EVERY_EVENT}
@@ -46,7 +45,7 @@ public record ExperimentChoice(
   /**
    * The settings of the durability experiment.
    *
-   * @param trials the trials of each event in each cell
+   * @param trials the number of trials of each event in each cell
    * @param replicas the replica counts
    * @param flushes the flush classes
    * @param events the names of the events to inject, or only {@link #EVERY_EVENT}
@@ -66,7 +65,7 @@ public record ExperimentChoice(
    * @param delays the one-way link delays to inject
    * @param followers the numbers of followers that are slow at once
    * @param pause how long a follower's process is paused in every second; zero for no pauses
-   * @param time how long a level lasts
+   * @param time how long each degree of slowness is applied
    * @param replicas the replica counts
    * @param linkCut how long a link is cut; zero for no cut
    */
@@ -105,7 +104,7 @@ public record ExperimentChoice(
    * The settings of the latency experiment.
    *
    * @param replicas the replica counts; empty for all
-   * @param repetitions the fresh clusters per cell; 0 for the run's number of repetitions
+   * @param repetitions the number of fresh clusters per cell; 0 for the run's number of repetitions
    */
   public record Latency(List<Integer> replicas, int repetitions) {
     public Latency {

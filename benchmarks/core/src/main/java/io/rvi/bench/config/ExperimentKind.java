@@ -4,7 +4,9 @@ package io.rvi.bench.config;
 public enum ExperimentKind {
   /** Open-loop latency and throughput with all replicas up, and their baselines. */
   LATENCY,
-  /** The number of crashes after which writes resume, and of disk losses that records survive. */
+  /**
+   * How many crashes a cluster tolerates and still resumes writes, and how many disk losses its records survive.
+   */
   TOLERANCE,
   /** How long writes stop after each type of failure. */
   OUTAGE,

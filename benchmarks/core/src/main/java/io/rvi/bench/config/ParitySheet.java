@@ -31,10 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Lists the settings that must be equal for a fair comparison, with the effective value that each
- * backend reports, and enforces that they are. A run is rejected if its backends differ in an item
- * that is not inherent to their design. The user can allow such a difference by name, and every
- * output that compares the backends then says so.
+ * Lists the settings that must be equal for a fair comparison (the parity items), with the effective value that each backend reports. A run is rejected if its backends differ in an item, unless the difference is inherent to their designs. The user can allow such a difference by name, and every output that compares the backends then says so.
  *
  * @param rows one for each item that a backend of the run reports
  */
@@ -49,7 +46,7 @@ public record ParitySheet(List<Row> rows) {
    * One parity item.
    *
    * @param values the effective value by backend
-   * @param isInherent whether a difference is inherent to the designs, or a product cannot match it
+   * @param isInherent whether a difference is unavoidable, because it is inherent to the designs or because a product cannot use the common value
    */
   public record Row(String key, Map<String, String> values, boolean isInherent) {
     public Row {
@@ -134,9 +131,7 @@ public record ParitySheet(List<Row> rows) {
   }
 
   /**
-   * Whether an item differs only because a third-party product or a backend that lacks a feature
-   * cannot follow the shared settings. If any backend-specific key contributes to the difference,
-   * it is attributed to the user instead.
+   * Whether an item differs only because some backend cannot follow the shared settings. Such a backend is a third-party product or lacks a feature. If a backend-specific key contributes to the difference, the difference is attributed to the user instead.
    */
   private static boolean isProductsLimit(ParityItem item, List<Statement> all) {
     return all.stream().map(one -> one.text(item)).distinct().count() > 1
@@ -212,8 +207,7 @@ public record ParitySheet(List<Row> rows) {
     }
 
     /**
-     * Whether the backend may be unable to match an item. This holds for every item of an external
-     * program. For other backends, it holds only for the items that depend on a missing feature.
+     * Whether the backend may be unable to use the same value for an item as the other backends. For an external program, this is true of every item. For other backends, it is true only of the items that depend on a missing feature.
      */
     boolean isLimited(ParityItem item) {
       Set<Feature> explaining =
@@ -228,11 +222,14 @@ public record ParitySheet(List<Row> rows) {
     }
   }
 
-  /** The items that one backend reports. An item that varies by cluster lists all of its values. */
+  /**
+   * Returns the parity items that one backend reports. If an item varies between clusters, its text lists all of its values.
+   */
   private static Map<ParityItem, String> stated(
       RunConfig config, LogBackend backend, Settings given) {
     Map<ParityItem, Set<String>> texts = new TreeMap<>();
-    // Skip single-node clusters if there are others, because they have no failure to detect.
+    // Skip single-node clusters, which have no failure to detect, unless the run has no other
+    // cluster size.
     List<Integer> all = EffectiveSettings.nodeCounts(config);
     List<Integer> counts = all.stream().filter(nodes -> nodes > 1 || all.size() == 1).toList();
     for (Flush flush : new BackendSupport(backend).among(config.grid().flushes())) {
@@ -247,7 +244,8 @@ public record ParitySheet(List<Row> rows) {
     }
     Map<ParityItem, String> joined = new TreeMap<>();
     texts.forEach((item, values) -> joined.put(item, String.join(" or ", values)));
-    // A backend that does not report this item must still pass the parity check.
+    // Assume no compression if a backend does not report it, so that the backend still passes the
+    // parity check.
     joined.putIfAbsent(ParityItem.COMPRESSION, "none");
     return joined;
   }

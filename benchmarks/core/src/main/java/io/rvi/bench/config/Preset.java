@@ -16,8 +16,7 @@ public enum Preset {
   /** A preview at one to five replicas that takes minutes. */
   QUICK,
   /**
-   * Latency and throughput with intervals at one to five replicas, with and without fsync; failures
-   * tolerated; outages; and at three replicas a slow follower, power loss and the sustained rate.
+   * Measures latency and throughput with intervals at one to five replicas, with and without fsync. It also measures the failures tolerated and outages. At three replicas, it adds a slow follower, power loss and the sustained rate.
    */
   STANDARD,
   /** All experiments at one to seven replicas, with enough repetitions for intervals. */
@@ -44,19 +43,17 @@ public enum Preset {
   /** Compares isr and raft with Kafka, etcd, ZooKeeper and MySQL, at three replicas. */
   REFERENCE,
   /**
-   * Latency of the backends, and of the baselines for both acknowledgement rules, at three
-   * round-trip times between nodes.
+   * Measures the latency of the backends at three round-trip times between nodes. It also measures a baseline for each of the two acknowledgement rules.
    */
   DISTANCE,
   /** Crashes tolerated, stalls and median latency at 1, 2, 3 and 5 replicas, in one JVM. */
   BRIEF,
   /**
-   * Compares Raft and ISR at min ISR 2, each with and without fsync, with Kafka. It measures one
-   * node's power loss, disk losses, kills, and latency at two rates.
+   * Compares Kafka with Raft and with ISR at min ISR 2, which both run with and without fsync. It measures a power loss on one node, disk losses, kills, and latency at two rates.
    */
   DESIGNS,
   /**
-   * Raft with fsync, ISR at min ISR 2 and Kafka, with a slow follower and between distant nodes.
+   * Compares Raft with fsync, ISR at min ISR 2, and Kafka. It measures them with a slow follower and with distant nodes.
    */
   DESIGNS_NETWORK;
 

@@ -45,7 +45,7 @@ public final class RunKeys {
           KeyChecks.listOf(SettingType.NAME),
           "isr, raft",
           "The backends to run, at most six.",
-          // Charts have six distinguishable styles.
+          // The limit exists because charts have only six distinguishable styles.
           names -> names.size() > 6 ? "must be at most six" : KeyChecks.validateList(names));
 
   static final String NO_PATH = "none";
@@ -93,7 +93,8 @@ public final class RunKeys {
           "1KiB",
           "The size of each record's payload. With a list of sizes, every experiment runs at each"
               + " size.",
-          // The harness writes a sequence number and a checksum into each payload.
+          // The minimum leaves room for the sequence number and checksum that the harness writes
+          // into each payload.
           value -> value < 32 || value > 16 << 20 ? "must be 32B to 16MiB" : "");
 
   static final Setting<List<Integer>> RECORD_BYTES =

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * @param scenario all other conditions
  * @param effective the value of every key, including defaults, sorted by key
  * @param assumed the keys that the file does not set, each with its assumed value
- * @param assumedLimits the limits among leader, link and disk whose capacity the file does not give
+ * @param assumedLimits the resources (leader, link or disk) whose capacity is assumed because the file does not give it
  */
 public record ScenarioFile(
     List<Integer> replicas,
@@ -134,10 +134,9 @@ public record ScenarioFile(
   }
 
   /**
-   * Creates a scenario file whose assumed limits are derived from the text of {@code assumed}, as
-   * in earlier releases.
+   * Creates a scenario file whose assumed limits are derived from the text of {@code assumed}, as in earlier releases.
    *
-   * @deprecated use {@link #read(Path)}, which knows the keys themselves
+   * @deprecated use {@link #read(Path)}, which derives the limits from the keys in the file
    */
   @Deprecated
   public ScenarioFile(
@@ -158,7 +157,9 @@ public record ScenarioFile(
     return read(file, note -> {});
   }
 
-  /** Like {@link #read(Path)}, but also reports keys that have no effect or conflict. */
+  /**
+   * Like {@link #read(Path)}, but also reports keys that have no effect or that conflict with each other.
+   */
   public static ScenarioFile read(Path file, Consumer<String> notes) {
     List<Input> inputs =
         Input.of(ConfigFile.read(file)).stream().map(ScenarioFile::withDelayKey).toList();
@@ -214,8 +215,7 @@ public record ScenarioFile(
   }
 
   /**
-   * Whether the round trip is too long for failure detection. As in a run, four median round trips
-   * must fit into the detection time.
+   * Whether the round trip is too long for failure detection. As in a run, four median round trips must fit into the detection time. The p99 round trip must fit too.
    */
   private boolean outlastsDetection() {
     Delay trip = scenario.delays().linkRtt();
@@ -274,8 +274,8 @@ public record ScenarioFile(
           MIN_IN_SYNC.key(),
           min.get() + " exceeds replicas " + replicas.get(0) + "; lower it or drop that count");
     }
-    // The quorum sizes are resolved here only to reject impossible ones while their file and line
-    // are known.
+    // Resolve the quorum sizes only to validate them. An error here can still name the file and
+    // line.
     replicas.forEach(count -> QuorumKeys.resolve(plain, count));
     // A capacity that the file omits must not limit the load, so its default grows with the rate.
     double ampleRate = ASSUMED_HEADROOM * given.get(RATE);
@@ -346,7 +346,9 @@ public record ScenarioFile(
         seconds(given, PAGE_CACHE));
   }
 
-  /** Uses the quantiles if any are given, otherwise a lognormal distribution or a constant. */
+  /**
+   * Builds a delay from its quantiles if any are given. Otherwise the delay is lognormal or constant.
+   */
   private static Delay delay(String name, Settings given, Map<String, String> texts) {
     Optional<Quantiles> quantiles = Quantiles.of(name, texts);
     if (quantiles.isPresent()) {

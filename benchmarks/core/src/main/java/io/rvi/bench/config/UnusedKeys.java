@@ -42,7 +42,8 @@ final class UnusedKeys {
   private void ofBackends(List<LogBackend> backends) {
     for (String name : layers.backends()) {
       if (backends.stream().noneMatch(backend -> backend.name().equals(name))) {
-        // A preset may configure backends that it runs only on request.
+        // Report only the user's keys, because a preset may configure backends that it does not run
+        // by default.
         layers.keysOf(name).stream()
             .filter(key -> layers.origin(key).isUsers())
             .forEach(key -> add(key, name + " is not selected"));
@@ -69,8 +70,7 @@ final class UnusedKeys {
   }
 
   /**
-   * Reports each shared key that is unused because every selected experiment reads a key of its own
-   * instead.
+   * Reports each shared key that is unused because every selected experiment reads an experiment-specific key instead.
    */
   private void replaced() {
     for (String key : new TreeSet<>(selected.get(0).replacedKeys().keySet())) {

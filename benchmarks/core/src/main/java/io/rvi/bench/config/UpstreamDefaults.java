@@ -3,18 +3,15 @@ package io.rvi.bench.config;
 import java.util.Map;
 
 /**
- * The settings that Kafka and Ratis ship with, as keys of a run. Keys whose default already agrees
- * are left out, so that a common key such as {@code replicationWindow} can still change them.
+ * The default settings of Kafka and Ratis, expressed as run keys. A key is left out if rvi's default already matches, so that a common key such as {@code replicationWindow} can still change it.
  */
 final class UpstreamDefaults {
   /**
-   * Apache Kafka 3.9.0 in ZooKeeper mode. No key corresponds to {@code num.replica.fetchers=1}: one
-   * Kafka fetch carries all partitions from a broker, whereas ISR fetches each partition
-   * separately.
+   * The defaults of Apache Kafka 3.9.0 in ZooKeeper mode. No key corresponds to {@code num.replica.fetchers=1}: one Kafka fetch covers all partitions from a broker, whereas ISR fetches each partition separately.
    */
   static final Map<String, String> KAFKA =
       Map.ofEntries(
-          // Kafka leaves flushing to the system unless log.flush.interval.* are set.
+          // Kafka leaves flushing to the operating system unless log.flush.interval.* are set.
           Map.entry("flush", "none"),
           Map.entry("isr.zookeeper.session.timeout", "18s"),
           Map.entry("isr.replica.lag.time.max", "30s"),
@@ -27,14 +24,17 @@ final class UpstreamDefaults {
           Map.entry("isr.batchBytes", "16KiB"),
           Map.entry("isr.pendingBytes", "32MiB"),
           Map.entry("isr.request.deadline", "2min"),
-          // Linger is already equal. It stays allowed because existing configurations change it.
+          // Linger is the same for both backends here. A difference is still allowed, because
+          // existing configurations change it.
           Map.entry("allow", "linger,batchBytes,pendingBytes,request.deadline,failureDetection"));
 
-  /** Apache Ratis 3.3.0. */
+  /**
+   * The defaults of Apache Ratis 3.3.0.
+   */
   static final Map<String, String> RATIS =
       Map.ofEntries(
-          // Ratis acknowledges after an fsync unless unsafe-flush is enabled. The second flush
-          // class keeps the result ids that this preset has always produced.
+          // Ratis acknowledges after an fsync unless unsafe-flush is enabled. The class "none" runs
+          // too, so that this preset still produces the same result ids as before.
           Map.entry("flush", "group, none"),
           Map.entry("raft.appender.eager", "false"),
           Map.entry("raft.appender.shared", "false"),

@@ -33,7 +33,9 @@ public record AckAudit(
    */
   public record LastFault(long atNs, long ackedBefore) {}
 
-  /** An audit that does not know when the last fault began. */
+  /**
+   * Creates an audit without the time of the last fault.
+   */
   public AckAudit(
       long acked,
       long lost,

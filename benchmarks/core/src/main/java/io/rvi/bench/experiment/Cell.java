@@ -19,14 +19,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One combination to measure, each time on a fresh cluster.
+ * One configuration to measure. Each measurement uses a fresh cluster.
  *
- * @param replicas replicas of each partition, and nodes of the cluster, 1 or more
- * @param flush whether a replica fsyncs its copy before it counts
+ * @param replicas the number of replicas of each partition, which is also the number of nodes; 1 or more
+ * @param flush whether a replica must fsync a record before its copy counts towards an acknowledgement
  * @param recordBytes payload bytes of a record, {@value #RECORD_BYTES_MIN} or more
  * @param settings the backend's settings, except {@code flush}
- * @param crashes whether replicas are killed and restarted after the latency part
- * @param declaration what the backend declared; stored so that a bundle opens without the backend
+ * @param crashes whether replicas are killed and restarted after latency has been measured
+ * @param declaration the backend's protocol and traits, which are stored so that a bundle can be read without the backend
  */
 public record Cell(
     String backend,
@@ -37,7 +37,9 @@ public record Cell(
     Map<String, String> settings,
     boolean crashes,
     Declaration declaration) {
-  /** Each record must have room for its writer and its sequence number. */
+  /**
+   * The smallest record size in bytes. Each record must have room to identify its writer and its sequence number.
+   */
   public static final int RECORD_BYTES_MIN = Payload.BYTES_MIN;
 
   /** The setting that trades write availability for the number of copies of each append. */
@@ -60,15 +62,25 @@ public record Cell(
   public enum Trait {
     /** The backend runs the servers of a third-party product. */
     EXTERNAL,
-    /** Its servers are not JVMs. */
+    /**
+     * The backend's servers are not JVMs.
+     */
     NATIVE,
-    /** It maps the log onto a key-value store. */
+    /**
+     * The backend maps the log onto a key-value store.
+     */
     KEY_VALUE_STORE,
-    /** Its clusters include controllers, which hold no records. */
+    /**
+     * The backend's clusters include controllers, which store no records.
+     */
     CONTROLLERS,
-    /** Its nodes notice a killed peer without waiting for a timer. */
+    /**
+     * The backend's nodes notice a killed peer without waiting for a timeout.
+     */
     NOTICES_KILLS,
-    /** Traffic between its nodes cannot be cut or delayed. */
+    /**
+     * Traffic between the backend's nodes cannot be cut or delayed.
+     */
     NO_LINK_FAULTS,
     /** Every node holds every partition. */
     NO_PLACEMENT,
@@ -79,7 +91,9 @@ public record Cell(
      * those of other backends.
      */
     FIXED_DETECTION,
-    /** Its group expels crashed nodes, which lowers the quorum. */
+    /**
+     * The backend's replication group expels crashed nodes, which shrinks the quorum.
+     */
     NO_FIXED_MEMBERSHIP,
     /** The backend's nodes run in JVMs that rvi starts, and each node needs its own JVM. */
     NEEDS_OWN_JVM,
@@ -90,7 +104,9 @@ public record Cell(
     ELECTS_LAST_LEADER
   }
 
-  /** A cell with what its backend declares for these settings. */
+  /**
+   * Creates a cell, and asks its backend for the declaration that applies to these settings.
+   */
   public Cell(
       String backend,
       int replicas,
@@ -112,8 +128,8 @@ public record Cell(
 
   public Cell {
     if (declaration == null) {
-      // Plans stored before rules version 3 have no declaration. This is the rule by which they
-      // were judged.
+      // Plans stored before rules version 3 have no declaration, so infer it by the rule that was
+      // used to judge those plans.
       boolean inSync =
           backend.equals("isr") || "in-sync".equals(settings.get("memory.replication"));
       declaration =
@@ -174,12 +190,16 @@ public record Cell(
     return declaration.protocol() != ReplicationProtocol.UNDECLARED;
   }
 
-  /** Whether its backend declared a trait. */
+  /**
+   * Whether this cell's backend declared the trait.
+   */
   public boolean has(Trait trait) {
     return declaration.traits().contains(trait);
   }
 
-  /** How many replicas must be in sync for an append, 1 where the backend has no such setting. */
+  /**
+   * Returns how many replicas must be in sync to accept an append, or 1 if the backend has no such setting.
+   */
   public int minInSync() {
     return Integer.parseInt(settings.getOrDefault(MIN_IN_SYNC, "1"));
   }

@@ -10,7 +10,9 @@ import java.util.TreeMap;
 public final class CellCluster {
   private CellCluster() {}
 
-  /** The cluster to start for a cell, with the cell's settings and otherwise the lab's defaults. */
+  /**
+   * Returns the spec of the cluster to start for a cell. It uses the cell's settings, and the lab's defaults for everything else.
+   */
   public static ClusterSpec spec(Cell cell) {
     Map<String, String> settings = new TreeMap<>(cell.settings());
     settings.put(

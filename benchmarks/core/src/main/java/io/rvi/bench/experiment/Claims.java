@@ -21,11 +21,17 @@ public record Claims(List<Claim> claims) {
   public enum Status {
     /** The data agree with the claim, and the sample is large enough. */
     CONFIRMED,
-    /** The data contradict it. */
+    /**
+     * The data contradict the claim.
+     */
     REFUTED,
-    /** The data neither confirm nor refute it. */
+    /**
+     * The data neither confirm nor refute the claim.
+     */
     INCONCLUSIVE,
-    /** The run has no data on it. */
+    /**
+     * The run has no data on the claim.
+     */
     NOT_RUN;
 
     /** The status in words, such as {@code not run}. */
@@ -38,12 +44,11 @@ public record Claims(List<Claim> claims) {
    * One claim.
    *
    * @param id such as C01
-   * @param seen the observation with its numbers; if the claim was not tested, why not or how to
-   *     test it
+   * @param seen the observation with its numbers; if the claim was not tested, why not or how to test it
    * @param trials the number of trials behind the observation
    * @param data the derived files that hold the data
    * @param direction whether a predicted effect exists; null if the claim has no separate size
-   * @param size whether it is as large as predicted; null if the claim has no separate size
+   * @param size whether the effect is as large as predicted; null if the claim has no separate size
    */
   public record Claim(
       String id,
@@ -81,7 +86,9 @@ public record Claims(List<Claim> claims) {
     }
   }
 
-  /** The verdict on an effect's direction or size, and its criterion. */
+  /**
+   * The verdict on either the direction or the size of an effect, with the criterion that was applied.
+   */
   public record Part(Status status, String expected) {}
 
   /** Judges the claims of a run. */

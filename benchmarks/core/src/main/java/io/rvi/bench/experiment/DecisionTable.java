@@ -4,18 +4,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures that a design review needs, by backend and replica count. It serialises to JSON.
+ * The figures that a design review needs, by backend and replica count. The table serialises to JSON.
  *
- * @param stamp {@code PREVIEW} if there are too few repetitions for intervals; {@code DEGRADED
- *     PAIR} and the differences if the backends' settings differ avoidably; otherwise empty
+ * @param stamp a warning label for the whole table, or an empty string. It is {@code PREVIEW} if there are too few repetitions for intervals. It is {@code DEGRADED PAIR} with the differences if the backends differ in settings that could be equal
  * @param notes what a reader must know, one sentence each: topology, load, method, limits
- * @param rows one for each cell, by replicas, backend and flush
+ * @param rows one row per cell, ordered by replica count, backend and flush class
  */
 public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
   /** The stamp of a run with too few repetitions for intervals. */
   public static final String PREVIEW = "PREVIEW";
 
-  /** The table's stamp, and a row's mark, if the backends were allowed to differ in a setting. */
+  /**
+   * The label that the table and its rows get if the backends were allowed to differ in a setting.
+   */
   public static final String DEGRADED_PAIR = "DEGRADED PAIR";
 
   /** The prefix of the mark for a link delay that the user configured. */
@@ -27,9 +28,9 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
   }
 
   /**
-   * One cell.
+   * The results of one cell.
    *
-   * @param cell its name in plan and bundle, such as {@code isr-n3-none-1024}
+   * @param cell the cell's name in the plan and the bundle, such as {@code isr-n3-none-1024}
    * @param flush the flush class: none, group or each
    * @param recordBytes payload bytes of a record
    * @param topology embedded or processes
@@ -84,19 +85,17 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
       Figure floorRatio) {}
 
   /**
-   * What a cell survived.
+   * The failures that a cell survived.
    *
-   * @param writesResume W: crashes after which writes resume by themselves
-   * @param permanentLoss L: disk losses survived by a record that only the minimum number of
-   *     replicas acknowledged
+   * @param writesResume W: the number of crashes after which writes resume by themselves
+   * @param permanentLoss L: the number of disk losses that a record survives if only the minimum number of replicas acknowledged it
    * @param lost acked records that could not be read back after all replicas had been restarted
    * @param duplicated records read back more than once
    * @param acked acknowledged records that were checked
-   * @param trials crash-and-restart trials
-   * @param lostShareMax95 the upper 95% bound on the share of trials that lose records; null if
-   *     there were no trials or a record was lost
-   * @param outage from the last acknowledgement before the leader was killed to the first after it
-   * @param permanentLossFull L_full: L for a record that every replica has; null if not tested
+   * @param trials the number of crash-and-restart trials
+   * @param lostShareMax95 the upper 95% bound on the share of trials that lose records; null if there were no trials or a record was lost
+   * @param outage the time from the last acknowledgement before the leader was killed to the first one after the kill
+   * @param permanentLossFull L_full: the number of disk losses that a record survives if every replica has it; null if not tested
    */
   public record Faults(
       Tolerance writesResume,

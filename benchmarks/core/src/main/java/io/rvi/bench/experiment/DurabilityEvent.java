@@ -10,18 +10,18 @@ public enum DurabilityEvent {
   /** The leader loses power while all replicas are caught up. */
   LEADER(2),
   /**
-   * A majority (or min ISR, if larger) that includes the leader acknowledges records, and then
-   * loses power at once. The other replicas are down, and have left any in-sync set.
+   * A majority of the replicas, including the leader, acknowledges records and then loses power simultaneously. If min ISR is larger than a majority, that many replicas take part. The other replicas are down, and have left any in-sync set.
    */
   ACK_SET(2),
   /** All replicas are caught up, and lose power at once. */
   ALL(1),
   /**
-   * Like {@link #ACK_SET}, but one follower of the majority loses power, and then the others crash.
-   * That follower restarts together with the replicas that were down, and the rest restart later.
+   * Like {@link #ACK_SET}, but only one follower of the majority loses power, and then the rest of the majority crashes. That follower restarts together with the replicas that were already down. The rest of the majority restarts later.
    */
   ACKER_WITH_LAGGARDS(3),
-  /** All others are down while the leader alone acknowledges; then it loses power. */
+  /**
+   * The leader acknowledges records alone while all other replicas are down, and then loses power.
+   */
   LAST_STANDING(2),
   /**
    * The leader acknowledges alone and then crashes. The others restart without it, and {@code
@@ -30,7 +30,9 @@ public enum DurabilityEvent {
   UNCLEAN_ELECTION(2),
   /** All replicas crash at once, and each truncates its log to its high watermark on restart. */
   TRUNCATION(2),
-  /** Like {@link #ACKER_WITH_LAGGARDS}, but the others crash before the follower loses power. */
+  /**
+   * Like {@link #ACKER_WITH_LAGGARDS}, but the rest of the majority crashes before the follower loses power.
+   */
   ACKER_LAST(3);
 
   /** The guarantee for acknowledged records. */
@@ -54,7 +56,9 @@ public enum DurabilityEvent {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Whether a node loses power, which needs volumes that can discard unsynced data. */
+  /**
+   * Whether a node loses power in this event. Such an event needs volumes that can discard unsynced data.
+   */
   public boolean takesPower() {
     return this != UNCLEAN_ELECTION && this != TRUNCATION;
   }
@@ -80,10 +84,9 @@ public enum DurabilityEvent {
   }
 
   /**
-   * The guarantee of a cell's protocol and flush class. Without fsync, records survive a power loss
-   * only through other replicas' copies, and through ISR's rule that a replica that may have lost
-   * data rejoins as a new one. Once the intact replicas have crashed too, that rule does not help a
-   * backend with the trait {@link Cell.Trait#ELECTS_LAST_LEADER}.
+   * Returns what the cell's protocol and flush class guarantee in this event.
+   *
+   * <p>Without fsync, two things protect records from a power loss: the copies on other replicas, and the ISR rule that a replica rejoins as a new one if it may have lost data. That rule does not help a backend with the trait {@link Cell.Trait#ELECTS_LAST_LEADER} once the intact replicas have crashed too.
    */
   public Promise promise(Cell cell) {
     if (this == UNCLEAN_ELECTION) {
@@ -95,7 +98,8 @@ public enum DurabilityEvent {
     boolean othersKeep =
         this == FOLLOWER
             || this == LEADER
-            // At min ISR 1, the last replica to fail is the only one that may lead.
+            // ACKER_LAST is safe only if min ISR is above 1. At min ISR 1, only the last replica to
+            // fail may lead, and that replica has lost power.
             || ((this == ACKER_WITH_LAGGARDS || (this == ACKER_LAST && cell.minInSync() > 1))
                 && Replication.of(cell) == Replication.IN_SYNC_SET
                 && !cell.has(Cell.Trait.ELECTS_LAST_LEADER));

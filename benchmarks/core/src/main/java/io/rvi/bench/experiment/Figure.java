@@ -42,7 +42,7 @@ public record Figure(
     marks =
         marks == null
             ? List.of()
-            : List.copyOf(marks); // Bundle format 1 does not store the kind of interval.
+            : List.copyOf(marks); // Format 1 bundles lack intervalKind (below).
     intervalKind = Objects.requireNonNullElse(intervalKind, IntervalKind.CONFIDENCE);
   }
 
@@ -110,7 +110,9 @@ public record Figure(
     return valueText() + Mark.suffix(marks);
   }
 
-  /** Like {@link #text} with marks as letters, for tables that print a {@link Mark#legend}. */
+  /**
+   * Like {@link #text}, but abbreviates the marks to letters, for tables that print a {@link Mark#legend}.
+   */
   public String briefText() {
     return valueText() + Mark.letters(marks);
   }

@@ -3,14 +3,14 @@ package io.rvi.bench.experiment;
 import java.util.List;
 
 /**
- * The results of a run, in the order of its steps. It serialises to JSON.
+ * The results of a run, in the order of its steps. They serialise to JSON.
  *
- * @param cells one for each cell and repetition that was run
- * @param floors one for each baseline and repetition that was run
- * @param outages one for each cluster that ran outage trials
- * @param durability one for each durability trial that was run
- * @param slow one for each cluster that ran slowdown trials
- * @param rate one for each cluster that ran a rate sweep
+ * @param cells one finding per cell and repetition that was run
+ * @param floors one finding per baseline and repetition that was run
+ * @param outages one finding per cluster that ran outage trials
+ * @param durability one finding per durability trial that was run
+ * @param slow one finding per cluster that ran slowdown trials
+ * @param rate one finding per cluster that ran a rate sweep
  * @param complete whether every step of the plan was run
  */
 public record Findings(
@@ -21,7 +21,9 @@ public record Findings(
     List<SlowFinding> slow,
     List<RateFinding> rate,
     boolean complete) {
-  /** Copies the lists. A bundle that predates an experiment lacks its list. */
+  /**
+   * Copies the lists. If a bundle predates an experiment, the missing list of that experiment becomes empty.
+   */
   @SuppressWarnings("ConstantValue") // A list that is missing from the JSON arrives as null.
   public Findings {
     cells = List.copyOf(cells);

@@ -10,8 +10,7 @@ import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
 /**
- * Compares the latency of sequential appends with the baseline, which runs before and after the
- * cell. Each runs alone and is timed in the waiting thread, so both include that thread's wake-up.
+ * Compares a cell's latency for sequential appends with the latency of the baseline, which runs before and after the cell. The cell and the baseline each run alone. Both are timed in the thread that waits for the result, so both times include that thread's wake-up.
  */
 public final class FloorTrial {
 
@@ -44,18 +43,24 @@ public final class FloorTrial {
 
   /** The times of the cell and of the baseline before and after it, in nanoseconds. */
   public record Result(Histogram floorBefore, Histogram cell, Histogram floorAfter) {
-    /** A percentile (0 to 100) of the cell. */
+    /**
+     * Returns the cell's latency at a percentile (0 to 100).
+     */
     public double cellNs(double percent) {
       return cell.getValueAtPercentile(percent);
     }
 
-    /** The mean of a percentile (0 to 100) over the two baseline runs. */
+    /**
+     * Returns the baseline's latency at a percentile (0 to 100), averaged over its two runs.
+     */
     public double floorNs(double percent) {
       return (floorBefore.getValueAtPercentile(percent) + floorAfter.getValueAtPercentile(percent))
           / 2.0;
     }
 
-    /** A percentile (0 to 100) of the cell as a multiple of the baseline's. */
+    /**
+     * Returns the cell's latency divided by the baseline's latency, at a percentile (0 to 100).
+     */
     public double ratio(double percent) {
       return cellNs(percent) / floorNs(percent);
     }

@@ -69,9 +69,9 @@ public record LoadFinding(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit throughputAudit,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Slices slices) {
   /**
-   * Whether a load ran on all replicas and its records were kept.
+   * The check that all replicas took part in a load and that its records were kept.
    *
-   * @param dropouts each replica that dropped out of a round that counts, for display
+   * @param dropouts the replicas that dropped out of rounds that were not discarded, as text for display
    * @param repeatedRounds for each round that was discarded, the replicas that dropped out of it
    */
   public record Audit(Records records, List<String> dropouts, List<String> repeatedRounds) {
@@ -87,7 +87,7 @@ public record LoadFinding(
    * @param lost provably missing or different
    * @param expired already deleted by retention
    * @param unread not readable in time, which is no evidence of loss
-   * @param detail the first loss, or else why records are unread; for display
+   * @param detail text for display that describes the first loss or, if nothing was lost, why records could not be read
    */
   public record Records(long intact, long lost, long expired, long unread, String detail) {}
 
@@ -309,7 +309,9 @@ public record LoadFinding(
     return ConditionMarks.ofPercentile(this, percentile);
   }
 
-  /** The marks of the throughput. Full CPUs are expected at saturation and are not marked. */
+  /**
+   * Returns the marks of the throughput figure. Fully used CPUs are expected at saturation, so they cause no mark.
+   */
   public List<Mark> throughputMarks() {
     return Mark.union(
         ConditionMarks.ofWarmUp(throughputWarmUp), AuditMarks.ofFigures(throughputAudit));

@@ -5,14 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cells get a load test, and how often, if that differs from the rest of the plan. A
- * percentile's interval needs more fresh clusters than a count of crashes survived.
+ * Which cells get a load test and how often, if that differs from the rest of the plan. It can differ because estimating an interval for a percentile takes more fresh clusters than counting the crashes survived.
  *
  * @param cells the names of the cells that get a load test
  * @param repetitions the number of fresh clusters per cell, 1 or more
- * @param oneJvm true if their nodes run in the client's JVM while under load; otherwise null
+ * @param oneJvm true if the cells' nodes run in the client's JVM while under load; otherwise null
  * @param highRatePerSecond the rate of a second open loop on the same clusters; null for none
- * @param haltsNodes true if crash trials may halt nodes in that JVM too; otherwise null
+ * @param haltsNodes true if crash trials may also run in the client's JVM, where they halt nodes instead of killing processes; otherwise null
  */
 public record LoadScope(
     List<String> cells,

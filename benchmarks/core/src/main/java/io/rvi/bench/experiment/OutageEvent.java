@@ -34,7 +34,9 @@ public enum OutageEvent {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Whether the event should change the leader, so that the trial watches for a new one. */
+  /**
+   * Whether the event is expected to change the leader. If so, the trial watches for a new leader.
+   */
   public boolean takesTheLeader() {
     return switch (this) {
       case LEADER_KILL, LEADER_ISOLATED, LEADER_CUT_OFF, LEADER_PAUSED, LEADER_STOP -> true;

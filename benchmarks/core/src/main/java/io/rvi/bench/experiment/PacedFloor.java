@@ -9,12 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The latency of bare sockets and files at a cell's rate, measured just before and after the cell.
- * A percentile of the cell that does not exceed this baseline reflects the machine's other work and
- * pauses, not the log.
- *
- * <p>The baseline sends each record separately, so it saturates at lower rates than a log that
- * batches appends. It then reports no percentile.
+ * The latency of bare sockets and files at a cell's rate, measured just before and after the cell. If a percentile of the cell does not exceed this baseline, it reflects pauses and other work on the machine, not the log.
+ * <p>The baseline sends each record separately, so it saturates at lower rates than a log that batches appends. It then reports no percentile.
  */
 public record PacedFloor(LoadResult before, LoadResult after) {
 
@@ -30,7 +26,9 @@ public record PacedFloor(LoadResult before, LoadResult after) {
     return new Baselines(ImpliedTestbed.get(), base).paced(cell, ratePerSecond, measured);
   }
 
-  /** Whether both runs kept the rate and have enough samples for a quantile between 0 and 1. */
+  /**
+   * Whether both baseline runs kept up with the rate and have enough samples for the given quantile (0 to 1).
+   */
   public boolean carries(double quantile) {
     return !before.saturated()
         && !after.saturated()

@@ -18,10 +18,10 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
   }
 
   /**
-   * One rate.
+   * The results at one offered rate.
    *
    * @param rate the offered appends per second
-   * @param step whether it lies between two earlier rates instead of being one of the planned rates
+   * @param step whether the rate is a bisection step between two earlier rates, rather than one of the planned rates
    * @param load the results, which include no throughput test
    */
   public record Rung(int rate, boolean step, LoadFinding load) {
@@ -42,7 +42,9 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
     return RateClimb.isClimb(this, plan);
   }
 
-  /** The directory of its raw files, with a slash at the end. */
+  /**
+   * Returns the directory of this sweep's raw files, with a trailing slash.
+   */
   public String raw() {
     return String.format(Locale.ROOT, "raw/%s/f%02d/", Step.RateStep.name(cell), fork);
   }

@@ -26,7 +26,9 @@ public record RatePlan(
   /** The quantile that {@code latencyMax} limits. */
   static final double BOUND_QUANTILE = 0.99;
 
-  /** The first third of a load is not measured. */
+  /**
+   * The divisor that gives the unmeasured start of a load, which is its first third.
+   */
   private static final int UNCOUNTED_PART = 3;
 
   public RatePlan {
@@ -52,7 +54,9 @@ public record RatePlan(
     return length.dividedBy(UNCOUNTED_PART);
   }
 
-  /** The part of each load that counts. */
+  /**
+   * Returns the length of the measured part of each load.
+   */
   public Duration counted() {
     return length.minus(uncounted());
   }

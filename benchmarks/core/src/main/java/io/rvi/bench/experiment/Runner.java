@@ -33,7 +33,9 @@ public final class Runner {
     this.progress = progress;
   }
 
-  /** Runs a plan, once. A failed step is recorded as a finding, and the others still run. */
+  /**
+   * Runs a plan. Call this method only once. A failed step is recorded as a finding, and the other steps still run.
+   */
   public Findings run(Plan plan) throws InterruptedException {
     int number = 0;
     for (Step step : plan.steps()) {

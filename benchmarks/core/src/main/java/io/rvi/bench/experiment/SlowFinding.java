@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param levels the slowdowns in order, all under the same load
  * @param audit the checker's verdict on every append of the load; null when the load did not end
  * @param counts the load's operations by outcome; null when the load did not end
- * @param failure why levels are missing; null when all were tried
+ * @param failure why slowdowns are missing; null when all were tried
  * @param warmUp the warm-up before the load; null if not recorded
  */
 public record SlowFinding(
@@ -51,7 +51,9 @@ public record SlowFinding(
     return ConditionMarks.ofWarmUp(warmUp);
   }
 
-  /** The directory of its raw files, with a slash at the end. */
+  /**
+   * Returns the directory of this finding's raw files, with a trailing slash.
+   */
   public String raw() {
     return String.format(Locale.ROOT, "raw/%s/f%02d/", Step.SlowStep.name(cell), fork);
   }
@@ -64,9 +66,9 @@ public record SlowFinding(
    * @param voidBecause why it does not count; null when it does
    * @param rolesBefore changes of the leader and the in-sync set before the slowdown
    * @param rolesDuring changes of the leader and the in-sync set during the slowdown
-   * @param before the appends that were due before it
-   * @param during the appends that were due during it
-   * @param settled the appends that were due at least one failure detection time after it began
+   * @param before the appends that were due before the slowdown
+   * @param during the appends that were due during the slowdown
+   * @param settled the appends that were due at least one failure detection time after the slowdown began
    */
   public record Level(
       SlowLevel level,
@@ -83,7 +85,7 @@ public record SlowFinding(
   /**
    * The times of a slowdown, in nanoseconds since the start of the load.
    *
-   * @param fromNs when the observation before it began
+   * @param fromNs the start of the observation that precedes the slowdown
    * @param injectedNs when the injection began
    * @param effectiveNs when the injection was complete
    * @param healedNs when healing began; for a repeated fault, the last time
@@ -109,10 +111,8 @@ public record SlowFinding(
    * The appends that were due in a time window.
    *
    * @param acked how many of them were eventually acknowledged
-   * @param ackedWithin the acknowledgements that arrived in the window, whenever their appends were
-   *     due
-   * @param p50Ns the median response time of all intended appends; null if it falls among the
-   *     unacknowledged ones
+   * @param ackedWithin the acknowledgements that arrived in the window, regardless of when their appends were due
+   * @param p50Ns the median response time of all intended appends; null if it falls among the unacknowledged ones
    */
   public record Window(
       long intended, long acked, long ackedWithin, @Nullable Long p50Ns, @Nullable Long p99Ns) {}

@@ -8,10 +8,14 @@ public sealed interface Step {
   /** The name of the cell or baseline, which also names the directory of its raw files. */
   String name();
 
-  /** Which repetition it is, from 0. */
+  /**
+   * The index of this step's repetition, from 0.
+   */
   int fork();
 
-  /** What steps of its kind measure, such as {@code outages}. */
+  /**
+   * Names what this kind of step measures, such as {@code outages}.
+   */
   String kind();
 
   /** Measures a cell on a fresh cluster. */
@@ -28,8 +32,7 @@ public sealed interface Step {
   }
 
   /**
-   * Measures the latency and throughput of several cells. From rules version 7, these are all cells
-   * of a repetition, on clusters that run together. Before that, they shared one cluster.
+   * Measures the latency and throughput of several cells. From rules version 7 on, the step covers all cells of a repetition, and their clusters run at the same time. In earlier versions, the cells of a step shared one cluster.
    *
    * @param cell the cell with the most replicas
    * @param cells all cells of the step, starting with {@code cell}
@@ -80,7 +83,9 @@ public sealed interface Step {
       return name(cell.name(), event);
     }
 
-    /** The name of a cell's trials of an event. */
+    /**
+     * Returns the name of the durability steps for a cell and an event.
+     */
     static String name(String cell, DurabilityEvent event) {
       return "durability-" + cell + "-" + event.label();
     }
@@ -102,7 +107,9 @@ public sealed interface Step {
       return name(cell.name());
     }
 
-    /** The name of a cell's steps. */
+    /**
+     * Returns the name of a cell's slowdown steps.
+     */
     static String name(String cell) {
       return "slow-" + cell;
     }
@@ -120,7 +127,9 @@ public sealed interface Step {
       return name(cell.name());
     }
 
-    /** The name of a cell's steps. */
+    /**
+     * Returns the name of a cell's rate sweep steps.
+     */
     static String name(String cell) {
       return "rate-" + cell;
     }

@@ -7,7 +7,9 @@ public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
   /** Evenly spaced appends. */
   public static final Workload APPENDS = new Workload(Kind.APPEND, Rhythm.CONSTANT);
 
-  /** Older plans have no layout. Only appends support a layout other than the single one. */
+  /**
+   * Defaults to a single partition and producer, because older plans have no layout. Only appends support other layouts.
+   */
   public Workload {
     layout = Objects.requireNonNullElse(layout, Layout.SINGLE);
     if (kind != Kind.APPEND && !layout.equals(Layout.SINGLE)) {
@@ -54,7 +56,9 @@ public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
   public enum Rhythm {
     /** Evenly spaced. */
     CONSTANT,
-    /** With exponential gaps, as from independent users. */
+    /**
+     * With exponentially distributed gaps, as if independent users sent them.
+     */
     POISSON,
     /** In evenly spaced bursts of ten. */
     BURSTS

@@ -25,22 +25,32 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   /** The path of the effective configuration in a bundle. */
   public static final String CONFIG_PATH = "config/resolved.json";
 
-  /** The path of the environment in a bundle. */
+  /**
+   * The path of the file that describes the environment in a bundle.
+   */
   public static final String ENV_PATH = "env/environment.json";
 
   /** The path of the parity sheet in a bundle. */
   public static final String PARITY_PATH = "config/parity.json";
 
-  /** The name of the fact with the model of the harness's processors. */
+  /**
+   * The name of the fact that gives the CPU model of the harness's machine.
+   */
   public static final String PROCESSOR = "processor";
 
-  /** The name of the fact with the calibrated round trip between nodes, as a duration. */
+  /**
+   * The name of the fact that gives the calibrated round-trip time between nodes.
+   */
   public static final String ROUND_TRIP = "median round trip";
 
-  /** The name of the fact with the measured excess of a delayed round trip, as a duration. */
+  /**
+   * The name of the fact that gives the measured overhead of a delayed link, which is the round-trip time minus the injected delay.
+   */
   public static final String LINK_OVERHEAD = "round trip beyond the link delay";
 
-  /** The name of the fact with the calibrated fsync time, as a duration. */
+  /**
+   * The name of the fact that gives the calibrated fsync time.
+   */
   public static final String FSYNC = "median fsync";
 
   /** The field of the environment that is true if rvi did not start the clusters. */
@@ -50,7 +60,9 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     facts = List.copyOf(facts);
   }
 
-  /** Conditions on a machine with an unknown number of processors. */
+  /**
+   * Creates the conditions for a machine with an unknown number of processors.
+   */
   public Conditions(Standing standing, List<Fact> facts, String command) {
     this(standing, facts, command, 0);
   }
@@ -72,9 +84,7 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     }
 
     /**
-     * Summarizes the validity and its reasons. A reason that several cells share appears once. A
-     * mark on a cell under load limits only the times measured under that load, so its explanation
-     * appears with the cell.
+     * Summarizes the validity and its reasons. A reason that several cells share appears once. A warning about a cell's load affects only the times measured under that load, so it is explained next to that cell.
      */
     public String summary() {
       return LegacyProblems.summary(validity, reasons);
@@ -101,7 +111,9 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
       this(name, text, value, fromPreset, false);
     }
 
-    /** A condition from its text alone, which may end with its origin in parentheses. */
+    /**
+     * Creates a condition from its text. The text may end with the value's origin in parentheses.
+     */
     public Fact(String name, String text) {
       this(name, text, text.replaceAll(" \\([^()]*\\)$", ""), false);
     }
@@ -146,8 +158,8 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
             entry -> {
               String value = entry.getValue().path("value").asString("");
               String origin = entry.getValue().path("origin").asString("");
-              // Next to a Ratis or Kafka key, a bare "default" would be read as that product's
-              // default.
+              // Write "rvi default", because next to a Ratis or Kafka key a bare "default" would be
+              // read as that product's default.
               String source = origin.equals("default") ? "rvi default" : origin;
               boolean fromPreset = origin.startsWith("preset");
               boolean fromUser = !origin.equals("default") && !fromPreset;

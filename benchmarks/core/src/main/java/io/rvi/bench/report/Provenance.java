@@ -14,9 +14,8 @@ import java.util.regex.Pattern;
 /**
  * The files that a figure comes from.
  *
- * @param derived the file of the bundle that holds its value
- * @param raw the findings and raw samples that the value is derived from; only the plan for a
- *     theoretical value
+ * @param derived the bundle file that contains the figure's value
+ * @param raw the findings and raw samples that the value is derived from. For a theoretical value, this is only the plan.
  */
 public record Provenance(String derived, List<String> raw) {
 
@@ -25,7 +24,7 @@ public record Provenance(String derived, List<String> raw) {
   }
 
   /**
-   * Traces a figure.
+   * Finds the files that a figure comes from.
    *
    * @throws BundleException when the bundle cannot be read, or does not hold the figure
    */

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Regenerates the tables, figures, verdicts and report of a finished bundle in place, so that it
- * benefits from a later version's analysis. The raw data, the digest and the result ids do not
- * change. Neither does the validity, which was decided under the rules that the plan records.
+ * Regenerates the tables, figures, verdicts and report of a finished bundle in place, so that it benefits from a later version's analysis. The raw data, the digest and the result ids do not change. The validity does not change either, because it was decided under the rules that the plan records.
  */
 public final class Renewal {
   private Renewal() {}
@@ -42,14 +40,15 @@ public final class Renewal {
     RunReport run = RunReport.of(bundle);
     Derived derived = run.derive();
     Conditions.Standing standing = StoredReport.standing(bundle);
-    // A bundle without basis.json keeps its inferred bases, because they account for the known
-    // defects of the version that wrote it.
+    // If a bundle has no basis.json, keep inferring the basis of each figure. The inference
+    // accounts for the known defects of the version that wrote the bundle.
     boolean hasBases = bundle.has(MeaningFiles.BASIS);
     Meanings meanings =
         hasBases
             ? MeaningFiles.of(run.bases(), MeaningFiles.problems(bundle))
             : MeaningFiles.of(bundle);
-    // A dry run, so that a report that cannot be rendered leaves the bundle untouched.
+    // Render once as a dry run, so that the bundle stays untouched if the report cannot be
+    // rendered.
     run.render(derived, standing, meanings);
     BundleWriter writer = BundleWriter.reopen(bundle);
     derived.write(writer);

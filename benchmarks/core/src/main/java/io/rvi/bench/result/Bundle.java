@@ -22,7 +22,9 @@ import tools.jackson.databind.JsonNode;
 public final class Bundle {
   private final Path directory;
 
-  /** Null for an incomplete bundle. */
+  /**
+   * The manifest, or null if the bundle is incomplete.
+   */
   private final @Nullable Manifest manifest;
 
   /** Caches parsed files. A bundle is assumed not to change while it is open. */
@@ -78,8 +80,7 @@ public final class Bundle {
   }
 
   /**
-   * Call this before reading a file other than through {@link #read}. It does nothing unless the
-   * bundle is complete and came from {@link #checkingReads}.
+   * Checks a file against the manifest. Call this before reading the file by any means other than {@link #read}. It does nothing unless the bundle is complete and came from {@link #checkingReads}.
    *
    * @param path relative to the bundle, with slashes
    * @throws BundleException when the file was changed, removed or added
@@ -144,25 +145,24 @@ public final class Bundle {
     return manifest == null ? List.of(incompleteness()) : manifest.reasons();
   }
 
-  /** The conditions that apply to all of its figures; empty if none were recorded. */
+  /**
+   * The conditions that apply to all of the bundle's figures; empty if none were recorded.
+   */
   public List<String> conditions() {
     return manifest == null ? List.of() : manifest.conditions();
   }
 
   /**
-   * The key ({@code rvi:<hex>}) of the bundle that supersedes this one, according to the index of
-   * the directory that holds it.
+   * Returns the key ({@code rvi:<hex>}) of the bundle that supersedes this one, according to the index in this bundle's parent directory.
    *
-   * @throws BundleException when that index cannot be read
+   * @throws BundleException if that index cannot be read
    */
   public Optional<String> supersededBy() throws BundleException {
     return manifest == null ? Optional.empty() : Successors.find(directory, manifest.key());
   }
 
   /**
-   * Whether the run's JVMs were cold: either the nodes ran without the C2 compiler, which no
-   * warm-up can compensate for, or JMH warmed them too briefly. Reports use the same rule. Returns
-   * false if the settings are missing or damaged, which {@link #verify} reports.
+   * Whether the run's JVMs were cold. They count as cold if JMH warmed them too briefly, or if the nodes ran without the C2 compiler, which no warm-up can compensate for. Reports use the same rule. Returns false if the settings are missing or damaged; {@link #verify} reports that problem.
    */
   public boolean hasColdJvms() throws BundleException {
     try {
@@ -185,7 +185,9 @@ public final class Bundle {
     return Optional.ofNullable(manifest).map(Manifest::digest);
   }
 
-  /** When its run began, ISO 8601, UTC; absent in an incomplete bundle. */
+  /**
+   * The run's start time in ISO 8601 (UTC), or empty if the bundle is incomplete.
+   */
   public Optional<String> started() {
     return Optional.ofNullable(manifest).map(Manifest::started);
   }
@@ -330,9 +332,9 @@ public final class Bundle {
   }
 
   /**
-   * Like {@link #verify()}, for the manifest and some of the files.
+   * Checks integrity as {@link #verify()} does, but only for the manifest and selected files.
    *
-   * @param paths accepts the paths to check, which are relative to the bundle, with slashes
+   * @param paths selects the files to check by their paths, which are relative to the bundle and use slashes
    */
   public List<String> verify(Predicate<String> paths) throws BundleException {
     if (manifest == null) {

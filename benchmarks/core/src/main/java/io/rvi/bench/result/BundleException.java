@@ -3,7 +3,9 @@ package io.rvi.bench.result;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A bundle cannot be written or read. The one-line message names the path and what to do. */
+/**
+ * Thrown when a bundle cannot be written or read. The one-line message names the path and says what to do.
+ */
 public final class BundleException extends IOException {
   private final boolean damaged;
 

@@ -34,9 +34,7 @@ record BundleFile(String path, long bytes, String sha256) {
   }
 
   /**
-   * Hashes every file that belongs in the manifest. Desktop files such as {@code .DS_Store} are
-   * included only if they are already {@code listed}, because release 0.1.0 listed any that
-   * appeared during a run.
+   * Hashes every file that belongs in the manifest. Desktop files such as {@code .DS_Store} are included only if they are in {@code listed}. That exception exists because release 0.1.0 put them in the manifest if they appeared during a run.
    */
   static List<BundleFile> scan(Path directory, Collection<String> listed) throws IOException {
     return scan(directory, listed, path -> true);
@@ -62,7 +60,7 @@ record BundleFile(String path, long bytes, String sha256) {
   }
 
   /**
-   * The bundle digest: the SHA-256 of one line per input file, with its digest, length and path.
+   * Computes the bundle digest. This is the SHA-256 of a listing that has one line per input file, with the file's digest, length and path.
    */
   static String digest(List<BundleFile> files) {
     StringBuilder lines = new StringBuilder();

@@ -17,22 +17,19 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lists all complete bundles of one directory, in {@code index.json} for programs and in a table
- * between two marker comments in {@code README.md} for people. Both lists are derived from the
- * bundles and from the superseded markers in {@code index.json}, so they can be regenerated and
- * compared.
- *
- * <p>Bundles without a readable manifest are left out, so a killed run does not make the index
- * stale.
- *
- * <p>In a directory with a file named {@code PUBLISHED}, the index lists the published bundles. The
- * directory may hold other bundles, which are not listed until {@link #update} is called.
+ * Maintains two lists of the complete bundles in one directory. Programs read {@code index.json}. People read a table between two marker comments in {@code README.md}. Both lists are derived from the bundles and from the superseded markers in {@code index.json}, so they can be regenerated and compared.
+ * <p>Bundles without a readable manifest are left out, so a killed run does not make the index stale.
+ * <p>In a directory with a file named {@code PUBLISHED}, the index lists the published bundles. The directory may hold other bundles, which are not listed until {@link #update} is called.
  */
 public final class BundleIndex {
-  /** The list for programs. */
+  /**
+   * The name of the file with the machine-readable list.
+   */
   public static final String JSON_NAME = "index.json";
 
-  /** The list for people. */
+  /**
+   * The name of the file with the human-readable list.
+   */
   public static final String README_NAME = "README.md";
 
   private static final String PUBLISHED_NAME = "PUBLISHED";
@@ -54,7 +51,7 @@ public final class BundleIndex {
       Bundle bundle, Manifest manifest, boolean isCold, @Nullable String successor) {}
 
   /**
-   * The index of a directory.
+   * Creates the index object for a directory.
    *
    * @param root the directory of bundles
    */
@@ -73,7 +70,9 @@ public final class BundleIndex {
     write(entries(Successors.read(root)));
   }
 
-  /** Like {@link #update}, but it adds no bundle to an index of published ones. */
+  /**
+   * Rewrites both lists as {@link #update} does, but adds no new bundle if the directory is marked as published.
+   */
   public void refresh() throws BundleException {
     write(expected(Successors.read(root)));
   }
@@ -173,7 +172,8 @@ public final class BundleIndex {
   private void write(List<Entry> entries) throws BundleException {
     Places.requireOutsideClosedBundles(root);
     for (Entry entry : entries) {
-      // Check first, or the index would record an edited manifest's seal as if it were genuine.
+      // Check the bundle before writing. Otherwise the index would record the seal of an edited
+      // manifest as if it were genuine.
       Integrity.checkSummary(entry.bundle());
     }
     byte[] json = json(entries);
@@ -270,7 +270,7 @@ public final class BundleIndex {
         if (!e.isDamaged()) {
           throw e;
         }
-        // A damaged bundle is left out here. Its own verification reports the damage.
+        // Leave a damaged bundle out of the index. Verifying that bundle reports the damage.
       }
     }
     return entries;
@@ -335,7 +335,9 @@ public final class BundleIndex {
     return Files.exists(file) ? Files.readString(file) : TITLE;
   }
 
-  /** Puts the table between the markers, and appends both if the text has no markers. */
+  /**
+   * Puts the table between the markers. If the README has no markers, appends the markers and the table.
+   */
   private static String withTable(String readme, String table) {
     String section = BEGIN + "\n\n" + table + "\n" + END;
     int from = readme.indexOf(BEGIN);

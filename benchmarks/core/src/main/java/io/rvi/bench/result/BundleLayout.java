@@ -5,7 +5,9 @@ import java.util.regex.Pattern;
 
 /** The file names and format versions that all bundles share. */
 final class BundleLayout {
-  /** The list of all other files, written last. */
+  /**
+   * The manifest, which lists all other files and is written last.
+   */
   static final String MANIFEST = "manifest.json";
 
   /** The run's plan, written first. */
@@ -14,10 +16,14 @@ final class BundleLayout {
   /** The marker file that exists until the manifest is written. It holds a readable reason. */
   static final String INCOMPLETE = "INCOMPLETE";
 
-  /** The name of the bundle format. Its version increases when an older reader would misread it. */
+  /**
+   * The name of the bundle format. The format's version is increased whenever an older reader would misread a new bundle.
+   */
   static final String SCHEMA_NAME = "rvi-bundle";
 
-  /** The format that is written. Version 2 adds marks on figures, warm-ups and a rules version. */
+  /**
+   * The format version of new bundles. Version 2 added warning marks on figures, warm-up data and a rules version.
+   */
   static final int SCHEMA_VERSION = 2;
 
   /**

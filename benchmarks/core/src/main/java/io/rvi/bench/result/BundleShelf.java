@@ -111,10 +111,12 @@ public final class BundleShelf {
     return found.get(0);
   }
 
-  /** Skips a damaged bundle so that the others can be found. It can still be opened by its path. */
+  /**
+   * Opens the bundle if its manifest contains {@code hex}, and otherwise returns null. A damaged bundle also yields null, so that the other bundles can be found. It can still be opened by its path.
+   */
   private static @Nullable Bundle openOrSkip(Path directory, String hex) {
     try {
-      // Searching a manifest is much faster than parsing and validating it.
+      // Search the manifest's text first, which is much faster than parsing and validating it.
       return Files.readString(directory.resolve(BundleLayout.MANIFEST)).contains(hex)
           ? Bundle.open(directory)
           : null;

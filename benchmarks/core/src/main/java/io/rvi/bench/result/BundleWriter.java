@@ -35,7 +35,9 @@ public final class BundleWriter {
   private static final DateTimeFormatter ID_TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** The most runs of the same plan that can start within one second and get distinct names. */
+  /**
+   * The maximum number of runs of one plan that can start within the same second and still get distinct names.
+   */
   private static final int TWINS_MAX = 99;
 
   private final Path directory;
@@ -46,7 +48,9 @@ public final class BundleWriter {
 
   private List<String> conditions = List.of();
 
-  /** The bundle before it was reopened; null for a new one. */
+  /**
+   * The bundle as it was before being reopened, or null for a new bundle.
+   */
   private @Nullable Bundle previous;
 
   private boolean closed;
@@ -93,7 +97,8 @@ public final class BundleWriter {
    */
   public static BundleWriter reopen(Bundle bundle) throws BundleException {
     Path directory = bundle.directory();
-    // Running out of space halfway would leave a finished bundle incomplete.
+    // Check the free space first, because running out halfway would leave a finished bundle
+    // incomplete.
     checkRoom(directory);
     Instant started = Instant.parse(bundle.started().orElseThrow());
     List<String> report = bundle.files(Section.REPORT.directory() + "/");
@@ -113,7 +118,9 @@ public final class BundleWriter {
     return writer;
   }
 
-  /** Continues a bundle whose run began at {@code started} and did not end. */
+  /**
+   * Resumes writing the bundle of an unfinished run that began at {@code started}.
+   */
   public static BundleWriter resume(Path directory, Instant started) throws BundleException {
     if (Bundle.open(directory).isComplete()) {
       throw new BundleException("bundle " + directory + " is complete", null);
@@ -207,7 +214,9 @@ public final class BundleWriter {
     return previous == null ? directory.getFileName().toString() : previous.id();
   }
 
-  /** When the run began, ISO 8601, UTC. */
+  /**
+   * The run's start time in ISO 8601 (UTC).
+   */
   public String started() {
     return started.toString();
   }
@@ -292,7 +301,7 @@ public final class BundleWriter {
   }
 
   /**
-   * Records the conditions that apply to all figures, which citations repeat.
+   * Records the conditions that apply to all figures. Citations include these conditions.
    *
    * @param given phrases, such as {@code all nodes on one host}
    */

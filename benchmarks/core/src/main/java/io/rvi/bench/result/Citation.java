@@ -100,8 +100,8 @@ public record Citation(Bundle bundle) {
   }
 
   private String bibtex(String id, String finding) {
-    // Citation keys cannot contain # or =. Their replacements occur in no figure id, so keys stay
-    // unique.
+    // BibTeX keys cannot contain # or =. The characters that replace them never occur in a figure
+    // id, so the keys stay unique.
     String key = id.replace(':', '-').replace('#', ':').replace('=', '+');
     return String.join(
         "\n",
@@ -133,9 +133,9 @@ public record Citation(Bundle bundle) {
   }
 
   /**
-   * A Citation File Format document for a bundle that is still being written.
+   * Builds a Citation File Format document for a bundle that is still being written.
    *
-   * @param started when its run began, ISO 8601, UTC
+   * @param started the run's start time in ISO 8601 (UTC)
    * @param id the id to cite
    * @param standing a description of the bundle's validity
    */
@@ -143,7 +143,9 @@ public record Citation(Bundle bundle) {
     return cff(started, id, standing, false);
   }
 
-  /** Builds the CFF citation, which credits {@code rvi attach} if {@code isAttached} is true. */
+  /**
+   * Builds a Citation File Format document. If {@code isAttached} is true, the run measured existing clusters, and the citation credits the user instead of the project.
+   */
   public static String cff(String started, String id, String standing, boolean isAttached) {
     return String.join(
         "\n",

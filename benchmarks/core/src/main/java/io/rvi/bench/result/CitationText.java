@@ -17,8 +17,7 @@ final class CitationText {
   private CitationText() {}
 
   /**
-   * Returns the text for a whole bundle: its validity, each distinct kind of reason, and its
-   * conditions.
+   * Returns the citation text for a whole bundle. It states the validity, each distinct kind of problem, and the conditions.
    */
   static String of(Bundle bundle, int lengthMax) throws BundleException {
     List<String> caveats =
@@ -37,7 +36,7 @@ final class CitationText {
   }
 
   /**
-   * Returns the text for one figure. If it is too long, only conditions and caveats are left out.
+   * Returns the citation text for one figure. If the text is too long, conditions and caveats are dropped, but nothing else is.
    */
   static String of(
       Bundle bundle, FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)

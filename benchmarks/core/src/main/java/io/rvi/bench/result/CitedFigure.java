@@ -14,20 +14,18 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One number of a run, with the id by which it is cited. A number that could not be measured is
- * null and has a reason; it is never a zero, a NaN or a missing row.
+ * One number of a run, with the id by which it is cited. A number that could not be measured is null and has a reason; it is never a zero, a NaN or a missing row.
  *
  * @param value the value, or null if there is none
  * @param low the lower end of its interval, or null if the run does not support an interval
  * @param high the upper end of its interval, or null
  * @param atLeast whether the value is only a lower bound, because operations missed their deadline
- * @param forks the observations behind a median or extreme, 1 for a total; see {@link FigureBasis}
+ * @param forks the number of observations behind a median or extreme, or 1 for a total; see {@link FigureBasis}
  * @param unit such as {@code ms}, {@code records/s}, {@code crashes}; empty for a bare number
  * @param note the reason if there is no value, otherwise a caveat or an empty string
  * @param marks warnings that are printed with the value
  * @param intervalKind what the interval's ends mean
- * @param likeControl whether the figure is a stall that is indistinguishable from the gap between
- *     writes without a fault
+ * @param likeControl whether the figure is a stall that is indistinguishable from the gap between writes without a fault
  */
 public record CitedFigure(
     FigureId id,
@@ -42,7 +40,9 @@ public record CitedFigure(
     IntervalKind intervalKind,
     boolean likeControl) {
 
-  /** Whole numbers up to here are exact in a double and are written without a point. */
+  /**
+   * Whole numbers up to this limit are exact in a double, and are written without a decimal point.
+   */
   private static final double EXACT_MAX = 1L << 53;
 
   /** Checks that the numbers are finite and that a missing value has a reason. */
@@ -70,7 +70,9 @@ public record CitedFigure(
     this(id, value, low, high, atLeast, forks, unit, note, marks, IntervalKind.CONFIDENCE, false);
   }
 
-  /** An unmarked figure. */
+  /**
+   * Creates a figure without warning marks.
+   */
   public CitedFigure(
       FigureId id,
       @Nullable Double value,
@@ -216,7 +218,8 @@ public record CitedFigure(
     if (number == Math.rint(number) || Math.abs(number) >= 100) {
       return BigDecimal.valueOf(number).setScale(0, RoundingMode.HALF_UP).toPlainString();
     }
-    // The double nearest to a tie such as 0.6595 may lie below it; 16 digits restore the tie.
+    // Round to 16 digits first. The double nearest to a tie such as 0.6595 may lie just below it,
+    // and would otherwise be rounded down.
     BigDecimal decimal = new BigDecimal(number, MathContext.DECIMAL64);
     return decimal.round(new MathContext(3, RoundingMode.HALF_UP)).toPlainString();
   }

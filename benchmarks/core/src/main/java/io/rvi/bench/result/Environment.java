@@ -25,7 +25,9 @@ public final class Environment {
   /** File systems in memory, whose fsync costs nothing. */
   private static final Set<String> MEMORY_FILE_SYSTEMS = Set.of("tmpfs", "ramfs");
 
-  /** A git query takes milliseconds. The timeout keeps a hung one from blocking the run. */
+  /**
+   * The timeout for a git query, which normally takes milliseconds. It keeps a hung query from blocking the run.
+   */
   private static final int GIT_WAIT_S = 5;
 
   private Environment() {}
@@ -119,7 +121,8 @@ public final class Environment {
 
   private static ObjectNode source() {
     ObjectNode node = Json.object();
-    // An unpacked distribution may lie inside an unrelated repository.
+    // Use the commit only if the program runs from its build directory. An unpacked distribution
+    // may lie inside an unrelated git repository.
     boolean isOwn = git("rev-parse", "--show-prefix").matches(".*benchmarks/(analysis/)?target/");
     String commit = isOwn ? git("rev-parse", "HEAD") : "";
     if (commit.isEmpty()) {
@@ -143,7 +146,9 @@ public final class Environment {
     return parent == null ? own : parent;
   }
 
-  /** Runs git in this program's directory and returns its output; empty if it fails. */
+  /**
+   * Runs git in this program's directory and returns its output, or an empty string if git fails.
+   */
   private static String git(String... arguments) {
     try {
       // Without this option, killing git on a timeout could leave the user's index locked.
@@ -159,7 +164,7 @@ public final class Environment {
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       return process.exitValue() == 0 ? text.strip() : "";
     } catch (IOException | URISyntaxException e) {
-      return ""; // git is missing, or the program is not in a file. The caller records a note.
+      return ""; // No git, or the code is not in a file. The caller adds a note.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return "";

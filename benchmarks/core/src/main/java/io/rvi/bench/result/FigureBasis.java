@@ -19,13 +19,14 @@ import java.util.Objects;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The sample, conditions and caveats behind each figure of a bundle. It reads only stored formats,
- * so a figure can be cited without the backend or experiment that produced it.
+ * Describes the sample, conditions and caveats behind each figure of a bundle. This class reads only the bundle's files, so a figure can be cited without the backend or experiment that produced it.
  */
 public final class FigureBasis {
   private static final String PARITY = "config/parity.json";
 
-  /** JMH's units for the failures survived. */
+  /**
+   * Maps the units in which JMH reports survived failures to the words that are displayed.
+   */
   private static final Map<String, String> PLAIN_UNITS =
       Map.of("kills", "crashes", "losses", "disk losses");
 
@@ -45,14 +46,15 @@ public final class FigureBasis {
   }
 
   /**
-   * Returns a figure's citation as text. Unlike {@link Citation}, this method does not read the
-   * bases from the bundle again.
+   * Returns a figure's citation as text. Unlike {@link Citation}, this method reuses the figure descriptions that were already read from the bundle.
    */
   public String citation(CitedFigure figure) throws BundleException {
     return new Citation(bundle).of(Citation.Style.TEXT, figure, this);
   }
 
-  /** What the figure is, in one sentence; empty in bundles that store none. */
+  /**
+   * Returns one sentence that says what the figure measures, or an empty string if the bundle stores no such sentence.
+   */
   public String meaning(CitedFigure figure) {
     return meanings.basis(figure).meaning();
   }
@@ -84,8 +86,7 @@ public final class FigureBasis {
   }
 
   /**
-   * The cell in words, with its backend's implementation; empty if the plan has no such cell, as
-   * for some theoretical figures.
+   * Describes the figure's cell and names its backend's implementation. Returns an empty string if the plan has no such cell, which is the case for some theoretical figures.
    */
   String cell(CitedFigure figure) {
     Basis basis = meanings.basis(figure);
@@ -94,15 +95,15 @@ public final class FigureBasis {
     if (backend.equals("kafka")
         && !name.isEmpty()
         && basis.subject().traits().contains(Basis.Trait.SPEED)) {
-      // A broker serves a connection's requests one at a time, so the producer's settings can
-      // determine the latency.
+      // State the producer's settings too. They can determine the latency, because a broker serves
+      // a connection's requests one at a time.
       name +=
           "; producer linger "
               + stated(ParityItem.LINGER, backend)
               + ", requests in flight "
               + stated(ParityItem.IN_FLIGHT, backend);
     }
-    // A baseline runs none of the backend's code.
+    // Do not name the implementation for a baseline, which runs none of the backend's code.
     return name.isEmpty() || basis.subject().cells().isEmpty()
         ? basis.cell()
         : backend + " (" + name + ")" + basis.cell().substring(backend.length());
@@ -118,8 +119,7 @@ public final class FigureBasis {
   }
 
   /**
-   * Returns the figure's limitations other than its own marks, such as the reasons why the bundle
-   * is not VALID.
+   * Returns the caveats that apply to a figure, such as the reasons why the bundle is not VALID. The figure's warning marks are not included.
    */
   public List<String> caveats(CitedFigure figure) throws BundleException {
     List<String> caveats = new ArrayList<>();

@@ -30,7 +30,9 @@ public final class FigureFiles {
   /** The path of the chart figures as CSV. */
   public static final String CURVES_CSV_PATH = "derived/curves.csv";
 
-  /** Every file of figures that a bundle may have; no id is in two of them. */
+  /**
+   * The paths of all JSON files of figures that a bundle may have. A figure id occurs in at most one of them.
+   */
   public static final List<String> JSON_PATHS = List.of(JSON_PATH, CURVES_JSON_PATH);
 
   private FigureFiles() {}
@@ -49,7 +51,7 @@ public final class FigureFiles {
   /**
    * Writes the chart figures as JSON and CSV.
    *
-   * @param figures all chart figures, with unique ids that none of the main figures has
+   * @param figures all chart figures. Their ids must be unique and must differ from the ids of the main figures.
    * @throws BundleException if a file cannot be written
    */
   public static void writeCurves(List<CitedFigure> figures, BundleWriter writer)
@@ -93,7 +95,9 @@ public final class FigureFiles {
     return withKinds(columns().column("bundle", one -> bundle)).text(figures);
   }
 
-  /** These columns come last, so that the released ones keep their positions. */
+  /**
+   * Appends the newer columns. They come last so that the columns of earlier releases keep their positions.
+   */
   private static Csv<CitedFigure> withKinds(Csv<CitedFigure> csv) {
     return csv.column(
             "intervalKind",

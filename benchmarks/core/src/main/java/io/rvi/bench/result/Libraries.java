@@ -15,9 +15,7 @@ import java.util.zip.ZipFile;
 /**
  * Finds the libraries on the class path and their versions, from the Maven metadata in the jars.
  *
- * <p>A library's jar may shade other libraries in versions that the program does not use directly,
- * so only the jar's own metadata counts. The exception is rvi's fat jar, all of whose entries
- * count, because its build drops the metadata of libraries that are shaded inside others.
+ * <p>Only the metadata that describes the jar itself is used, because a jar may contain shaded libraries in versions that the program does not use directly. The exception is rvi's fat jar, where all metadata is used. Its build has already removed the metadata of libraries that are shaded inside others.
  */
 final class Libraries {
   private static final String PREFIX = "META-INF/maven/";

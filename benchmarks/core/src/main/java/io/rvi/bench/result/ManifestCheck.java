@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 
 /** Compares the files of a bundle with its manifest. */
 final class ManifestCheck {
-  /** Larger files are not read into memory to explain why they differ. */
+  /**
+   * The size limit for files that are read into memory to explain why they differ from the manifest.
+   */
   private static final long EXPLAINED_BYTES_MAX = 32 << 20;
 
   private ManifestCheck() {}

@@ -1,6 +1,8 @@
 package io.rvi.bench.result;
 
-/** A name does not identify a bundle or a figure. The message suggests names that exist. */
+/**
+ * Thrown when a name does not identify a bundle or a figure. The message suggests names that exist.
+ */
 public final class NoSuchBundleException extends Exception {
   /** Creates the exception with a one-line message. */
   public NoSuchBundleException(String message) {

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Which bundle supersedes which, by their keys ({@code rvi:<hex>}). The owner of a directory
- * declares this, so it is the only part of an index that cannot be regenerated.
+ * Records which bundle supersedes which, using their keys ({@code rvi:<hex>}). The owner of the directory declares these relations, so they are the only part of an index that cannot be regenerated.
  */
 final class Successors {
   static final String FIELD = "supersededBy";
@@ -102,8 +101,7 @@ final class Successors {
   }
 
   /**
-   * Returns the problems with the superseded markers of the bundles that are present, each with its
-   * remedy.
+   * Checks the superseded markers of the bundles in {@code present}. Returns each problem together with its remedy.
    */
   List<String> problems(List<String> present) {
     List<String> problems = new ArrayList<>();

@@ -11,6 +11,8 @@ public enum Validity {
    * injected fault had no effect.
    */
   INVALID,
-  /** Every check passed, but the loads were repeated too rarely for their times to be cited. */
+  /**
+   * Every check passed, but the loads had too few repetitions for their timings to be cited.
+   */
   PREVIEW
 }

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The only times asserted here are injected delays, which no machine can undercut. */
+/**
+ * Tests the baselines. The only timings that are asserted are injected delays, because no machine can be faster than those.
+ */
 @Tag("slow")
 final class BaselinesTest {
   private static final Cell ISR =

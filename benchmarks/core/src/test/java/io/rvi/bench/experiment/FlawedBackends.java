@@ -30,7 +30,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Deliberately broken in-memory backends. Each has its own name, by which a lab finds it. */
+/**
+ * Deliberately broken in-memory backends. Each has a distinct name, so that a {@code Lab} can look it up.
+ */
 public final class FlawedBackends {
   private FlawedBackends() {}
 
@@ -43,7 +45,9 @@ public final class FlawedBackends {
     }
   }
 
-  /** Stores each tenth append twice. */
+  /**
+   * Stores every tenth append twice.
+   */
   public static final class StoresTwice extends Flawed {
     public static final String NAME = "stores-twice";
 
@@ -52,7 +56,9 @@ public final class FlawedBackends {
     }
   }
 
-  /** Acknowledges each tenth append and does not store it. */
+  /**
+   * Acknowledges every tenth append without storing it.
+   */
   public static final class StoresNothing extends Flawed {
     public static final String NAME = "stores-nothing";
 
@@ -62,8 +68,7 @@ public final class FlawedBackends {
   }
 
   /**
-   * Reports a follower as out of sync whenever the log has grown since the previous description; in
-   * topic {@link #ONCE} only the first time. Like ISR, it has no linearizable reads.
+   * Reports a follower as out of sync whenever the log has grown since the topic was last described. For the topic {@link #ONCE}, it does so only the first time. Like ISR, this backend has no linearizable reads.
    */
   public static final class DropsAReplica extends Flawed {
     public static final String NAME = "drops-a-replica";
@@ -168,7 +173,9 @@ public final class FlawedBackends {
     }
   }
 
-  /** Has no way to read the directory of a stopped node. */
+  /**
+   * A backend that cannot read the data directory of a stopped node.
+   */
   public static final class Unreadable extends Flawed {
     public static final String NAME = "unreadable";
 

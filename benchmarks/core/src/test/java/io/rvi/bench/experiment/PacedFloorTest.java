@@ -11,7 +11,9 @@ import io.rvi.bench.load.VirtualClock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Tests what the baseline runs before and after a cell reveal about the cell's tail latency. */
+/**
+ * Tests how a cell's tail latency is judged against the baselines that are measured before and after the cell.
+ */
 final class PacedFloorTest {
   private static final double P99 = 0.99;
   private static final double MS_NS = 1e6;

@@ -16,7 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Citations of the committed bundles, and of bundles with unusual reasons. */
+/**
+ * Tests citations of the committed bundles, and of bundles with unusual reasons for not being VALID.
+ */
 final class CitationTest {
   private static final String STANDARD = "20261218T173512Z-b20d1058";
   private static final String QUICK = "20261225T044204Z-aeca36ea";

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which versions a bundle names. */
+/**
+ * Tests which library versions a bundle records.
+ */
 final class LibrariesTest {
   @TempDir private Path directory;
 

@@ -46,8 +46,7 @@ final class JmhLoad {
   private final JmhIterations iterations;
 
   /**
-   * Translates the configuration. {@code explicit} returns the values that the command line gives
-   * for a parameter.
+   * Translates the configuration. {@code explicit} maps a parameter's name to the values given for it on the command line.
    */
   JmhLoad(ConfigLayers layers, JmhRequest request, Function<String, Collection<String>> explicit) {
     this.layers = layers;
@@ -84,8 +83,7 @@ final class JmhLoad {
   }
 
   /**
-   * Whether all selected benchmarks belong to one experiment. Only then can that experiment's own
-   * key apply, because JMH passes the same value to every benchmark.
+   * Whether all selected benchmarks belong to the given experiment. An experiment-specific key can apply only in that case, because JMH passes the same value to every benchmark.
    */
   private boolean selectsOnly(Experiment experiment) {
     return !request.benchmarks().isEmpty()
@@ -168,7 +166,9 @@ final class JmhLoad {
     return request.benchmarks().stream().anyMatch(Benchmark::isTimed);
   }
 
-  /** Divides a time among the iterations of the benchmarks that JMH times. */
+  /**
+   * Divides a total duration among the iterations of the benchmarks that are timed by JMH.
+   */
   private @Nullable Phase divide(Setting<?> key, Duration total, ToIntFunction<Benchmark> count) {
     List<Benchmark> timed = request.benchmarks().stream().filter(Benchmark::isTimed).toList();
     int most = Math.max(1, timed.stream().mapToInt(count).max().orElseThrow());

@@ -35,7 +35,9 @@ import java.util.stream.Stream;
  * that the user did not set leaves the benchmark's default alone, and an explicit {@code -p} wins.
  */
 public final class JmhParameters {
-  /** The parameters that stand for the keys of a workload file. */
+  /**
+   * Maps JMH parameters to the corresponding keys of a workload file.
+   */
   private static final Map<String, Setting<?>> WORKLOAD =
       Map.of(
           "partitions", WorkloadKeys.PARTITIONS,
@@ -46,7 +48,9 @@ public final class JmhParameters {
           "seconds", RunKeys.DURATION,
           "warmUpSeconds", RunKeys.WARMUP);
 
-  /** For each key that JMH does not read, a hint on what to use instead or when the key applies. */
+  /**
+   * Hints for the keys that JMH does not read. Each hint says what to use instead, or when the key applies.
+   */
   private static final Map<String, String> EQUIVALENTS =
       Map.of(
           OutageExperiment.EVENTS.key(), "Failover takes its events from -p event",
@@ -150,7 +154,9 @@ public final class JmhParameters {
     return Map.copyOf(values);
   }
 
-  /** The forks and iterations that the configuration asks for and the command line does not set. */
+  /**
+   * Returns the configured forks and iterations, except for those that the command line sets.
+   */
   public JmhIterations iterations() {
     return iterations;
   }
@@ -246,9 +252,7 @@ public final class JmhParameters {
   }
 
   /**
-   * Builds the values of the {@code settings} parameter. JMH runs every combination of parameters,
-   * so each value carries the settings of all backends. A sweep of min ISR gives one value per
-   * step, and a backend with fewer steps repeats its last step.
+   * Builds the values of the {@code settings} parameter. Each value contains the settings of all backends, because JMH runs every combination of parameters. A sweep of min ISR produces one value per step. A backend with fewer steps than the others repeats its last step.
    */
   private void mapSettings() {
     ConfigLayers.COMMON.forEach(setting -> used.add(setting.key()));

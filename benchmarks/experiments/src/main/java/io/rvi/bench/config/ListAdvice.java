@@ -9,7 +9,9 @@ import io.rvi.spi.Setting;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Names the command that compares several values of a key that takes only one. */
+/**
+ * Gives advice when the user lists several values for a key that takes only one. The advice names a command that can compare those values.
+ */
 final class ListAdvice {
   /** The keys of a run that JMH takes as parameters of the same name. */
   private static final List<Setting<?>> JMH_PARAMETERS =
@@ -36,7 +38,9 @@ final class ListAdvice {
 
   private ListAdvice() {}
 
-  /** The remedy for {@code run} and {@code jmh}. */
+  /**
+   * Returns the advice that {@code rvi run} and {@code rvi jmh} show when a key is given several values.
+   */
   static String of(String key, List<String> values) {
     if (key.equals(CommonSettings.FAILURE_DETECTION.key())) {
       return "to compare several, keep one and add "
@@ -53,7 +57,7 @@ final class ListAdvice {
             .map(value -> " --vary " + ShellWords.quoted(key + "=" + value))
             .collect(Collectors.joining());
     String sensitivity = quoted("rvi sensitivity -P replicas=3" + variations);
-    // JMH splits a value at its commas.
+    // Do not suggest JMH if a value contains a comma, because JMH would split the value there.
     boolean suitsJmh =
         (isOfBackend || isAmong(key, JMH_PARAMETERS))
             && values.stream().noneMatch(value -> value.contains(","));

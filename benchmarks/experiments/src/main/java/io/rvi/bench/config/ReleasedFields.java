@@ -102,8 +102,7 @@ final class ReleasedFields {
   }
 
   /**
-   * Returns the latency experiment's choice, keeping only the replica counts that are among {@code
-   * replicas}. An empty list of counts means every count.
+   * Returns the replica counts and repetitions of the latency experiment. Only counts that are among {@code replicas} are kept. An empty list of counts means every count.
    */
   private static ExperimentChoice.Latency latency(ConfigLayers layers, List<Integer> replicas) {
     List<String> counts = layers.value(LatencyExperiment.REPLICAS);

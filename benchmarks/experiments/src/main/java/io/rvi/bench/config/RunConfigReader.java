@@ -114,10 +114,9 @@ public final class RunConfigReader {
   }
 
   /**
-   * Returns the keys that the user set, for a command that starts no cluster. Each value is valid
-   * by itself, but their combinations are not checked.
+   * Returns the keys that the user set, for a command that starts no cluster. Each value is validated separately, but combinations of values are not checked.
    *
-   * @param weakest keys that all the sources override
+   * @param weakest inputs with the lowest precedence, which every source overrides
    */
   public List<Assignment> readGiven(
       ConfigSources sources, List<Input> weakest, Consumer<Deviation> deviations) {
@@ -291,9 +290,7 @@ public final class RunConfigReader {
   }
 
   /**
-   * Returns the start of the error message for a refused default value. A default has no source
-   * line, so the message points to the user's key that conflicts with it: the key whose removal
-   * makes the default acceptable.
+   * Returns the start of the error message for a rejected default value. A default has no source line, so the message points to the conflicting key that the user set. That key is found by testing whether the default is accepted without it.
    */
   private static String cause(
       ConfigLayers layers, RunConfig config, LogBackend backend, String refused) {

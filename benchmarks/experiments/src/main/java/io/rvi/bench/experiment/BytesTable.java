@@ -15,7 +15,7 @@ public record BytesTable(List<Row> rows) {
   }
 
   /**
-   * One cell.
+   * The byte counts of one cell.
    *
    * @param replicas the number of copies kept, which is one more than the leader sends
    * @param stored bytes on all disks per byte of payload
@@ -24,12 +24,12 @@ public record BytesTable(List<Row> rows) {
   public record Row(String cell, int replicas, Figure stored, Figure sent) {}
 
   /**
-   * The table of a run.
+   * Builds the table for a run.
    *
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
+  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
   public static BytesTable of(Plan plan, Findings findings) {
     return ResourceTables.bytes(plan, findings);
   }

@@ -17,28 +17,26 @@ public record DurabilityTable(List<Row> rows) {
   }
 
   /**
-   * One event in one cell, over its trials.
+   * The results of all trials of one event in one cell.
    *
-   * @param trials completed trials
+   * @param trials the number of completed trials
    * @param voids trials that did not complete
    * @param acked records acknowledged before the fault, in all trials
-   * @param lost how many of them the checker found lost
+   * @param lost acknowledged records that the checker found to be lost
    * @param lostMost the largest loss in one trial
    * @param losing trials that lost a record
    * @param countedLost lost records as counted by comparing payloads
-   * @param nodesCountLost a lower bound from the truncations that nodes reported; null without
-   *     reports
+   * @param nodesCountLost a lower bound on the lost records, from the truncations that nodes reported; null if there were no reports
    * @param nodesCountCut the corresponding upper bound
-   * @param disagreeing trials in which the counts differ
+   * @param disagreeing trials in which these counts of lost records disagree
    * @param unavailable records that ended up neither readable nor known to be lost
    * @param served trials in which the log was read to its end after all replicas had restarted
    * @param resumed trials in which an append was acknowledged afterwards
    * @param servedWithoutRest trials in which writes resumed before the last replicas came back
    * @param triedWithoutRest trials that tested for writes before the last replicas came back
-   * @param outageMs the median time to the first acknowledgement; null when there was none
+   * @param outageMs the median time to the first acknowledgement; null if there was none
    * @param broken trials that violated the guarantee
-   * @param losingShareMax95 if nothing was lost, the upper 95% bound on the share of trials that
-   *     lose records
+   * @param losingShareMax95 if nothing was lost, the upper 95% bound on the share of trials that lose records
    */
   public record Row(
       String cell,
@@ -64,19 +62,21 @@ public record DurabilityTable(List<Row> rows) {
       @Nullable Double outageMs,
       int broken,
       @Nullable Double losingShareMax95) {
-    /** Whether the checker, the payload comparison and the nodes agree in every trial. */
+    /**
+     * Whether the checker, the payload comparison and the nodes agree on the number of lost records in every trial.
+     */
     public boolean countsAgree() {
       return disagreeing == 0;
     }
   }
 
   /**
-   * The table of a run.
+   * Builds the table for a run.
    *
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
+  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
   public static DurabilityTable of(Plan plan, Findings findings) {
     return DurabilityTables.of(plan, findings);
   }

@@ -5,8 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long writes stopped after each type of event, over all trials of a cell. Intervals resample
- * clusters first and then their trials. It is derived only from the plan and the findings.
+ * How long writes stopped after each type of event, over all trials of a cell. The intervals are computed by resampling first the clusters and then their trials. The table is derived only from the plan and the findings.
  *
  * @param rows by cell, then by event type
  */
@@ -17,24 +16,20 @@ public record OutageTable(List<Row> rows) {
   }
 
   /**
-   * One class of events in one cell. Times are in milliseconds.
+   * The results of one event type in one cell. Times are in milliseconds.
    *
    * @param detectionMs the backend's configured failure detection time
    * @param trials valid trials
    * @param voids trials that do not count
    * @param resumed trials in which writes resumed before the event was undone
-   * @param outage the median of each trial's longest gap between acknowledgements, starting from
-   *     the last one before the event; a lower bound if half or more did not resume
-   * @param longest the longest such gap
-   * @param detections the median as a multiple of the failure detection
-   * @param longOnes the number of outages above three failure detection times, including those that
-   *     did not end
+   * @param outage the median outage. A trial's outage is its longest gap between acknowledgements, starting from the last acknowledgement before the event. The median is a lower bound if writes did not resume in half or more of the trials.
+   * @param longest the longest outage
+   * @param detections the median outage as a multiple of the failure detection time
+   * @param longOnes the number of outages longer than three times the failure detection time, including those that did not end
    * @param back the median time from the event until response times had recovered
-   * @param toEpoch the median time from the event until a replica reported a later epoch, which
-   *     covers detection and, in a majority protocol, the decision to stand for election
-   * @param toLeader the median time from there until a leader of a later epoch was seen
-   * @param toAck the median time from there to the first acknowledgement: the client's rediscovery
-   *     and the first commit; 0 if the acknowledgement was seen before the leader was
+   * @param toEpoch the median time from the event until a replica reported a later epoch. This covers detection and, in a majority protocol, the decision to stand for election.
+   * @param toLeader the median time from the report of a later epoch until a leader of a later epoch was seen
+   * @param toAck the median time from seeing that leader until the first acknowledgement. This covers the client's discovery of the leader and the first commit. It is 0 if the acknowledgement was seen first.
    */
   public record Row(
       String cell,
@@ -53,12 +48,12 @@ public record OutageTable(List<Row> rows) {
       Figure toAck) {}
 
   /**
-   * The table of a run.
+   * Builds the table for a run.
    *
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
+  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
   public static OutageTable of(Plan plan, Findings findings) {
     return OutageTables.of(plan, findings);
   }

@@ -4,9 +4,9 @@ import io.rvi.bench.internal.experiments.latency.ResourceTables;
 import java.util.List;
 
 /**
- * Each cell's CPU time per operation of its open loop.
+ * The CPU time per operation in each cell, measured under the open-loop load.
  *
- * @param rows one for each cell whose nodes are processes
+ * @param rows one row for each cell whose nodes are separate processes
  */
 public record ProcessorTable(List<Row> rows) {
 
@@ -15,24 +15,22 @@ public record ProcessorTable(List<Row> rows) {
   }
 
   /**
-   * One cell.
+   * The CPU use of one cell.
    *
-   * @param perSecond the load's rate; a lower rate spreads the nodes' idle CPU time over fewer
-   *     operations
+   * @param perSecond the load's rate; a lower rate spreads the nodes' idle CPU time over fewer operations
    * @param nodes the CPU time of all nodes per operation
    * @param client the CPU time of the sending process per operation, including the client's threads
-   * @param waited how long threads of the nodes waited for a processor, as a multiple of the time
-   *     that they ran
+   * @param waited how long threads of the nodes waited for a processor, as a multiple of the time that they ran
    */
   public record Row(String cell, double perSecond, Figure nodes, Figure client, Figure waited) {}
 
   /**
-   * The table of a run.
+   * Builds the table for a run.
    *
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
+  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
   public static ProcessorTable of(Plan plan, Findings findings) {
     return ResourceTables.cpu(plan, findings);
   }

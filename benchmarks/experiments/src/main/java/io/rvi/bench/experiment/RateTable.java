@@ -24,19 +24,18 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
   }
 
   /**
-   * One rate in one cell, over its clusters. Times are medians in milliseconds, from the intended
-   * start of an append to its acknowledgement, over every intended append.
+   * The results of one rate in one cell, over all of the cell's clusters. Times are medians in milliseconds. Latency runs from an append's intended start to its acknowledgement, and covers every intended append.
    *
    * @param rate the offered appends per second
-   * @param step whether it lies between planned rates
-   * @param trials clusters that it was offered to
-   * @param held how many of them sustained it
-   * @param missed how many missed the rate; the remainder exceeded the latency limit
-   * @param achieved appends per second that were acknowledged
+   * @param step whether this rate lies between two planned rates
+   * @param trials the number of clusters that were offered this rate
+   * @param held the number of clusters that sustained the rate
+   * @param missed the number of clusters that did not reach the rate. Clusters that neither sustained nor missed it exceeded the latency limit.
+   * @param achieved the acknowledged appends per second
    * @param p50 the median response time; missing if a cluster missed the rate
-   * @param p99 also missing if there are too few appends
-   * @param latenessP99 how late the sender was
-   * @param outcomes appends by outcome, of all clusters
+   * @param p99 the 99th percentile; missing if a cluster missed the rate or there are too few appends
+   * @param latenessP99 the 99th percentile of how late the sender was
+   * @param outcomes the number of appends with each outcome, summed over all clusters
    * @param marks warnings about the conditions
    * @param remark why some clusters were not offered this rate; otherwise empty
    */
@@ -71,12 +70,10 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
   }
 
   /**
-   * The highest rate that a cell sustained in every repetition. Each cluster either sustained this
-   * rate, or was not offered it and sustained a higher one.
+   * The highest rate that a cell sustained in every repetition. Each cluster either sustained this rate, or skipped it and sustained a higher one.
    *
-   * @param rate missing if no rate was sustained or it has too few appends for a p99; a lower bound
-   *     if no higher rate failed
-   * @param next the next higher rate that was tried, which a cluster did not hold
+   * @param rate the highest sustained rate. It is missing if no rate was sustained, or if the rate had too few appends for a p99. It is a lower bound if no higher rate failed.
+   * @param next the next higher rate that was tried, which at least one cluster did not sustain
    * @param marks warnings about the conditions of any load
    */
   public record Sustained(String cell, Figure rate, Figure next, List<String> marks) {
@@ -86,12 +83,12 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
   }
 
   /**
-   * The table of a run.
+   * Builds the table for a run.
    *
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
+  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
   public static RateTable of(Plan plan, Findings findings) {
     return RateTables.of(plan, findings);
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failures survived, in trials and in theory. It is derived only from the plan and findings.
+ * The number of failures that each cell survives, as measured and in theory. The table is derived only from the plan and findings.
  *
  * @param rows one for each cell with crashes, in the plan's order
  */
@@ -15,7 +15,7 @@ public record ToleranceTable(List<Row> rows) {
   }
 
   /**
-   * One cell.
+   * The failure tolerance of one cell.
    *
    * @param minInSync min.insync.replicas; 1 where the backend has no such setting
    * @param ackSet the fewest replicas that may acknowledge a record
@@ -26,16 +26,12 @@ public record ToleranceTable(List<Row> rows) {
    * @param identity whether W + L equals the replica count minus one; null unless both are measured
    * @param crashTrials crash-and-restart trials, which must not lose records
    * @param lost acked records lost in crash-and-restart trials
-   * @param brokenTrials trials of either kind that violated a guarantee
-   * @param brokenShareMax95 the upper 95% bound on the share of violating trials, if none was
-   *     observed; otherwise null
-   * @param servedAtLimit trials in which the survivors of the predicted L losses served the whole
-   *     log
-   * @param revivedAtLimit trials that tested whether those survivors serve; the other trials only
-   *     checked the disks
+   * @param brokenTrials crash or disk-loss trials that violated a guarantee
+   * @param brokenShareMax95 the upper 95% bound on the share of violating trials, if none was observed; otherwise null
+   * @param servedAtLimit trials in which the surviving replicas served the whole log after the predicted L disk losses
+   * @param revivedAtLimit trials that tested whether those survivors serve; the other trials only checked the disks
    * @param lostAtLimit records missing from the log that those survivors served
-   * @param servedLeftBehind trials in which the replicas that had been cut off served without the
-   *     acknowledging set, which they must not
+   * @param servedLeftBehind trials in which the replicas that had been cut off served without the replicas that acknowledged the records. This must never happen.
    * @param triedLeftBehind trials that tested whether the cut-off replicas serve
    */
   public record Row(
@@ -61,12 +57,12 @@ public record ToleranceTable(List<Row> rows) {
       int triedLeftBehind) {}
 
   /**
-   * The table of a run.
+   * Builds the table for a run.
    *
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
+  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
   public static ToleranceTable of(Plan plan, Findings findings) {
     return ToleranceTables.of(plan, findings);
   }

@@ -15,13 +15,15 @@ import java.util.List;
 public final class DecisionFigures {
   private DecisionFigures() {}
 
-  /** The figures, row by row. */
+  /**
+   * Returns the figures of the table, row by row.
+   */
   public static List<CitedFigure> of(DecisionTable table) {
     return of(table, new OutageTable(List.of()));
   }
 
   /**
-   * The figures, including those of outages.
+   * Returns the figures of the decision table and of the outage table.
    *
    * @param outages how long writes stopped after each event type; may be empty
    */

@@ -12,17 +12,22 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The files of a run's fault trials. Each trial's record and history are raw data, from which the
- * verdicts, the table and the CSV are derived.
+ * The paths and formats of the files that describe a run's fault trials. Each trial's record and history are raw data. The verdicts, the table and the CSV file are derived from them.
  */
 public final class FaultFiles {
-  /** The planned trials, written before the run starts. */
+  /**
+   * The path of the file that lists the planned trials. It is written before the run starts.
+   */
   public static final String PLAN_PATH = "config/faults.json";
 
-  /** Every trial with its verdict. */
+  /**
+   * The path of the JSON file that lists every trial with its verdict.
+   */
   public static final String JSON_PATH = RunFiles.FAULT_TRIALS;
 
-  /** One row per injected fault. */
+  /**
+   * The path of the CSV file that has one row per injected fault.
+   */
   public static final String CSV_PATH = "derived/faults.csv";
 
   private static final String RECORD = "faults.json";
@@ -45,18 +50,18 @@ public final class FaultFiles {
   }
 
   /**
-   * The trials with their verdicts as JSON.
+   * Formats the trials and their verdicts as JSON.
    *
-   * @param findings in the order of the plan
+   * @param findings the findings of the trials, in plan order
    */
   public static String json(List<FaultFinding> findings) {
     return RunFiles.write(new FaultsReporter.Judged(findings));
   }
 
   /**
-   * The decision table as JSON, with the trials, if any, in the field {@code faults}.
+   * Formats the decision table as JSON, and adds any fault trials in the field {@code faults}.
    *
-   * @param findings in the order of the plan
+   * @param findings the findings of the trials, in plan order
    */
   public static String withTable(DecisionTable table, List<FaultFinding> findings) {
     if (findings.isEmpty()) {
@@ -68,9 +73,9 @@ public final class FaultFiles {
   }
 
   /**
-   * Every fault as CSV.
+   * Formats the injected faults as CSV.
    *
-   * @param findings in the order of the plan
+   * @param findings the findings of the trials, in plan order
    */
   public static String csv(List<FaultFinding> findings) {
     return FaultsReporter.csv(findings);
@@ -84,7 +89,7 @@ public final class FaultFiles {
    *
    * @param cell the name of its cell
    * @param fork the repetition, from 0
-   * @param seed picks a fault's target when several nodes qualify
+   * @param seed the seed that picks a fault's target when several nodes qualify
    * @param faults one line per fault, with its start, duration and kind
    * @param lengthMs the duration of the load
    */

@@ -28,10 +28,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Recomputes a bundle's results and compares them with the stored ones. Percentiles are recomputed
- * from the recorded operations, and the decision table and figures from the plan and findings. It
- * is not a failure if this version derives a figure or column that the bundle lacks. The report is
- * not compared, because another version may have worded it; {@link ReportFiles} regenerates it.
+ * Recomputes a bundle's results and compares them with the stored ones. Percentiles are recomputed from the recorded operations. The decision table and the figures are recomputed from the plan and the findings. It is not a failure if this version derives a figure or column that the bundle lacks. The report is not compared, because another version of rvi may have worded it differently. Use {@link ReportFiles} to regenerate the report.
  */
 public final class Rederivation {
   /** The path of the Markdown report in a bundle. */
@@ -54,7 +51,7 @@ public final class Rederivation {
   }
 
   /**
-   * Returns the differences, each naming its file. A bundle without findings has none.
+   * Returns one message per difference, which names the file that differs. The list is empty if the bundle has no findings.
    *
    * @throws BundleException if a file cannot be read
    */
@@ -67,7 +64,7 @@ public final class Rederivation {
       RunReport report = RunReport.of(bundle);
       complaints.addAll(report.check());
       // Check the number of forks separately. If a fork was removed from the results, its samples
-      // would pass as those of a warm-up.
+      // would be mistaken for warm-up samples.
       if (bundle.validity() != Validity.INVALID && JmhAnalysis.lacksForks(report.run())) {
         complaints.add("raw/jmh.json: lacks a planned fork, although the bundle is not INVALID");
       }
@@ -134,8 +131,7 @@ public final class Rederivation {
   }
 
   /**
-   * The parts of a basis that are compared. Its wording is excluded, because a later version may
-   * improve it.
+   * The parts of a figure's {@code Basis} that are compared. The descriptive text is excluded, because a later version may reword it.
    */
   private record Facts(Optional<Sample> sample, Basis.Subject subject) {
     static Facts of(Basis basis) {
@@ -170,9 +166,7 @@ public final class Rederivation {
   }
 
   /**
-   * Whether recomputing the claims reproduces every stored verdict. Claims that the bundle did not
-   * judge are skipped: the version that wrote it may have known fewer experiments, or worded the
-   * reason differently.
+   * Whether recomputing the claims reproduces every stored verdict. Claims that are stored as not run are skipped, because the version that wrote the bundle may have had fewer experiments, or may have worded the reason differently.
    *
    * @param held the bundle's claims, as JSON
    * @param derived the recomputed claims, as JSON
@@ -196,8 +190,8 @@ public final class Rederivation {
 
   private void compare(String json, String csv, List<CitedFigure> derived, List<String> complaints)
       throws BundleException {
-    // Match the figures by id, because versions order them differently and later versions derive
-    // more.
+    // Match the figures by id, because their order differs between versions and later versions
+    // derive more figures.
     Map<FigureId, CitedFigure> byId =
         derived.stream().collect(Collectors.toMap(CitedFigure::id, figure -> figure));
     List<CitedFigure> figures =

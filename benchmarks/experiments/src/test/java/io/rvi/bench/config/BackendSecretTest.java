@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A user's own backend may need a password, which must reach it and nothing else. */
+/**
+ * Tests that the password of a user-supplied backend is passed to that backend and appears nowhere else.
+ */
 final class BackendSecretTest {
   @Test
   void shouldGiveTheBackendItsSecretAndListItAsHidden() {

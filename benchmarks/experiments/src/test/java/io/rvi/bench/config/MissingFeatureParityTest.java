@@ -80,7 +80,8 @@ final class MissingFeatureParityTest {
     @Override
     public Map<ParityItem, String> effective(Settings settings, int nodes) {
       Map<ParityItem, String> stated = new HashMap<>(base.effective(settings, nodes));
-      // Released backends state no compression, which must not count as a difference.
+      // Released backends do not report a compression setting, and that omission must not count as
+      // a difference.
       stated.remove(ParityItem.COMPRESSION);
       stated.put(fixed, "fixed");
       return stated;

@@ -13,7 +13,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys that apply, without a prefix, to every backend that has them. */
+/**
+ * Tests that a key without a backend prefix applies to every backend that has the key.
+ */
 final class SharedKeysTest {
   private static final String BYTES = "log.retention.bytes";
 

@@ -39,7 +39,7 @@ final class UpstreamDefaultsTest {
     for (String name : List.of("server.RaftServer", "grpc.Grpc", "client.RaftClient")) {
       collect(Class.forName("org.apache.ratis." + name + "ConfigKeys"), jar);
     }
-    // These two have no default of their own and fall back to the usual timeouts.
+    // The two first-election timeouts have no defaults, and fall back to the regular RPC timeouts.
     for (String bound : List.of("timeout.min", "timeout.max")) {
       jar.putIfAbsent(
           "raft.server.rpc.first-election." + bound, jar.get("raft.server.rpc." + bound));
@@ -76,7 +76,9 @@ final class UpstreamDefaultsTest {
         .startsWith("Ratis " + ratis.getPackage().getImplementationVersion() + ",");
   }
 
-  /** Ratis declares each key as a pair of constants, X_KEY and X_DEFAULT, in nested interfaces. */
+  /**
+   * Collects the default value of each Ratis key. Ratis declares each key as a pair of constants, X_KEY and X_DEFAULT, in nested interfaces.
+   */
   private static void collect(Class<?> keys, Map<String, String> defaults)
       throws ReflectiveOperationException {
     Map<String, Object> constants = new HashMap<>();
@@ -96,7 +98,7 @@ final class UpstreamDefaultsTest {
   }
 
   /**
-   * From ProducerConfig, ReplicationConfigs, ZkConfigs, ServerLogConfigs and LogConfig of 3.9.0.
+   * The expected values come from ProducerConfig, ReplicationConfigs, ZkConfigs, ServerLogConfigs and LogConfig in Kafka 3.9.0.
    */
   @ParameterizedTest
   @CsvSource({

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which baseline a latency is compared with, and how the parts are shown and cited. */
+/**
+ * Tests which baseline a latency is compared with, and how the baseline and the overhead are shown and cited.
+ */
 final class BaselineTableTest {
   private static final Cell ISR = SlowFindings.cell("isr", 3);
   private static final SlowLevel LEVEL = SlowFindings.delay(20, 1);

@@ -31,7 +31,8 @@ final class CalibratedPlanTest {
     Plan none = plan(Topology.PROCESSES, Flush.NONE, Duration.ofSeconds(1));
     Plan group = plan(Topology.PROCESSES, Flush.GROUP, Duration.ofSeconds(1));
 
-    // then two round trips of 0.1 ms, client to leader and leader to followers, and a 1 ms fsync
+    // then the prediction is two round trips of 0.1 ms (client to leader, leader to followers),
+    // plus 1 ms if there is an fsync
     assertThat(none.predictions())
         .filteredOn(prediction -> prediction.metric().equals("p50"))
         .singleElement()
@@ -43,7 +44,9 @@ final class CalibratedPlanTest {
     assertThat(none.predictions()).extracting(Prediction::metric).contains("p99", "L", "L_full");
   }
 
-  /** With two followers, ISR waits for the slower one and a majority for the faster one. */
+  /**
+   * With two followers, ISR waits for the slower one, whereas a majority protocol waits for the faster one.
+   */
   @Test
   void shouldExpectTheDelayOfLinksBothWays() {
     Shape shape =

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A cell over delayed links, on processes. */
+/**
+ * Tests a cell whose nodes run as separate processes and communicate over delayed links.
+ */
 @Tag("clusters")
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class DelayedLinksTest {

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each mark is set only when its limit is exceeded, and only on the figures that it affects. */
+/**
+ * Tests that each warning mark is set only when its limit is exceeded, and only on the figures that it affects.
+ */
 final class LoadMarksTest {
   @ParameterizedTest
   @CsvSource({"100000, 1000000, false, false", "100001, 0, true, false", "0, 1000001, false, true"})

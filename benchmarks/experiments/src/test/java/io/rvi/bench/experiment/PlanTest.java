@@ -56,7 +56,7 @@ class PlanTest {
     int next = 0;
     while (next < steps.size()) {
       int replicas = ((Step.FloorStep) steps.get(next)).spec().replicas();
-      int baselines = replicas < 3 ? 1 : 2; // below 3, both backends wait for the same followers
+      int baselines = replicas < 3 ? 1 : 2; // below 3 replicas, both backends share one baseline
       List<Step> before = steps.subList(next, next + baselines);
       Cell first = ((Step.CellStep) steps.get(next + baselines)).cell();
       Cell second = ((Step.CellStep) steps.get(next + baselines + 1)).cell();

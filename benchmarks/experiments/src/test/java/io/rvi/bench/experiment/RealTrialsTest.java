@@ -38,7 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Disk losses and outages on real processes of both backends take effect and match theory. */
+/**
+ * Tests on real processes of both backends that disk losses and outages take effect and match theory.
+ */
 @Tag("clusters")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class RealTrialsTest {

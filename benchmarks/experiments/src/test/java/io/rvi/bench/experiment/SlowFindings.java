@@ -17,12 +17,16 @@ public final class SlowFindings {
   private static final long ONE_MS_NS = 1_000_000;
   private static final long ONE_S_NS = 1_000 * ONE_MS_NS;
 
-  /** The median before anything is slow, in milliseconds. */
+  /**
+   * The median latency before any follower is slowed, in milliseconds.
+   */
   private static final long BEFORE_MS = 2;
 
   private SlowFindings() {}
 
-  /** A level that delays some followers. */
+  /**
+   * Returns a slowdown that delays the given number of followers.
+   */
   public static SlowLevel delay(long millis, int followers) {
     return new SlowLevel(SlowLevel.Kind.DELAY, millis, followers);
   }
@@ -33,8 +37,7 @@ public final class SlowFindings {
   }
 
   /**
-   * Returns a plan with both backends at three and five replicas. Each cell has three clusters,
-   * which run all levels.
+   * Returns a plan with both backends at three and five replicas. Each cell has three clusters, and each cluster runs all of the given slowdowns.
    */
   public static Plan plan(List<SlowLevel> levels) {
     Duration second = Duration.ofSeconds(1);
@@ -49,7 +52,9 @@ public final class SlowFindings {
     return new Window(1_000, 990, 980, p50Ms * ONE_MS_NS, 2 * p50Ms * ONE_MS_NS);
   }
 
-  /** One cluster on which a level raised the median by {@code addedMs}. */
+  /**
+   * Returns the finding of one cluster on which the slowdown raised the median latency by {@code addedMs}.
+   */
   public static SlowFinding one(
       Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
     SlowFinding.Times times =
@@ -71,19 +76,23 @@ public final class SlowFindings {
   }
 
   /**
-   * Returns the findings of three clusters on which a level raised the median by {@code addedMs}.
+   * Returns the findings of three clusters on which the slowdown raised the median latency by {@code addedMs}.
    */
   public static List<SlowFinding> three(
       Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
     return Collections.nCopies(3, one(cell, level, addedMs, during, lastedS));
   }
 
-  /** Three clusters on which a level raised the median by the same time. */
+  /**
+   * Returns the findings of three clusters on which a 10 s slowdown raised the median latency by {@code addedMs}, without an eviction.
+   */
   public static List<SlowFinding> three(Cell cell, SlowLevel level, long addedMs) {
     return three(cell, level, addedMs, QUIET, 10);
   }
 
-  /** The findings of a run with all of these clusters. */
+  /**
+   * Combines the findings of these clusters into the findings of one run.
+   */
   @SafeVarargs
   public static Findings findings(List<SlowFinding>... found) {
     List<SlowFinding> all = new ArrayList<>();

@@ -21,16 +21,11 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 
 /**
- * Measures how often identical real clusters are judged different, and how often a cluster that is
- * 20% slower is judged slower. A repetition is a fresh cluster of three processes over links with a
- * constant delay. The slowed repetitions get a round trip that is longer by 20% of the first plain
- * repetitions' p50, and both kinds run in a seeded random order. Pairs of ten against ten
- * repetitions, as in the preset {@code standard}, are then sampled from all of them. The two sides
- * of a pair share no repetition, but different pairs do.
+ * Measures how often identical real clusters are judged different, and how often a cluster that is 20% slower is judged slower. Each repetition uses a fresh cluster of three processes, connected by links with a constant delay. A plain repetition uses the given delay. In a slowed repetition, the round trip is longer by 20% of the p50 that the first few plain repetitions measured. Both kinds run in a seeded random order.
  *
- * <p>Arguments: {@code BACKEND LINK_DELAY PLAIN SLOWED SEED DIRECTORY}, as in {@code isr 500us 20
- * 10 1 /tmp/slowed}, which takes about four minutes. The exit code is 1 unless {@link
- * Result#holds}.
+ * <p>Pairs of sets are then sampled from all repetitions and compared. Each set has ten repetitions, as in the preset {@code standard}. The two sets of a pair share no repetition, but different pairs may overlap.
+ *
+ * <p>The arguments are {@code BACKEND LINK_DELAY PLAIN SLOWED SEED DIRECTORY}. For example, {@code isr 500us 20 10 1 /tmp/slowed} takes about four minutes. The exit code is 1 unless {@link Result#holds} returns true.
  */
 public final class SlowedClusters {
   private static final int FORKS = Tables.FORKS_FOR_INTERVAL;
@@ -75,8 +70,8 @@ public final class SlowedClusters {
   /**
    * How often each verdict occurred.
    *
-   * @param equal for pairs of two plain sets of repetitions
-   * @param slowed for pairs of a slowed set and a plain one
+   * @param equal the counts for comparisons of two plain sets of repetitions
+   * @param slowed the counts for comparisons of a slowed set with a plain set
    */
   record Result(Map<Verdict, Integer> equal, Map<Verdict, Integer> slowed) {
     /**
@@ -158,7 +153,9 @@ public final class SlowedClusters {
     return ms;
   }
 
-  /** Counts the verdicts on random pairs whose two sides share no repetition. */
+  /**
+   * Counts the verdicts for randomly sampled pairs of sets. The two sets of a pair share no repetition.
+   */
   private static Map<Verdict, Integer> verdicts(
       int pairs, List<Double> one, List<Double> other, Random random) {
     Map<Verdict, Integer> verdicts = new EnumMap<>(Verdict.class);

@@ -136,7 +136,9 @@ final class ProblemsTest {
         .orElseThrow();
   }
 
-  /** Returns a new bundle that has the stored bundle's figures and only the given problem. */
+  /**
+   * Returns a new bundle with the figures of the stored bundle, and with the given problem as its only problem.
+   */
   private Bundle with(Problem problem) throws IOException {
     BundleWriter writer =
         BundleWriter.create(

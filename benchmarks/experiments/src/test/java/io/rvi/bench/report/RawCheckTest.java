@@ -107,7 +107,8 @@ final class RawCheckTest {
     Findings found = RunJson.findings(findings);
     RateFinding climb = found.rate().get(0);
     List<RateFinding.Rung> rungs = climb.rungs();
-    // Remove the missed rate, which would turn the rate below it into a lower bound.
+    // Remove the rate that was not sustained. Without it, the rate below would wrongly appear to be
+    // a lower bound.
     List<RateFinding.Rung> left = new ArrayList<>(rungs);
     left.removeIf(rung -> rung.rate() == 4_000);
 
@@ -143,7 +144,9 @@ final class RawCheckTest {
     assertThat(RunJson.plan(OLD_PLAN).rate()).isNull();
   }
 
-  /** Some predictions depend on the machine, and claims are judged against them. */
+  /**
+   * Predictions must be read back unchanged, because some depend on the machine and claims are judged against them.
+   */
   @Test
   void shouldReadPredictionsAsTheyWereWritten() {
     Prediction calibrated = new Prediction("isr-n3-none-1024", "p99", 68.5597, "ms", "links");

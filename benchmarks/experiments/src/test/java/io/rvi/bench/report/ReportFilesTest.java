@@ -51,8 +51,8 @@ final class ReportFilesTest {
 
   @BeforeAll
   static void write() throws IOException {
-    // Regenerate the sample's report. The original was rendered without the findings, so it names
-    // fewer samples.
+    // Regenerate the report of the sample bundle. The original report was rendered without the
+    // findings, so it describes fewer samples.
     Bundle copy = SharedRuns.copy(SharedRuns.of(10).directory(), temp);
     Renewal.of(copy);
     bundle = Bundle.open(copy.directory());
@@ -216,7 +216,9 @@ final class ReportFilesTest {
         .containsExactly("1000.p50", "1000.p99");
   }
 
-  /** A row with times, for a rate that {@code missed} of the trials missed. */
+  /**
+   * Returns a row with latencies for a rate that was not sustained in {@code missed} of the trials.
+   */
   private static RateTable.Row rate(int rate, int trials, int missed) {
     Figure time = Figure.of(2, "ms", trials);
     return new RateTable.Row(

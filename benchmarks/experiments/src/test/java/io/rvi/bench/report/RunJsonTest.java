@@ -6,7 +6,9 @@ import io.rvi.bench.experiment.DecisionTable;
 import org.junit.jupiter.api.Test;
 
 final class RunJsonTest {
-  /** Bundles outlive the version that wrote them. */
+  /**
+   * A table that an older version wrote must remain readable.
+   */
   @Test
   void shouldReadATableThatDoesNotSayItsTrials() {
     String today = RunJson.write(Samples.table(Samples.row("isr", 3, 2, 2)));

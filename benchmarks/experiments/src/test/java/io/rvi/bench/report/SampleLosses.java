@@ -53,8 +53,7 @@ final class SampleLosses {
   }
 
   /**
-   * Adds a trial in which one node loses power. Writes resume 2 s after the restart that they
-   * depend on.
+   * Adds a trial in which one node loses power. If {@code waits} is true, writes resume only 2 s after that node restarts.
    */
   SampleLosses onePowerLoss(Cell cell, long erased, long lost, boolean waits) {
     return powerLoss(cell, DurabilityEvent.ACKER_WITH_LAGGARDS, erased, lost, waits);

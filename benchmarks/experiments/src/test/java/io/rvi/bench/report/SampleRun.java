@@ -35,9 +35,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A whole bundle whose raw files are generated from a seed, so that every chart has data and there
- * are enough forks for intervals. Nothing in it was measured, but all derived data does follow from
- * its raw files.
+ * Generates a complete bundle from a seed, with data for every chart and enough forks for intervals. Nothing in the bundle was measured, but its derived data is consistent with its raw files.
  */
 public final class SampleRun {
   private static final int WARM_UP_S = 1;
@@ -249,7 +247,9 @@ public final class SampleRun {
     return root;
   }
 
-  /** Rate searches that go up to the first missed rate, and then take one bisection step. */
+  /**
+   * Returns rate searches that go up to the first rate that is not sustained, and then take one bisection step.
+   */
   private ArrayNode climbs(BundleWriter writer) throws IOException {
     ArrayNode climbs = Json.object().putArray("rate");
     for (String backend : List.of("isr", "raft")) {
@@ -274,8 +274,7 @@ public final class SampleRun {
   }
 
   /**
-   * An open-loop load that follows {@link #WARM_UP_S} seconds of warm-up. Its files are named after
-   * it.
+   * An open-loop load that starts after {@link #WARM_UP_S} seconds of warm-up. {@code name} is used in the names of its files.
    */
   private record Load(String name, int rate, int measuredS, double medianMs) {
     boolean isOfCell() {

@@ -124,7 +124,9 @@ final class Samples {
             .toArray(Row[]::new));
   }
 
-  /** The values of the summary's rows that have this name, without their intervals. */
+  /**
+   * Returns the values in the summary rows with this name, without their intervals.
+   */
   static List<String> values(Element page, String name) {
     return page.expectFirst(".summary").select("tbody tr").stream()
         .filter(row -> row.child(0).text().startsWith(name))

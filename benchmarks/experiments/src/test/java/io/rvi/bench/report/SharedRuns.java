@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Sample bundles that are written once per JVM. A test that changes one works on a copy. */
+/**
+ * Sample bundles that are written once per JVM. A test that modifies a bundle must work on a copy.
+ */
 final class SharedRuns {
   /**
    * The ids of two committed bundles: the preset {@code standard} on cold JVMs, and a default run.
@@ -20,7 +22,9 @@ final class SharedRuns {
 
   static final String DEFAULT = "20261225T044204Z-aeca36ea";
 
-  /** The current run of the preset {@code standard}. */
+  /**
+   * The id of the current bundle of the preset {@code standard}.
+   */
   static final String HEADLINE = "20261229T021101Z-02299a9a";
 
   /**

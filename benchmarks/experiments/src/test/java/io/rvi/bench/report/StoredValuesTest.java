@@ -23,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Verification of a derived file that was edited and then given a matching hash. */
+/**
+ * Tests the verification of a derived file that was edited and whose hash was updated to match.
+ */
 final class StoredValuesTest {
   @TempDir Path temp;
 

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The summary and the charts show the figures, with everything that limits them. */
+/**
+ * Tests that the summary and the charts show the figures together with all of their caveats.
+ */
 final class SummaryTest {
   private static final String ISR = "isr-n3-none-1024/";
   private static final String RAFT = "raft-n3-none-1024/";
@@ -278,7 +280,9 @@ final class SummaryTest {
     return data(Samples.row("isr", 3, 2, 2), figures);
   }
 
-  /** A valid run of this row and of raft. The given figures replace those of the same id. */
+  /**
+   * Returns the report data of a valid run with the given row and a raft row. The given figures replace the figures that have the same ids.
+   */
   private static ReportData data(Row isr, CitedFigure... others) {
     DecisionTable table = Samples.table(isr, Samples.row("raft", 3, 1, 1));
     List<CitedFigure> figures = new ArrayList<>(DecisionFigures.of(table));

@@ -33,10 +33,14 @@ final class Appends {
     private final LongColumn sentNs = new LongColumn();
     private final LongColumn endedNs = new LongColumn();
 
-    /** The result of {@link Appends#offset} plus one, so that 0 means no known offset. */
+    /**
+     * For each append, its {@link Appends#offset} plus one, so that 0 means that the offset is unknown.
+     */
     private final LongColumn offsetPlusOne = new LongColumn();
 
-    /** Bit 0 marks presence, bits 1-2 hold the outcome, 4-5 the flags and 32-63 the hash. */
+    /**
+     * The packed metadata of each append. Bit 0 is set if the append exists, bits 1-2 hold the outcome, bits 4-5 the flags, and bits 32-63 the hash.
+     */
     private final LongColumn meta = new LongColumn();
   }
 
@@ -123,7 +127,9 @@ final class Appends {
     return columns(id).endedNs.get(sequence(id));
   }
 
-  /** Returns the acknowledged offset, otherwise the first observed offset, otherwise -1. */
+  /**
+   * Returns the append's acknowledged offset or, if it has none, the offset at which it was first observed. Returns -1 if neither is known.
+   */
   long offset(long id) {
     return columns(id).offsetPlusOne.get(sequence(id)) - 1;
   }

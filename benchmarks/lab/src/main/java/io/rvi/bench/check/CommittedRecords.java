@@ -21,8 +21,7 @@ final class CommittedRecords {
   private final int[] observer;
 
   /**
-   * For each offset, the earliest time at which it was known to be committed. {@link #settle} takes
-   * the minimum with all later offsets, after which the times never decrease with the offset.
+   * For each offset, the earliest time at which it was known to be committed. {@link #settle} lowers each time to the minimum over that offset and all later ones, which leaves the array sorted.
    */
   private final long[] knownNs;
 
@@ -104,7 +103,9 @@ final class CommittedRecords {
     return true;
   }
 
-  /** Checks and stores a genuine record that is known to be committed at its observed offset. */
+  /**
+   * Checks and stores a record that is known to be committed at its observed offset. The record must have passed {@code isGenuine}.
+   */
   void committed(Observed record, int by) {
     long id = Appends.id(record.producer(), record.sequence());
     long offset = record.offset();

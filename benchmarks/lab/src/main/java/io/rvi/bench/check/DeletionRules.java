@@ -9,10 +9,14 @@ import java.util.List;
  * policy.
  */
 final class DeletionRules {
-  /** An upper bound on the headers that a backend stores with a record in a batch of its own. */
+  /**
+   * An upper bound on the header bytes that a backend stores for a batch with a single record.
+   */
   private static final int FRAMING_BYTES = 256;
 
-  /** The copies of a batch that may be sent without a pause: the original and one resend. */
+  /**
+   * The number of copies of a batch that may be sent without a pause: the original and one resend.
+   */
   private static final int PROMPT_COPIES = 2;
 
   /** The shortest pause of the Raft client between repeated resends. */
@@ -60,10 +64,7 @@ final class DeletionRules {
   }
 
   /**
-   * Returns the most space that the rest of the log can have taken. It counts the records that
-   * remain, and every append that was still in flight when the newest deleted record was sent,
-   * because a replica may have stored it afterwards. Both backends report an append as not
-   * committed only if no replica has stored it.
+   * Returns an upper bound on the size of the log after the deleted prefix. The bound includes the remaining records. It also includes every append that was still in flight when the newest deleted record was sent, because a replica may have stored that append afterwards. Appends that were reported as not committed are excluded, because both backends report this only if no replica has stored the append.
    */
   private double laterBytes(Deleted deleted, int start, long newestSentNs) {
     double[] bytes = new double[1];

@@ -29,7 +29,9 @@ final class EventDecoder {
   private final DataInputStream in;
   private final boolean isFirstVersion;
 
-  /** Caches hashes, which are slow to compute and needed for a record's append, reads and scans. */
+  /**
+   * Caches record hashes. They are slow to compute, and the same hash is needed for a record's append and for each read and scan that returns the record.
+   */
   private final @Nullable Payload[] hashed = new Payload[1 << 15];
 
   private long lastNs;

@@ -39,10 +39,14 @@ final class EventEncoder {
   /** An append flag: the time deltas are in units of {@link HistoryClock#GRAIN_NS}. */
   static final int COARSE = 0x20;
 
-  /** The tag of a marker, not an event, that gives the size of the records that follow. */
+  /**
+   * The tag of a size marker, which gives the size of the records that follow. A size marker is not an event.
+   */
   static final int PAYLOAD_BYTES = 9;
 
-  /** Above this size, regenerating a record to recompute its hash costs more than storing it. */
+  /**
+   * The largest record size for which hashes are omitted. For a larger record, recomputing the hash costs more than storing it.
+   */
   static final int PAYLOAD_BYTES_MAX = 4 << 10;
 
   private final DataOutputStream out;

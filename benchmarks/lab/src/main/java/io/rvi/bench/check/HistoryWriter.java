@@ -24,13 +24,17 @@ public final class HistoryWriter implements AutoCloseable {
   /** The first bytes of a file, which give the name and version of the format. */
   static final byte[] MAGIC = "rvi-history-3\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** The magic bytes of format version 2, which only lacks {@link HistoryEvent.Deleted}. */
+  /**
+   * The magic bytes of format version 2, which differs from the current version only in that it has no {@link HistoryEvent.Deleted} event.
+   */
   static final byte[] MAGIC_SECOND = "rvi-history-2\n".getBytes(StandardCharsets.US_ASCII);
 
   /** The magic bytes of format version 1, which is supported for reading only. */
   static final byte[] MAGIC_FIRST = "rvi-history-1\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** Holds about a second of heavy load, which covers a short disk stall in a few MiB at most. */
+  /**
+   * The capacity of the queue, which is about one second of heavy load. This absorbs a short disk stall and takes a few MiB at most.
+   */
   private static final int QUEUE_MAX = 1 << 16;
 
   /** The maximum number of events that the writer thread dequeues at once. */
@@ -46,7 +50,9 @@ public final class HistoryWriter implements AutoCloseable {
   private final Thread thread;
   private volatile @Nullable IOException failure;
 
-  /** A queue entry: an event, the size of the following records, or neither to mark the end. */
+  /**
+   * A queue entry, which holds either an event or the size of the records that follow. An entry with neither marks the end of the history.
+   */
   private record Slot(@Nullable HistoryEvent event, int payloadBytes) {
     boolean isEnd() {
       return event == null && payloadBytes == 0;

@@ -37,8 +37,7 @@ public final class LogScan {
   private int scans;
 
   /**
-   * Creates a scanner for a log whose retention is unknown. Use only one per history, because it
-   * numbers the scans.
+   * Creates a scanner for a log whose retention is unknown. Use only one scanner per history, because the scanner assigns the scan numbers.
    *
    * @param clockNs the history's clock
    */
@@ -47,10 +46,9 @@ public final class LogScan {
   }
 
   /**
-   * Creates a scanner that skips deleted records, and lets the checker decide whether their
-   * deletion was allowed.
+   * Creates a scanner that skips deleted records, and lets the checker decide whether their deletion was allowed.
    *
-   * @param retention empty if it is unknown; a scan that meets deleted records is then incomplete
+   * @param retention the log's retention policy, or empty if it is unknown. Without a policy, a scan that encounters deleted records is recorded as incomplete
    * @param recordBytes see {@link Deleted#recordBytes}
    */
   public LogScan(
@@ -147,7 +145,8 @@ public final class LogScan {
     if (log.startOffset() > 0 && retention.isPresent()) {
       skip(scan, log.startOffset());
     } else if (log.startOffset() > 0) {
-      // It is impossible to tell whether the earlier records were lost or deleted by retention.
+      // Without a retention policy, it is impossible to tell whether the earlier records were lost
+      // or deleted by retention.
       String deleted = "the records before offset " + log.startOffset() + " are deleted";
       history.record(new ScanEnded(scan, deleted));
       return deleted;

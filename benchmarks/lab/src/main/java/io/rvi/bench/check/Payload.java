@@ -52,7 +52,9 @@ public record Payload(int producer, long sequence, int hash) {
     return payload;
   }
 
-  /** Parses a record's header, or returns empty unless it is an intact {@link #encode} result. */
+  /**
+   * Parses a record's header. Returns empty if the record was not produced by {@link #encode} or is corrupt.
+   */
   public static Optional<Payload> decode(byte[] payload) {
     if (payload.length < BYTES_MIN) {
       return Optional.empty();

@@ -10,9 +10,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A producer that records its appends in the history. Use one instance per client and log, from a
- * single thread, because sequence numbers follow the call order. Close the producer before the
- * history so that in-flight appends are recorded too, since the log may contain their records.
+ * A producer that records its appends in the history. Use one instance per client and log, from a single thread, because sequence numbers follow the call order. Close the producer before the history, so that in-flight appends are recorded too. The log may contain their records.
  */
 public final class RecordedProducer implements AutoCloseable {
   private final ReplicatedLog log;
@@ -54,7 +52,7 @@ public final class RecordedProducer implements AutoCloseable {
    * Appends the next record.
    *
    * @param intendedNs the scheduled send time on the history's clock
-   * @return the result of {@link ReplicatedLog#append}, which completes after it has been recorded
+   * @return a future with the result of {@link ReplicatedLog#append}, which completes only after the result has been recorded
    */
   public CompletableFuture<Appended> append(long intendedNs) {
     long sequence = nextSequence++;

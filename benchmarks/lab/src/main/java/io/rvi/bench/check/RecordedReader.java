@@ -50,8 +50,7 @@ public final class RecordedReader {
   }
 
   /**
-   * Reads like {@link #read}, and returns the offset at which to continue. If retention has deleted
-   * the records, that is the start of the log.
+   * Reads like {@link #read}, and returns the offset at which to continue. If retention has deleted the requested records, returns the start offset of the log.
    */
   public CompletableFuture<Long> follow(long fromOffset, int maxBytes, Consistency consistency) {
     return read(fromOffset, maxBytes, consistency)
@@ -59,8 +58,8 @@ public final class RecordedReader {
         .exceptionallyCompose(
             failure ->
                 isOutOfRange(failure)
-                    // The offset may instead be past the end of a log that has shrunk. Record the
-                    // high watermark, so that the checker can detect that.
+                    // The offset can also be out of range because the log has shrunk. Record the
+                    // high watermark, so that the checker can detect that case.
                     ? highWatermark(consistency)
                         .thenCompose(end -> log.startOffset())
                         .thenApply(start -> Math.max(start, fromOffset))

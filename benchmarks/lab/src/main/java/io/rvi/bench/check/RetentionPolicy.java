@@ -9,12 +9,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a replica must keep of each partition. It may delete a record that exceeds either limit.
+ * Defines which records of a partition a replica must keep. The replica may delete a record once either the size limit or the age limit is exceeded.
  *
  * @param bytes the value of {@value #BYTES_KEY}, or 0 for no limit
  * @param ageMs the value of {@value #AGE_KEY}, or 0 for no limit
- * @param ageMsMin the age up to which a record is exempt from the size limit, because its producer
- *     may still retry it
+ * @param ageMsMin the age up to which a record is exempt from the size limit, because its producer may still retry it
  */
 public record RetentionPolicy(long bytes, long ageMs, long ageMsMin) {
   /** The policy of a log without limits. */
@@ -26,10 +25,14 @@ public record RetentionPolicy(long bytes, long ageMs, long ageMsMin) {
   /** The setting that limits the age of a log. */
   public static final String AGE_KEY = "log.retention.ms";
 
-  /** Nodes judge ages by wall clocks, which may differ between hosts. */
+  /**
+   * The allowance for clock skew. Nodes compute the age of a record from wall clocks, which may differ between hosts.
+   */
   private static final long CLOCK_SKEW_MS = 1_000;
 
-  /** The policy under a backend's settings; empty if the backend has neither key. */
+  /**
+   * Returns the policy that a backend's settings define, or empty if the backend has neither retention setting.
+   */
   public static Optional<RetentionPolicy> of(LogBackend backend, Map<String, String> settings) {
     Optional<Long> bytes = value(backend, settings, BYTES_KEY, Number.class).map(Number::longValue);
     Optional<Long> ageMs =
@@ -60,7 +63,7 @@ public record RetentionPolicy(long bytes, long ageMs, long ageMsMin) {
   }
 
   /**
-   * Whether a replica may have deleted a record. Both arguments are upper bounds.
+   * Whether the policy allows a replica to delete a record. Both arguments are upper bounds.
    *
    * @param ageNs the record's age at the deletion
    * @param laterBytes the size of the log after the record, or infinity if nothing bounds it

@@ -7,13 +7,9 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Accounts for deleted offsets at which no record was ever observed. Each such offset must have
- * held a different append that has an unknown outcome and was not observed elsewhere. Otherwise the
- * log stored a retry twice, or stored a record that it had refused.
+ * Checks the deleted offsets at which no record was ever observed. Each such offset must be matched with a separate append whose outcome is unknown and whose record was not observed elsewhere. If there is no match, the log stored a retried append twice, or stored a record that it had refused.
  *
- * <p>A history with many faults has many such appends that were never stored, so merely counting
- * them could hide any duplicate. An append therefore accounts only for an offset at which {@link
- * OrderRules} would have accepted it.
+ * <p>Comparing the numbers of offsets and appends is not enough. A history with many faults has many appends with an unknown outcome that were never stored, and these could hide any duplicate. An append is therefore matched only with an offset at which {@link OrderRules} would have accepted it.
  */
 final class UnseenOffsets {
   private final Appends appends;
@@ -21,12 +17,13 @@ final class UnseenOffsets {
   private final List<Range> candidates = new ArrayList<>();
 
   /**
-   * The append id at which the last search stopped. The search looks for the producer's next append
-   * with a known offset.
+   * The append id at which {@code consider} last stopped searching for the producer's next append with a known offset.
    */
   private long successor = -1;
 
-  /** The offsets that an append can have taken; {@code to} is exclusive. */
+  /**
+   * The range of offsets at which an append may have been stored; {@code to} is exclusive.
+   */
   private record Range(long from, long to) {}
 
   private UnseenOffsets(Appends appends, CommittedRecords placements) {
@@ -63,8 +60,7 @@ final class UnseenOffsets {
   }
 
   /**
-   * Assigns each offset the candidate whose range ends first. This greedy choice accounts for as
-   * many offsets as possible.
+   * Matches each unobserved offset with the eligible candidate whose range ends first. This greedy choice matches as many offsets as possible.
    */
   private void match(long start, Violations found) {
     candidates.sort(Comparator.comparingLong(Range::from));

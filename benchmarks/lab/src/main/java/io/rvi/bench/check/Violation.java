@@ -15,13 +15,11 @@ public record Violation(Kind kind, String text) {
     /** Replicas or readers disagree about which record is at an offset. */
     DIVERGED,
     /**
-     * An offset that retention must keep has no record, no append accounts for a deleted offset, or
-     * an offset is higher than the number of appends allows.
+     * The log has a gap. Either a record is missing at an offset that retention had to keep, or no append can have been at a deleted offset, or an offset is too high for the number of appends.
      */
     HOLE,
     /**
-     * A record precedes one that was already known to be committed when it was sent, or precedes an
-     * earlier record of the same producer.
+     * A record is out of order. It precedes either a record that was known to be committed before it was sent, or an earlier record of the same producer.
      */
     REORDERED,
     /** A record is committed although its append was reported as not committed. */
@@ -30,7 +28,9 @@ public record Violation(Kind kind, String text) {
     STRANGE,
     /** A record's payload differs from what was appended. */
     GARBLED,
-    /** A linearizable read missed what was known to be committed when it was sent. */
+    /**
+     * A linearizable read missed records that were known to be committed before the read was sent.
+     */
     STALE_READ,
     /** A reader saw the high watermark decrease. */
     WATERMARK_BACK,

@@ -8,7 +8,9 @@ import java.util.function.Supplier;
 
 /** Counts all violations and keeps the descriptions of the first few of each kind. */
 final class Violations {
-  /** A few examples show the pattern, whereas a broken log can have millions of violations. */
+  /**
+   * The maximum number of examples of each kind. A broken log can have millions of violations, but a few are enough to show the pattern.
+   */
   private static final int EXAMPLES_MAX = 10;
 
   private final Map<Violation.Kind, Long> counts = new EnumMap<>(Violation.Kind.class);

@@ -37,7 +37,9 @@ final class ClientRoster implements AutoCloseable {
     throw new IllegalStateException("cluster " + cluster + " is closed");
   }
 
-  /** The shared observer, which the first call creates. */
+  /**
+   * Returns the shared observer client, and creates it on the first call.
+   */
   synchronized LogClient observer(Maker maker) throws StartException {
     if (closed) {
       throw new IllegalStateException("cluster " + cluster + " is closed");

@@ -56,10 +56,12 @@ public final class Cluster implements AutoCloseable {
   private final ClusterNetwork wires;
   private final Placement placement;
 
-  /** The cluster whose JVMs also run this cluster's nodes, or null if they have their own JVMs. */
+  /**
+   * The cluster whose JVMs also run this cluster's nodes, or null if the nodes do not share another cluster's JVMs.
+   */
   private final @Nullable Cluster host;
 
-  // Filled by startAll before anyone else sees the cluster.
+  // startAll sets the next three fields before the cluster is handed to any other code.
   private final Map<NodeId, ServerSlot> nodes = new ConcurrentSkipListMap<>();
   private final Map<NodeId, Endpoint> endpoints = new ConcurrentSkipListMap<>();
   private volatile @Nullable ZooKeeperEnsemble zooKeeper;
@@ -125,7 +127,8 @@ public final class Cluster implements AutoCloseable {
     }
     for (NodeId id : endpoints.keySet()) {
       directories.create(id);
-      // Opens the node's links in a fixed order, on which their seeds depend.
+      // Open the node's links now, in a fixed order, because their random seeds depend on that
+      // order.
       var unused = nodeSpec(id);
       nodes.put(
           id,
@@ -203,7 +206,7 @@ public final class Cluster implements AutoCloseable {
    * Connects a client, which is closed with the cluster unless the caller closes it earlier.
    *
    * @param clientId letters, digits and hyphens; unique in this cluster
-   * @param overrides settings that replace the cluster's for this client
+   * @param overrides settings that override the cluster's settings for this client
    * @throws StartException if the client cannot be created
    * @throws io.rvi.spi.SettingException naming a bad override
    */
@@ -230,7 +233,9 @@ public final class Cluster implements AutoCloseable {
         });
   }
 
-  /** Describes a topic through the {@link #observer}; empty if no answer comes within seconds. */
+  /**
+   * Describes a topic through the {@link #observer}. Returns empty if no response arrives within a few seconds.
+   */
   public Optional<TopicDescription> describe(String topic) {
     try {
       return ClientRoster.describe(observer(), topic);
@@ -251,7 +256,9 @@ public final class Cluster implements AutoCloseable {
         .flatMap(TopicDescription.Partition::leader);
   }
 
-  /** A node's status. A node that does not answer within seconds is reported as failed. */
+  /**
+   * Returns a node's status. A node that does not respond within a few seconds is reported as failed.
+   */
   public NodeStatus status(NodeId node) {
     return slot(node).status();
   }
@@ -259,7 +266,7 @@ public final class Cluster implements AutoCloseable {
   /**
    * Restarts a stopped node with its existing data.
    *
-   * @throws StartException with the cause; the node stays down
+   * @throws StartException if the node cannot start, in which case it stays down
    */
   public void start(NodeId node) throws StartException {
     slot(node).start();
@@ -300,7 +307,9 @@ public final class Cluster implements AutoCloseable {
     return directories.dataDir(node);
   }
 
-  /** The file with a node's output, across restarts. An embedded node has no such file. */
+  /**
+   * Returns the file that collects a node's output across restarts. An embedded node has no such file.
+   */
   public Path logFile(NodeId node) {
     return host == null ? place(node).directory().resolve(node + ".log") : host.logFile(node);
   }
@@ -315,7 +324,9 @@ public final class Cluster implements AutoCloseable {
     return spec.topology() == Topology.EMBEDDED ? List.of() : ProcessLauncher.flags(spec.jvm());
   }
 
-  /** A node's own address, which bypasses the proxies. */
+  /**
+   * Returns the address on which a node listens. Connecting to it bypasses the proxies.
+   */
   Endpoint listenEndpoint(NodeId node) {
     slot(node);
     return Objects.requireNonNull(endpoints.get(node));
@@ -326,7 +337,9 @@ public final class Cluster implements AutoCloseable {
     return spec.topology().isRemote() ? OptionalLong.empty() : slot(node).pid();
   }
 
-  /** The links, when the cluster is wired {@link Wiring#PROXIED}. */
+  /**
+   * Returns the link proxies, or empty unless the wiring is {@link Wiring#PROXIED}.
+   */
   public Optional<Links> links() {
     return Optional.ofNullable(wires.links());
   }
@@ -342,7 +355,9 @@ public final class Cluster implements AutoCloseable {
     return directories.volume(node);
   }
 
-  /** The files and command lines generated for a {@link ServerBackend}, by server and name. */
+  /**
+   * Returns the files and command lines that were generated for a {@link ServerBackend}, keyed by server and file name.
+   */
   public Map<String, String> configuration() {
     return external == null ? Map.of() : external.configuration();
   }

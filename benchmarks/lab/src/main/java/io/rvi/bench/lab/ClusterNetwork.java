@@ -63,7 +63,9 @@ final class ClusterNetwork implements AutoCloseable {
     return Optional.ofNullable(links == null ? namespaces : links);
   }
 
-  /** Maps the nodes' own addresses to those that a party dials. A node dials itself directly. */
+  /**
+   * Translates the nodes' listen addresses into the addresses that the given party must connect to. A node connects to itself without a proxy.
+   */
   Map<NodeId, Endpoint> view(Party dialer, Map<NodeId, Endpoint> endpoints) throws StartException {
     Map<NodeId, Endpoint> view = new TreeMap<>();
     for (Map.Entry<NodeId, Endpoint> entry : endpoints.entrySet()) {

@@ -22,7 +22,9 @@ public record ClusterSpec(
     JvmSpec jvm,
     Wiring wiring,
     Volumes volumes) {
-  /** With more nodes than this on one host, a benchmark measures the host, not the protocol. */
+  /**
+   * The maximum number of nodes. With more nodes on one host, a benchmark would measure the host rather than the protocol.
+   */
   public static final int NODES_MAX = 9;
 
   /** Copies the map and checks the number of nodes. */

@@ -20,7 +20,7 @@ public final class CompilationWatch {
   }
 
   /**
-   * Returns the most time that any one JVM has spent compiling since the previous call.
+   * Returns the compilation time since the previous call, for the JVM that spent the most time compiling.
    *
    * @throws LabException if a node does not respond
    */

@@ -3,7 +3,9 @@ package io.rvi.bench.lab;
 import io.rvi.bench.lab.link.CutStyle;
 import java.util.List;
 
-/** The connections in a cluster, which either {@link Links} or {@link Namespaces} can cut. */
+/**
+ * The connections in a cluster that can be cut. {@link Links} and {@link Namespaces} are the two implementations.
+ */
 public interface Connections {
   /** All parties that have a connection. */
   List<Party> parties();
@@ -27,7 +29,9 @@ public interface Connections {
   /** The traffic from one party to another. */
   Traffic traffic(Party from, Party to);
 
-  /** Whether these connections have carried any traffic, without which a cut has no effect. */
+  /**
+   * Whether any traffic has passed over these connections. If none has, a cut would have no effect.
+   */
   boolean used();
 
   /**

@@ -20,7 +20,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.IntStream;
 
-/** The ports, links and generated files of a cluster of a {@link ServerBackend}. */
+/**
+ * Manages the ports, links and generated files of a cluster that runs a {@link ServerBackend}.
+ */
 final class ExternalServers {
   private final ServerBackend backend;
   private final ClusterSpec spec;
@@ -50,7 +52,9 @@ final class ExternalServers {
     }
   }
 
-  /** Lists the servers in a role. The number of coordinators is the ZooKeeper server count. */
+  /**
+   * Lists the servers that have a role. The number of coordinators is taken from the configured number of ZooKeeper servers.
+   */
   List<ServerId> servers(ServerId.Role role) {
     int coordinators = backend.hasCoordinators() ? spec.services().zooKeeperServers() : 0;
     return IntStream.rangeClosed(1, role == ServerId.Role.NODE ? spec.nodes() : coordinators)

@@ -12,7 +12,9 @@ public final class ExternalZooKeeper {
 
   private final String servers;
 
-  /** The parent of every cluster's znodes, including the chroot. */
+  /**
+   * The path under which all clusters keep their znodes. It includes the chroot.
+   */
   private final String base;
 
   /** Splits the connect string without connecting. */
@@ -24,10 +26,10 @@ public final class ExternalZooKeeper {
   }
 
   /**
-   * Opens a session and creates an ephemeral znode where a run would first write.
+   * Checks that the ensemble is usable, by opening a session and creating an ephemeral znode where a run would first write.
    *
-   * @param sessionTimeout what nodes will request, if known
-   * @throws StartException if either fails, or the ensemble grants another timeout
+   * @param sessionTimeout the session timeout that the nodes will request, if it is known
+   * @throws StartException if the session or the znode cannot be created, or the ensemble grants a different timeout
    */
   public void check(Optional<Duration> sessionTimeout) throws StartException {
     // A short session could expire while this JVM loads the client, so use a long one first.
@@ -69,7 +71,9 @@ public final class ExternalZooKeeper {
     }
   }
 
-  /** Creates the chroot if it is missing. It stays afterwards, since other runs may share it. */
+  /**
+   * Creates the chroot if it is missing. The chroot is never deleted, because other runs may share it.
+   */
   void prepare() throws StartException {
     try (ZooKeeperProbe probe = ZooKeeperProbe.connect(servers)) {
       createWithParents(probe, base);

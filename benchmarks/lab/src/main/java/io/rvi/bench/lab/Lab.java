@@ -33,10 +33,14 @@ public final class Lab implements AutoCloseable {
   private final Thread hook = new Thread(this::closeQuietly, "lab-shutdown");
   private final List<Cluster> clusters = new ArrayList<>();
 
-  /** Held during the cleanup. */
+  /**
+   * The lock that is held during the cleanup.
+   */
   private final Object closing = new Object();
 
-  /** Created only while the lab is open, so that the shutdown hook never misses it. */
+  /**
+   * The run directory. It is created only while the lab is open, so that the shutdown hook cannot miss it.
+   */
   private @Nullable RunDirectory run;
 
   /** The class data archive that server JVMs share; null if there is none. */
@@ -51,11 +55,10 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Opens a lab, after removing what killed runs left in the same base directory.
+   * Opens a lab, after removing anything that killed runs left behind in the same base directory.
    *
-   * @param base the parent of the run directories, created if absent; it should be on the file
-   *     system whose fsync is to be measured
-   * @throws StartException when it cannot be written
+   * @param base the parent of the run directories, created if absent; it should be on the file system whose fsync is to be measured
+   * @throws StartException if the base directory is not writable
    */
   public static Lab open(Path base) throws StartException {
     return open(base, ImpliedTestbed.get());
@@ -66,7 +69,8 @@ public final class Lab implements AutoCloseable {
     StaleResources.clear(base);
     Lab lab = new Lab(testbed);
     try {
-      // The hook comes before anything that needs cleanup, because a signal can arrive at any time.
+      // Register the hook before creating anything that needs cleanup, because a signal can arrive
+      // at any time.
       Runtime.getRuntime().addShutdownHook(lab.hook);
     } catch (IllegalStateException shutdownUnderWay) {
       throw ending(shutdownUnderWay);
@@ -137,7 +141,9 @@ public final class Lab implements AutoCloseable {
     onStart = listener;
   }
 
-  /** Every backend on the class path or in {@code backendPath}, by name. */
+  /**
+   * Returns every backend on the class path or in {@code backendPath}, sorted by name.
+   */
   public static List<LogBackend> backends() {
     return BackendPath.backends();
   }
@@ -166,19 +172,17 @@ public final class Lab implements AutoCloseable {
   /**
    * Starts a cluster and returns when every node is ready.
    *
-   * @throws StartException with the cause; nothing is left running
-   * @throws SettingException naming the unknown backend or the bad setting, before anything starts
+   * @throws StartException if the cluster cannot start, in which case nothing is left running
+   * @throws SettingException if the backend is unknown or a setting is invalid; this is checked before anything starts, and the message names the backend or setting
    */
   public Cluster start(ClusterSpec spec) throws StartException {
     return start(spec, null);
   }
 
   /**
-   * Starts a cluster whose nodes run in another cluster's JVMs, so that one warm-up serves both.
-   * Closing either cluster, or a fault in a node's process, affects both.
+   * Starts a cluster whose nodes run in another cluster's JVMs, so that one warm-up serves both. Both clusters are affected if either is closed, or if a fault hits a shared process.
    *
-   * @param host a cluster with the same backend and node count, whose nodes run in rvi's server
-   *     processes on this machine
+   * @param host a cluster with the same backend and node count, whose nodes run in rvi's server processes on this machine
    */
   public Cluster startBeside(Cluster host, ClusterSpec spec) throws StartException {
     if (host.isExternal()

@@ -32,22 +32,21 @@ interface Launcher extends AutoCloseable {
   /**
    * Starts a node and returns when it is ready.
    *
-   * @throws StartException with the cause; nothing is left running
+   * @throws StartException if the node cannot start, in which case nothing is left running
    */
   Server node(LogBackend backend, NodeSpec spec) throws StartException;
 
   /**
-   * Starts a ZooKeeper server and returns when its port is open; a member of an ensemble may not
-   * have found its quorum yet.
+   * Starts a ZooKeeper server and returns when its port is open. A member of an ensemble may not have joined a quorum by then.
    *
-   * @throws StartException with the cause; nothing is left running
+   * @throws StartException if the server cannot start, in which case nothing is left running
    */
   Server zooKeeper(ZooKeeperSpec spec) throws StartException;
 
   /**
-   * Starts a process of another program and returns when its port is open.
+   * Starts a process of an external program and returns when its port is open.
    *
-   * @throws StartException with the cause; nothing is left running
+   * @throws StartException if the process cannot start, in which case nothing is left running
    */
   Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException;
 

@@ -19,13 +19,19 @@ import java.util.Optional;
  * the cooperation of the process that uses it.
  */
 public final class LoopVolume {
-  /** EXT4_IOC_SHUTDOWN, the same number as XFS_IOC_GOINGDOWN: the file system stops at once. */
+  /**
+   * The ioctl EXT4_IOC_SHUTDOWN, which stops the file system at once. It has the same number as XFS_IOC_GOINGDOWN.
+   */
   private static final long IOCTL_SHUTDOWN = 0x8004587DL;
 
-  /** As in a power loss, nothing more reaches the device, not even the journal. */
+  /**
+   * The shutdown flag that prevents all further writes to the device, including the journal, as in a power loss.
+   */
   private static final int NO_FLUSH = 2;
 
-  /** The block size of such a small ext4 file system, or a multiple of it. */
+  /**
+   * A size that equals, or is a multiple of, the block size of a small ext4 file system.
+   */
   private static final int BLOCK_BYTES = 4_096;
 
   private static final String FILLER = "filler";
@@ -64,7 +70,9 @@ public final class LoopVolume {
     return volume;
   }
 
-  /** Tries a small mount in a directory, and returns the reason if this host does not allow it. */
+  /**
+   * Tests whether this host allows loop mounts by mounting a small volume in the directory. Returns the reason if it does not.
+   */
   public static Optional<String> unavailable(Path directory) {
     if (!Linux.isAvailable()) {
       return Optional.of("loop mounts need Linux");
@@ -114,7 +122,9 @@ public final class LoopVolume {
     Commands.run("fsfreeze", "-f", mountPoint.toString());
   }
 
-  /** Whether the volume is frozen, which is detected by a second freeze being refused. */
+  /**
+   * Whether the volume is frozen. This is detected by trying to freeze it, which fails if it is already frozen.
+   */
   public boolean isFrozen() {
     try {
       freeze();
@@ -161,14 +171,16 @@ public final class LoopVolume {
     writeBootToken();
   }
 
-  /** Fills the volume to the last block. Most blocks are only allocated, which is fast. */
+  /**
+   * Fills the volume to the last block. For speed, most blocks are allocated without being written.
+   */
   public void fill() {
     for (long bytes = freeBytes(); bytes >= BLOCK_BYTES; bytes /= 2) {
       try {
         String filler = mountPoint.resolve(FILLER + "-" + bytes).toString();
         Commands.run("fallocate", "-l", Long.toString(bytes), filler);
       } catch (LabException tooMuch) {
-        // This is expected, and half as much may still fit.
+        // An allocation is expected to fail when it does not fit. Half the size may still fit.
       }
     }
     ByteBuffer zeros = ByteBuffer.allocate(BLOCK_BYTES);

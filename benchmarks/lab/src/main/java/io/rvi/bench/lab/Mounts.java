@@ -64,7 +64,7 @@ final class Mounts {
   /**
    * Unmounts everything under a directory, after thawing any frozen file system.
    *
-   * @throws LabException naming what stays mounted
+   * @throws LabException if something stays mounted; the message names it
    */
   static void unmountAllUnder(Path directory) {
     Cleanup closing = new Cleanup();
@@ -79,7 +79,7 @@ final class Mounts {
     try {
       Commands.run("fsfreeze", "-u", point.toString());
     } catch (LabException notFrozen) {
-      // Usually the file system is not frozen.
+      // Thawing fails if the file system is not frozen, which is the usual case.
     }
   }
 

@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * Names a run's namespaces, bridges and veth devices. Each name begins with a token derived from
- * the run's directory, so cleanup needs no record that a killed harness might not have written.
+ * Names a run's namespaces, bridges and veth devices. Each name begins with a token derived from the run's directory, so cleanup can find them by name. It does not rely on a stored list, which a killed harness might not have written.
  */
 final class NetworkNames {
   /** Where iproute2 keeps named namespaces. */
@@ -24,14 +23,18 @@ final class NetworkNames {
 
   private static final Path DEVICES = Path.of("/sys/class/net");
 
-  /** The token, cluster and server must fit into a device name of 15 characters. */
+  /**
+   * The number of digits in a token. The token, the cluster name and the server name must together fit into a device name of 15 characters.
+   */
   private static final int TOKEN_DIGITS = 5;
 
   private static final int TOKEN_VALUES = 36 * 36 * 36 * 36 * 36;
 
   private NetworkNames() {}
 
-  /** The prefix of a run's names. */
+  /**
+   * Returns the token with which all namespace and device names of a run begin.
+   */
   static String token(Path run) {
     CRC32 hash = new CRC32();
     hash.update(run.toString().getBytes(StandardCharsets.UTF_8));
@@ -66,7 +69,8 @@ final class NetworkNames {
 
   private static void delete(String cluster) {
     Cleanup closing = new Cleanup();
-    // Deleting a veth device removes its peer at once, whereas a namespace disappears slowly.
+    // Delete the devices first. Deleting a veth device removes its peer at once, whereas a deleted
+    // namespace takes a while to disappear.
     for (String device : devices(cluster)) {
       closing.attempt(() -> Commands.run("ip", "link", "del", device));
     }

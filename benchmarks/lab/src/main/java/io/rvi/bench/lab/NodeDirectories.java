@@ -16,7 +16,9 @@ import java.util.TreeMap;
 
 /** A cluster's directories: one on each host, with a subdirectory for each server. */
 final class NodeDirectories implements AutoCloseable {
-  /** Enough for minutes of load. The image is sparse, so only written data takes space. */
+  /**
+   * The size of a loop volume, which is enough for minutes of load. The image is sparse, so only written data takes space.
+   */
   private static final int VOLUME_MIB = 1_024;
 
   /** The setting through which a backend learns that unsynced data may have been lost. */

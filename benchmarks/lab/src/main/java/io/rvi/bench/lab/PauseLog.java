@@ -7,7 +7,9 @@ import java.nio.file.Path;
 public final class PauseLog {
   private PauseLog() {}
 
-  /** The log since the node's last start. An embedded node has no such file. */
+  /**
+   * Returns the path of the log, which covers the time since the node last started. An embedded node has no such file.
+   */
   public static Path of(Cluster cluster, NodeId node) {
     return cluster.logFile(node).resolveSibling(node + ProcessLauncher.GC_LOG_SUFFIX);
   }

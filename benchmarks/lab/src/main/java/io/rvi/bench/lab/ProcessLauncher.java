@@ -44,13 +44,14 @@ import org.jspecify.annotations.Nullable;
  * record ({@code n1.pid}).
  */
 final class ProcessLauncher implements Launcher, HostLauncher {
-  /** A small JVM is enough, because ZooKeeper holds only a few kilobytes of state. */
+  /**
+   * The JVM options of a ZooKeeper server. A small JVM is enough, because ZooKeeper holds only a few kilobytes of state.
+   */
   private static final JvmSpec ZOOKEEPER_JVM =
       new JvmSpec(96, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
 
   /**
-   * Coordinators take no part in an append, so their JIT compilers should not compete with the
-   * nodes for CPU time.
+   * The JVM options of a coordinator. Coordinators take no part in an append, so their JIT compilers should not compete with the nodes for CPU time.
    */
   private static final JvmSpec COORDINATOR_JVM = new JvmSpec(256, ZOOKEEPER_JVM.flags());
 
@@ -73,7 +74,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
    * Creates a launcher in a cluster's directory.
    *
    * @param classArchive the class data archive that JVMs share; null for none
-   * @param entering gives the command prefix for a server's name, which may be empty
+   * @param entering maps a server's name to the prefix of its command line; the prefix may be empty
    */
   ProcessLauncher(
       Path directory,
@@ -88,7 +89,9 @@ final class ProcessLauncher implements Launcher, HostLauncher {
     this.disk = disk;
   }
 
-  /** A launcher for hosts that may get no later cleanup. Even paused servers die with this JVM. */
+  /**
+   * Returns a launcher whose servers all die with this JVM, even if they are paused. It is meant for hosts on which no later run may clean up.
+   */
   static ProcessLauncher guarded(Path directory, JvmSpec jvm) {
     ProcessLauncher launcher =
         new ProcessLauncher(directory, jvm, null, SimulatedDisk.NONE, name -> List.of());
@@ -169,7 +172,9 @@ final class ProcessLauncher implements Launcher, HostLauncher {
     return ChildJvm.builder(line);
   }
 
-  /** A directory that holds only {@link JvmProbe}. */
+  /**
+   * Returns a class path directory that contains only {@link JvmProbe}.
+   */
   private synchronized Path probeClassPath() throws StartException {
     refuseWhenClosed("the JVM probe");
     String resource = JvmProbe.class.getName().replace('.', '/') + ".class";
@@ -264,17 +269,19 @@ final class ProcessLauncher implements Launcher, HostLauncher {
   private List<String> options(String name, JvmSpec flags) {
     List<String> line = new ArrayList<>(flags(flags));
     line.addAll(disk.jvmFlags());
-    // The perf data file would remain in the host's temporary directory after a kill. It is also
-    // memory-mapped, so writes to it can stall the JVM when the disk is busy.
+    // Disable the perf data file, which would remain in the host's temporary directory after a
+    // kill. The file is also memory-mapped, so writes to it can stall the JVM when the disk is
+    // busy.
     line.add("-XX:-UsePerfData");
     line.add("-XX:+ExitOnOutOfMemoryError");
     line.add("-XX:ErrorFile=" + directory.resolve(name + ".crash"));
     line.add("-Xlog:disable");
     line.add("-Xlog:all=warning:stderr");
-    // Quoted, because a colon in the path would end the field.
+    // Quote the path, because -Xlog would treat a colon in it as a separator.
     line.add(
         "-Xlog:gc*,safepoint:file=\"" + directory.resolve(name + GC_LOG_SUFFIX) + "\":uptime,tags");
-    // Native libraries are unpacked there, and so are deleted with the cluster.
+    // Native libraries are unpacked into the temporary directory. Put it inside the cluster's
+    // directory, so that they are deleted with the cluster.
     line.add("-Djava.io.tmpdir=" + directory.resolve("tmp"));
     return line;
   }

@@ -76,8 +76,8 @@ final class RemoteLauncher implements Launcher {
       return new Program.Jvm(
           host.copy(jvm.classPath()), jvm.properties(), jvm.mainClass(), jvm.arguments());
     } catch (IOException e) {
-      // Only log the cause: it names the host and its paths, which must stay out of the exception's
-      // message because that goes into the result bundle.
+      // Log the cause instead of including it in the exception's message. The cause names the host
+      // and its paths, and the message is stored in the result bundle.
       System.getLogger(RemoteLauncher.class.getName())
           .log(
               System.Logger.Level.WARNING,
@@ -89,7 +89,9 @@ final class RemoteLauncher implements Launcher {
     }
   }
 
-  /** Closes the launcher on every host, so that a trial fails if it has lost any host. */
+  /**
+   * Closes the launcher on every host. This throws if the connection to any host was lost, so that the trial fails.
+   */
   @Override
   public void close() {
     Cleanup closing = new Cleanup();

@@ -25,11 +25,7 @@ import tools.jackson.core.JacksonException;
 
 /**
  * Runs one backend node or ZooKeeper server as a process.
- *
- * <p>It reads its spec from a JSON file, and prints one JSON line when it is ready or has failed to
- * start ({@code {"event":"ready",...}} or {@code {"event":"error","kind":..., "text":...}}). It
- * then answers each request on its standard input, such as {@code status}, with one line. It shuts
- * down gracefully when that input ends, so it never outlives its parent, even a killed one.
+ * <p>It reads its spec from a JSON file, and prints one JSON line when it is ready or has failed to start ({@code {"event":"ready",...}} or {@code {"event":"error","kind":..., "text":...}}). It then answers each request on its standard input, such as {@code status}, with one line. It shuts down gracefully when that input ends, so it never outlives its parent, even if the parent is killed.
  */
 public final class ServerProcess {
   /** Exit code after a graceful shutdown. */
@@ -88,7 +84,7 @@ public final class ServerProcess {
       e.printStackTrace();
       exit = EXIT_INTERNAL;
     }
-    // A library's thread could otherwise keep the JVM alive.
+    // Exit explicitly, because a library's thread could otherwise keep the JVM alive.
     System.exit(exit);
   }
 
@@ -155,7 +151,9 @@ public final class ServerProcess {
     return close(answerUntilInputEnds(server).closeable());
   }
 
-  /** Returns the server that is running when the input ends. */
+  /**
+   * Answers requests until the input ends. A request can replace the server, so this returns the server that is current at the end.
+   */
   private Running answerUntilInputEnds(Running first) {
     Running server = first;
     try (BufferedReader lines =

@@ -11,7 +11,9 @@ import java.util.Optional;
  * @param external the connect string of an existing ensemble to use instead
  */
 public record ServiceSpec(int zooKeeperServers, int tickMs, Optional<String> external) {
-  /** One server started by the lab, with a tick that lets sub-second sessions expire on time. */
+  /**
+   * The default, which is one ZooKeeper server that the lab starts. Its tick is short enough for sub-second sessions to expire on time.
+   */
   public static final ServiceSpec DEFAULT = new ServiceSpec(1, 100, Optional.empty());
 
   public ServiceSpec {

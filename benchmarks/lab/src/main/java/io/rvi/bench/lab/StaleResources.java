@@ -23,7 +23,7 @@ final class StaleResources {
   /**
    * Cleans up after the dead runs in a base directory, which need not exist.
    *
-   * @throws LabException naming what cannot be removed
+   * @throws LabException if something cannot be removed; the message names it
    */
   static void clear(Path base) {
     if (!Files.isDirectory(base)) {
@@ -46,7 +46,8 @@ final class StaleResources {
     try {
       return RunDirectory.ProcessRecord.read(run.resolve(RunDirectory.OWNER)).isAlive();
     } catch (IOException unreadable) {
-      // The owner may not have written its record yet, but the directory's name has its pid.
+      // The process that owns the run may not have written its pid file yet, but the directory's
+      // name also contains its pid.
       return pidInName(run).isPresent() && ProcessHandle.of(pidInName(run).getAsLong()).isPresent();
     }
   }
@@ -72,7 +73,8 @@ final class StaleResources {
   }
 
   private static List<Path> processRecords(Path run) throws IOException {
-    // The records are directly in each cluster's directory, so skip the large data below it.
+    // The pid files are directly in each cluster's directory, so do not descend into the large data
+    // directories.
     try (Stream<Path> files = Files.walk(run, 2)) {
       return files.filter(file -> file.toString().endsWith(ProcessLauncher.PID_SUFFIX)).toList();
     }

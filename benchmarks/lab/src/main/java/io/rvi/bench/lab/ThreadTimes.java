@@ -89,7 +89,9 @@ public final class ThreadTimes {
     }
   }
 
-  /** The times since an earlier snapshot of this process, without threads that have since ended. */
+  /**
+   * Returns the time that the threads have spent running and waiting since an earlier snapshot of this process. Threads that have ended in between are not counted.
+   */
   public Spent since(ThreadTimes before) {
     long ran = 0;
     long waited = 0;
@@ -101,7 +103,9 @@ public final class ThreadTimes {
     return new Spent(ran, waited);
   }
 
-  /** The total time that threads ran, and that they were runnable but waited for a CPU. */
+  /**
+   * The total time that threads spent running, and the total time that they spent waiting for a CPU.
+   */
   public record Spent(long ranNs, long waitedNs) {
     private static final Spent NOTHING = new Spent(0, 0);
   }

@@ -5,9 +5,7 @@ public enum Wiring {
   /** All connections are direct, so link faults are not possible. */
   DIRECT,
   /**
-   * Each pair of dialer and target has its own TCP proxy: node to node, node to ZooKeeper and
-   * client to node. The proxies run in this JVM or, with remote hosts, on the target's host. Links
-   * can be delayed, throttled and cut.
+   * Every node-to-node, node-to-ZooKeeper and client-to-node link has its own TCP proxy. The proxies run in this JVM or, with remote hosts, on the target's host. Links can be delayed, throttled and cut.
    */
   PROXIED,
   /**

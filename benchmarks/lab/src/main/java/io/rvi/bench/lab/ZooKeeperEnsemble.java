@@ -19,10 +19,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's ZooKeeper servers and its state in them.
- *
- * <p>The znodes are under {@code /rvi/CLUSTER}. {@code nodes/N} is the ephemeral registration of
- * node N, and {@code controller} names the controller in a line {@code node=N}.
+ * The ZooKeeper servers of a cluster, and the znodes that the cluster keeps in them.
+ * <p>The znodes are under {@code /rvi/CLUSTER}. {@code nodes/N} is the ephemeral registration of node N, and {@code controller} names the controller in a line {@code node=N}.
  */
 public final class ZooKeeperEnsemble {
   static final String BASE = "/rvi";
@@ -46,8 +44,8 @@ public final class ZooKeeperEnsemble {
   /**
    * Prepares a new or external ensemble for the named cluster, without starting it.
    *
-   * @param settings the cluster's settings, whose failure detection time the ensemble follows
-   * @param links notified when a server stops or starts; null without proxies
+   * @param settings the cluster's settings, from whose failure detection time the ensemble's {@code syncLimit} is derived
+   * @param links the proxies to notify when a server stops or starts, or null if there are none
    */
   static ZooKeeperEnsemble create(
       String cluster,
@@ -100,7 +98,9 @@ public final class ZooKeeperEnsemble {
     ZooKeeperProbe.connect(connect()).close();
   }
 
-  /** The numbers of the running servers, the ensemble's leader first if it has one. */
+  /**
+   * Returns the ids of the running servers. The ensemble's leader comes first, if there is one.
+   */
   public List<Integer> leaderFirst() {
     List<Integer> running = new ArrayList<>();
     for (ZooKeeperSpec server : servers) {
@@ -197,7 +197,9 @@ public final class ZooKeeperEnsemble {
     }
   }
 
-  /** The sessions that own {@code controller} and each {@code nodes/N}, by those paths. */
+  /**
+   * Returns the ids of the sessions that own the znodes {@code controller} and {@code nodes/N}, keyed by those paths.
+   */
   public Map<String, Long> sessions() throws StartException {
     try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
       List<String> paths = new ArrayList<>(List.of("controller"));
@@ -209,7 +211,7 @@ public final class ZooKeeperEnsemble {
   }
 
   /**
-   * Waits until each server grants sessions; {@link #start(int)} returns before it has rejoined.
+   * Waits until every server grants sessions. This is needed because {@link #start(int)} returns before the server has rejoined the ensemble.
    */
   public void awaitServers() throws StartException {
     for (ZooKeeperSpec server : servers) {
@@ -220,7 +222,8 @@ public final class ZooKeeperEnsemble {
   /** Deletes the cluster's znodes. No node may be running. */
   void deleteClusterState() throws StartException {
     try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
-      // A recursive delete stops early if a session expires and removes one of the znodes.
+      // Retry, because a recursive delete stops early if an expiring session removes one of the
+      // znodes.
       for (int attempt = 0; probe.exists(root); attempt++) {
         if (attempt > ClusterSpec.NODES_MAX + 1) {
           throw new LabException("cannot delete " + root + ": something still writes there");

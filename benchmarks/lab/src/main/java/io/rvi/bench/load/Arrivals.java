@@ -10,7 +10,9 @@ public sealed interface Arrivals {
   /** The mean rate, per second. */
   double ratePerSecond();
 
-  /** Starts a new schedule. Equal arrivals give equal schedules. */
+  /**
+   * Starts a new schedule. Equal {@code Arrivals} instances produce identical schedules.
+   */
   Schedule schedule();
 
   /** A sequence of start times. */

@@ -20,7 +20,9 @@ public final class Calibrator {
   private static final long HICCUP_SLEEP_NS = 1_000_000;
   private static final int TIMER_STEPS = 1_000;
 
-  /** The sample limit, beyond which the estimate would not improve. */
+  /**
+   * The maximum number of samples. More samples would not improve the estimate.
+   */
   private static final int SAMPLES_MAX = 20_000;
 
   private static final int SOCKET_WAIT_MS = 2_000;
@@ -41,7 +43,9 @@ public final class Calibrator {
     this(directory, recordBytes, each, SimulatedDisk.NONE);
   }
 
-  /** Like the other constructor, but fsyncs are measured as servers on this disk see them. */
+  /**
+   * Creates a calibrator that measures fsyncs as a server on the given simulated disk would experience them.
+   */
   public Calibrator(Path directory, int recordBytes, Duration each, SimulatedDisk disk) {
     this.disk = disk;
     this.directory = directory;
@@ -140,7 +144,7 @@ public final class Calibrator {
         served.getOutputStream().write(record);
       }
     } catch (IOException e) {
-      // The other end has finished measuring, or reports its own failure.
+      // The client has either finished measuring or will report the failure itself.
       return;
     }
   }

@@ -82,9 +82,7 @@ public final class ClosedLoop {
   }
 
   /**
-   * Like {@link #run}, but each operation starts on the client thread that completed the previous
-   * one. This avoids a wake-up per operation, which would limit the throughput. Operations that end
-   * together also start together, so batches persist when few are in flight.
+   * Like {@link #run}, but each operation starts on the client thread that completed the previous one. This avoids a wake-up per operation, which would limit the throughput. Operations that end together cause their successors to start together, so they stay batched even when few operations are in flight.
    */
   public Result saturate() throws InterruptedException {
     isChained = true;
@@ -106,7 +104,8 @@ public final class ClosedLoop {
       permits.release();
       return;
     }
-    // Chaining operations that complete immediately would recurse without limit.
+    // Do not start the next operation from one that completed immediately, because that could
+    // recurse without limit.
     boolean isOverAlready = future.isDone();
     var unused =
         future.whenComplete(

@@ -10,8 +10,7 @@ public interface LoadClock {
   /**
    * Waits until a time on this clock, and returns at once if it has passed.
    *
-   * @implSpec Must not return before the time, and must sleep for nearly all of it: a spinning
-   *     sender takes a core from the system that it measures.
+   * @implSpec Must not return early. Must sleep for nearly all of the wait, because a spinning sender takes a core away from the system under test.
    */
   void parkUntil(long timeNs) throws InterruptedException;
 
@@ -23,7 +22,9 @@ public interface LoadClock {
     return -1;
   }
 
-  /** Makes the calling thread's wake-ups as precise as possible, until the result is closed. */
+  /**
+   * Makes the calling thread's wake-ups as precise as possible, until the returned object is closed.
+   */
   default Promptness prompt() {
     return () -> {};
   }
@@ -35,7 +36,9 @@ public interface LoadClock {
       return false;
     }
 
-    /** Restores normal scheduling. The same thread must call it. */
+    /**
+     * Restores normal scheduling. This must be called by the thread whose scheduling was changed.
+     */
     @Override
     void close();
   }

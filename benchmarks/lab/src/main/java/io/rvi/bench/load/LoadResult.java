@@ -14,24 +14,23 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   /** A load that commits less than this fraction of its target rate is saturated. */
   public static final double SATURATED_BELOW = 0.95;
 
-  /** A percentile is flagged if the sender's lateness accounts for more than this fraction. */
+  /**
+   * A percentile is flagged if more than this fraction of its value is caused by the sender starting operations late.
+   */
   public static final double LATE_ABOVE = 0.10;
 
   /**
-   * If the medians of a load's thirds form a trend, the load is steady only if the first and last
-   * differ by at most this factor.
+   * The limit on drift. A load is split into thirds, and the median response time of each third is computed. If the three medians form a trend, the load is steady only if the first and the last differ by at most this factor.
    */
   public static final double STEADY_WITHIN = 1.25;
 
   /**
-   * Even without a trend, a load is not steady if the medians of its thirds differ by more than
-   * this factor. On a shared machine, medians vary even after the warm-up.
+   * The limit on scatter. Even without a trend, a load is not steady if the median response times of its three thirds differ by more than this factor. The limit is generous because medians on a shared machine vary even after the warm-up.
    */
   private static final double SCATTER_WITHIN = 2;
 
   /**
-   * The median of the middle third may lie outside the range of the other two by this factor and
-   * still form a trend. A drop to a plateau therefore counts as a trend too.
+   * The tolerance for recognizing a trend. The three medians still form a trend if the middle one lies outside the range of the other two by up to this factor. A drop that is followed by a plateau therefore counts as a trend too.
    */
   private static final double TREND_SLACK = 1.1;
 
@@ -52,12 +51,16 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
     return Math.max(0, operations.size() - first());
   }
 
-  /** Response times of the operations with one outcome. */
+  /**
+   * Returns the response times, measured from the intended start, of the operations with the given outcome.
+   */
   public Histogram response(Outcome outcome) {
     return histogram(outcome, operations::responseNs);
   }
 
-  /** Service times of the operations with one outcome. */
+  /**
+   * Returns the service times, measured from the actual send, of the operations with the given outcome.
+   */
   public Histogram service(Outcome outcome) {
     return histogram(outcome, operations::serviceNs);
   }
@@ -84,7 +87,9 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
         : new Percentile(quantile, plan.deadline().toNanos(), true, carried, intended);
   }
 
-  /** The times of all operations, slowest first. */
+  /**
+   * Returns the times of all committed operations, slowest first, together with the number of operations that failed.
+   */
   public SlowestTimes slowest() {
     return SlowestTimes.of(
         intended(), committedNs(operations::responseNs), committedNs(operations::serviceNs));
@@ -104,7 +109,9 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
     return committed * 1e9 / plan.measured().toNanos();
   }
 
-  /** Whether the load missed its target rate, so that its latencies reflect a growing queue. */
+  /**
+   * Whether the load missed its target rate or overflowed, so that its latencies reflect a growing queue.
+   */
   public boolean saturated() {
     double due = intended() * 1e9 / plan.measured().toNanos();
     return achievedPerSecond() < SATURATED_BELOW * Math.min(due, plan.arrivals().ratePerSecond())
@@ -117,11 +124,10 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   }
 
   /**
-   * A percentile of the sender's lateness over all operations that it sent or would have sent, by
-   * nearest rank.
+   * Returns a percentile of the sender's lateness, by nearest rank. It includes the operations that were due but could not be sent.
    *
    * @param quantile above 0, below 1
-   * @return nanoseconds; 0 without operations
+   * @return the lateness in nanoseconds, or 0 if there were no operations
    */
   public long latenessNs(double quantile) {
     int first = first();
@@ -143,12 +149,9 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   }
 
   /**
-   * Whether response times are free of drift. The times are split into thirds, and drift is a
-   * monotonic trend in the three medians that exceeds {@link #STEADY_WITHIN}. Without a trend, the
-   * medians may differ by a factor of two. The result is false if any third's median operation
-   * failed.
+   * Whether response times are free of drift. The times are split into thirds, and the median of each third is computed. If the three medians form a monotonic trend, they may differ by at most the factor {@link #STEADY_WITHIN}. Otherwise, they may differ by at most a factor of two. The result is false if the median of any third is a failed operation.
    *
-   * @param responsesNs in order of intended start, {@link Long#MAX_VALUE} for a failed operation
+   * @param responsesNs the response times in order of intended start, with {@link Long#MAX_VALUE} for a failed operation
    */
   public static boolean isSteady(long[] responsesNs) {
     if (responsesNs.length < 3) {

@@ -63,8 +63,7 @@ public final class OpenLoop {
   }
 
   /**
-   * Runs the load to its end, or to {@link #stop}, and waits for its last operations until their
-   * deadline has passed.
+   * Runs the load until it ends or {@link #stop} is called. It then waits for the last operations, but gives up after their deadline has passed.
    *
    * @throws InterruptedException if interrupted; operations in flight continue
    */
@@ -153,9 +152,7 @@ public final class OpenLoop {
   }
 
   /**
-   * Returns the finished load's operations with different end times, such as the times at which a
-   * consumer received each record. An operation that has no such time keeps its failure, or counts
-   * as timed out if it had not failed.
+   * Returns a copy of the finished load's operations with alternative end times, such as the times at which a consumer received each record. An operation without an alternative end time keeps its outcome if it failed, and otherwise counts as timed out.
    *
    * @param endNs maps an operation's index to its alternative end time on the load's clock
    */

@@ -4,11 +4,8 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Records when each operation of a load was due, when it was sent, and when and how it ended. Times
- * are nanoseconds since the start of the load. Indexes run from 0 to below {@link #size}.
- *
- * <p>The sender writes an entry's start, and any one thread writes its end. Concurrent readers
- * never see a partly written end.
+ * Records when each operation of a load was due, when it was sent, and when and how it ended. Times are nanoseconds since the start of the load. Indexes run from 0 to below {@link #size}.
+ * <p>The sender thread writes an entry's start. Its end is written by a single thread, which can be any thread. Concurrent readers never see a partly written end.
  */
 public final class OperationLog {
   private static final long NOT_ENDED = Long.MIN_VALUE;
@@ -18,7 +15,8 @@ public final class OperationLog {
   private final Outcome[] outcome;
   // The end times. An end time is written last, so all other fields of an ended entry are visible.
   private final AtomicLongArray endedNs;
-  // 0 <= size <= intendedNs.length. It is volatile because it publishes each entry's start.
+  // The number of entries, from 0 to intendedNs.length. It is volatile because writing it publishes
+  // each entry's start to other threads.
   private volatile int size;
 
   /** Creates a log for ascending start times, and takes ownership of the array. */
@@ -56,7 +54,9 @@ public final class OperationLog {
     return intendedNs[index];
   }
 
-  /** When an operation was sent or, if it overflowed, when it would have been. */
+  /**
+   * Returns the time at which an operation was sent. For an operation that was not sent because too many were in flight, this is the time at which it would have been sent.
+   */
   public long sentNs(int index) {
     return sentNs[index];
   }
@@ -66,17 +66,23 @@ public final class OperationLog {
     return endedNs.getAcquire(index);
   }
 
-  /** How an operation ended; {@link Outcome#TIMED_OUT} while it has not. */
+  /**
+   * Returns how an operation ended, or {@link Outcome#TIMED_OUT} if it has not ended yet.
+   */
   public Outcome outcome(int index) {
     return endedNs.getAcquire(index) == NOT_ENDED ? Outcome.TIMED_OUT : outcome[index];
   }
 
-  /** The time that a user waited for an ended operation, from its intended start. */
+  /**
+   * Returns the response time of an ended operation, which runs from its intended start to its end. This is how long a user would have waited.
+   */
   public long responseNs(int index) {
     return endedNs(index) - intendedNs[index];
   }
 
-  /** The time that the log took for an ended operation, from the actual send. */
+  /**
+   * Returns the service time of an ended operation, which runs from the actual send to its end.
+   */
   public long serviceNs(int index) {
     return endedNs(index) - sentNs[index];
   }

@@ -16,9 +16,7 @@ public final class OperationsFile {
   private OperationsFile() {}
 
   /**
-   * Writes the file, replacing any existing one. Its times are in nanoseconds: the gap since the
-   * previous intended start (or the start of the load), the sender's lateness, and the response
-   * time, which is empty if the operation never ended. Absolute times would nearly double the size.
+   * Writes the file, replacing any existing one. Each row has three times in nanoseconds. The first is the gap since the previous intended start, or since the start of the load. The second is the sender's lateness. The third is the response time, which is empty if the operation never ended. The times are relative because absolute times would nearly double the file's size.
    */
   public static void write(OperationLog operations, Path file) throws IOException {
     write(operations, index -> false, file);

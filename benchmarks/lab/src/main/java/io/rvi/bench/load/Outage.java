@@ -4,14 +4,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The longest gap between an open loop's acknowledgements, starting from the last one before an
- * event. Its resolution is the interval between operations. The maximum latency is no substitute,
- * because the client's deadline caps it and operations may fail fast.
+ * The longest gap between consecutive acknowledgements in an open loop. Only gaps from the last acknowledgement before an event onwards are considered. The resolution is the interval between operations. The maximum latency cannot be used to measure an outage, because the client's deadline caps it and operations may fail fast.
  *
  * @param eventNs the time of the event, since the start of the load
  * @param fromNs the time of the acknowledgement before the gap
- * @param toNs the time of the acknowledgement after the gap, or the end of the observation if
- *     writes did not resume
+ * @param toNs the time of the acknowledgement after the gap, or the end of the observation if writes did not resume
  * @param ended whether writes resumed during the observation
  */
 public record Outage(long eventNs, long fromNs, long toNs, boolean ended) {
@@ -37,7 +34,9 @@ public record Outage(long eventNs, long fromNs, long toNs, boolean ended) {
     return Optional.of(worst);
   }
 
-  /** The length of the outage. It is a lower bound unless {@code ended}. */
+  /**
+   * Returns the length of the outage. If {@code ended} is false, this is only a lower bound.
+   */
   public long lengthNs() {
     return toNs - fromNs;
   }

@@ -23,7 +23,9 @@ public enum Outcome {
   /** The operation was never sent, because the limit on in-flight operations was reached. */
   OVERFLOWED;
 
-  /** The outcome of a future that completed with this error, or with null on success. */
+  /**
+   * Returns the outcome of a future that completed with the given error. A null error means success.
+   */
   public static Outcome of(@Nullable Throwable error) {
     Throwable cause =
         error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;

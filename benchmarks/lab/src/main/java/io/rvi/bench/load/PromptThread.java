@@ -25,7 +25,9 @@ final class PromptThread implements LoadClock.Promptness {
   private static final int CALLING_THREAD = 0;
   private static final int SCHED_OTHER = 0;
 
-  /** Keeps threads that a client starts during an append from inheriting the real-time priority. */
+  /**
+   * The flag that prevents new threads from inheriting the real-time priority, such as threads that a client starts during an append.
+   */
   private static final int SCHED_RESET_ON_FORK = 0x40000000;
 
   private static final int SCHED_FIFO = 1;
@@ -39,7 +41,9 @@ final class PromptThread implements LoadClock.Promptness {
     this.realTime = realTime;
   }
 
-  /** Applies the settings to the calling thread, until it closes the result. */
+  /**
+   * Applies the settings to the calling thread, until that thread closes the returned object.
+   */
   static PromptThread enter() {
     return new PromptThread(slack(LEAST_SLACK), schedule(SCHED_FIFO | SCHED_RESET_ON_FORK, LOWEST));
   }
@@ -62,11 +66,13 @@ final class PromptThread implements LoadClock.Promptness {
 
   @Override
   public void close() {
-    // New threads and processes inherit the slack, which would give some nodes better timers.
+    // Restore the timer slack, because new threads and processes inherit it, which would give some
+    // nodes more precise timers.
     if (exact && !slack(DEFAULT_SLACK)) {
       LOG.warn("the sender's thread, and what it starts, keep their exact timers");
     }
-    // The reset flag cannot be cleared, but it does not affect a normal thread's children.
+    // Keep SCHED_RESET_ON_FORK, because it cannot be cleared. It does not affect the children of a
+    // normally scheduled thread.
     if (realTime && !schedule(SCHED_OTHER | SCHED_RESET_ON_FORK, 0)) {
       LOG.warn("the sender's thread keeps its real-time priority");
     }

@@ -12,12 +12,13 @@ import java.util.stream.IntStream;
  */
 public record Rounds(List<LoadResult> results) {
   /**
-   * The maximum length of a short round, which is also the most time that the saturation check may
-   * ignore. The value is 5% of 12 s, because a 12 s load may miss its rate by 5%.
+   * The maximum length of a round that counts as short. It is also the limit on the total length of the rounds that the saturation check ignores. The value is 5% of 12 s, because a single 12 s load is allowed to miss its rate by 5%.
    */
   private static final Duration SHORT_ROUND = Duration.ofMillis(600);
 
-  /** If there are many short rounds, the saturation check ignores at most one in this many. */
+  /**
+   * If there are many short rounds, the saturation check ignores the slowest ones, but at most one round in this many.
+   */
   private static final int IGNORED_PART = 5;
 
   public Rounds {
@@ -25,9 +26,7 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Joins all operations on one time axis, with the unmeasured lead-ins first and the measured
-   * parts after them. Each operation keeps its lateness, response time and outcome. A single round
-   * is returned unchanged.
+   * Joins the operations of all rounds on one time axis. The unmeasured warm-up parts (lead-ins) of all rounds come first, followed by the measured parts. Each operation keeps its lateness, response time and outcome. A single round is returned unchanged.
    *
    * @param whole the plan that was divided into these rounds
    */
@@ -63,15 +62,14 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Returns the mean throughput of the rounds. The joined log would overstate it, because one
-   * round's backlog would complete within the next round's time.
+   * Returns the mean throughput of the rounds. Computing it from the joined operations would overstate it, because one round's backlog would appear to complete during the next round.
    */
   public double achievedPerSecond() {
     return results.stream().mapToDouble(LoadResult::achievedPerSecond).average().orElseThrow();
   }
 
   /**
-   * Whether the rounds together missed the target rate by more than their short length can explain.
+   * Whether any operation overflowed, or the rounds together missed the target rate by more than their short length can explain.
    */
   public boolean saturated() {
     OpenLoopPlan plan = results.get(0).plan();
@@ -81,7 +79,8 @@ public record Rounds(List<LoadResult> results) {
     if (results.size() > 1) {
       due *= 1 - results.stream().mapToDouble(Rounds::fillingShare).min().orElseThrow();
     }
-    // One stall can wipe out a short round's throughput, whereas overload affects every round.
+    // Ignore the slowest short rounds. A single stall can wipe out a short round's throughput,
+    // whereas overload affects every round.
     boolean areShort = results.size() > 3 && plan.measured().compareTo(SHORT_ROUND) <= 0;
     long ignored = Math.min(results.size() / IGNORED_PART, SHORT_ROUND.dividedBy(plan.measured()));
     double achieved =
@@ -96,10 +95,7 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Returns the fraction of the rate that may be missed through jitter. Over slow links, the number
-   * of operations in flight differs by chance between the start and the end of a round, which can
-   * look like a missed rate. The allowance is the fastest response time, because that includes no
-   * queueing.
+   * Returns the fraction of the rate that may be missed through jitter. Over slow links, the number of operations in flight differs by chance between the start and the end of a round, which can look like a missed rate. The allowance is the fastest response time divided by the measured length of a round. The fastest time is used because it includes no queueing.
    */
   private double jitterShare() {
     if (!keptUp()) {
@@ -124,7 +120,9 @@ public record Rounds(List<LoadResult> results) {
         && 2 * results.stream().filter(Rounds::endedWithoutBacklog).count() > results.size();
   }
 
-  /** Whether the last operation was no slower than some operation in the lead-in. */
+  /**
+   * Whether the round's last operation was no slower than the slowest committed operation of the round's warm-up.
+   */
   private static boolean endedWithoutBacklog(LoadResult round) {
     OperationLog log = round.operations();
     return IntStream.range(0, log.size() - (int) round.intended())
@@ -133,9 +131,7 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Returns the fraction of a round's measured part that is spent filling the pipeline. A round
-   * starts with nothing in flight, so if its lead-in is shorter than one response time, nothing
-   * completes at first even though no queue is growing.
+   * Returns the fraction of a round's measured part that is spent filling the pipeline. A round starts with nothing in flight. If its warm-up is shorter than one response time, nothing completes at the start of the measured part, even though no queue is growing.
    */
   private static double fillingShare(LoadResult round) {
     OperationLog log = round.operations();

@@ -63,7 +63,9 @@ public final class RunningLoad implements AutoCloseable {
     return await();
   }
 
-  /** Interrupts the sender. Operations in flight are left to the log's client. */
+  /**
+   * Interrupts the sender thread. Operations in flight are not canceled, so the log's client has to finish them.
+   */
   @Override
   public void close() {
     loop.stop();

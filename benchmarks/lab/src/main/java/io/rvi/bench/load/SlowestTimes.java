@@ -25,7 +25,9 @@ public record SlowestTimes(
     serviceNs = List.copyOf(serviceNs);
   }
 
-  /** Creates an instance with all of a load's committed times, given in ascending order. */
+  /**
+   * Creates an instance from the times of all committed operations of a load. Both arrays must be in ascending order.
+   */
   public static SlowestTimes of(long operations, long[] responseNs, long[] serviceNs) {
     return new SlowestTimes(
         operations, operations - responseNs.length, reversed(responseNs), reversed(serviceNs));
@@ -35,7 +37,9 @@ public record SlowestTimes(
     return IntStream.range(0, times.length).mapToObj(i -> times[times.length - 1 - i]).toList();
   }
 
-  /** Returns the part that is stored in a finding. Bundles are verified against this rule. */
+  /**
+   * Returns only the slowest times, which are the part that is stored in a finding. Verifying a result bundle applies the same rule.
+   */
   public SlowestTimes stored() {
     int kept = (int) Math.min(responseNs.size(), operations / KEPT_PART + 2);
     return new SlowestTimes(

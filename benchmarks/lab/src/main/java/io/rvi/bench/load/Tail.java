@@ -15,9 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer that follows a log in its own thread, and reports when it has read each record. Reads
- * cannot wait for records, so it polls: at once after a read with records, and {@link #PAUSE_NS}
- * after an empty one.
+ * A consumer that follows a log in its own thread, and reports when it has read each record. It polls, because a read cannot wait for new records. It reads again immediately after a read that returned records, and pauses for {@link #PAUSE_NS} after an empty read.
  */
 public final class Tail implements AutoCloseable {
   /** The pause after an empty read. Without it, the consumer alone would keep a core busy. */
@@ -48,9 +46,7 @@ public final class Tail implements AutoCloseable {
   }
 
   /**
-   * A future that is complete once a record has been read. It fails with {@link
-   * ErrorCode#OFFSET_OUT_OF_RANGE} if the consumer has found the record deleted, and never
-   * completes if the consumer is closed first.
+   * Returns a future that completes once the record at the offset has been read. The future fails with {@link ErrorCode#OFFSET_OUT_OF_RANGE} if the consumer found that the record was deleted. It never completes if the consumer is closed first.
    */
   public CompletableFuture<Void> read(long offset) {
     if (offset < next) {
@@ -78,7 +74,8 @@ public final class Tail implements AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       } catch (ExecutionException e) {
-        // The log is unavailable, so records appended meanwhile correctly count as late.
+        // The log is unavailable, so retry after a pause. Records that are appended meanwhile are
+        // read late, and it is correct to count that delay.
         TimedWaits.parkUntil(System.nanoTime() + PAUSE_NS);
       }
     }

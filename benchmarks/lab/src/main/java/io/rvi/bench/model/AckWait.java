@@ -23,8 +23,7 @@ public interface AckWait {
   double cdf(double f);
 
   /**
-   * Inverts {@link #cdf}: the wait's p-quantile equals a single node's quantile at the returned
-   * level.
+   * Inverts {@link #cdf}. Returns the probability u for which the u-quantile of a single node's response time equals the p-quantile of the wait.
    *
    * @param p 0 to 1
    */
@@ -56,7 +55,7 @@ public interface AckWait {
   }
 
   /**
-   * ISR: waits for all followers, and assumes that the leader's own write is faster.
+   * Waits for all followers, as ISR does. The leader's own write is assumed to be faster.
    *
    * @param replicas n, 1 or more
    */
@@ -65,7 +64,7 @@ public interface AckWait {
   }
 
   /**
-   * Majority: waits for enough followers to form a majority together with the leader.
+   * Waits for enough followers to form a majority together with the leader.
    *
    * @param replicas n, 1 or more
    */
@@ -74,7 +73,7 @@ public interface AckWait {
   }
 
   /**
-   * ISR, including the leader's own write: waits for all n nodes.
+   * Waits for all n nodes, which models ISR including the leader's own write.
    *
    * @param replicas n, 1 or more
    */

@@ -8,10 +8,9 @@ import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.distribution.RealDistribution;
 
 /**
- * A distribution of one node's response time, by quantile. Times use the unit of the inputs.
+ * The distribution of one node's response time, defined by its quantile function. Times use the unit of the inputs.
  *
- * <p>The tail outside the given quantiles can change which design looks faster: the p99 of waiting
- * for four followers is about the p99.75 of one link.
+ * <p>The tail beyond the highest given quantile can change which design looks faster. For example, the p99 of waiting for four followers is about the p99.75 of a single link.
  */
 public interface Delay {
   /**
@@ -51,7 +50,8 @@ public interface Delay {
    * @param sigma standard deviation of the logarithm, above 0
    */
   static Delay logNormal(double median, double sigma) {
-    // The library inverts a normal distribution directly, but a lognormal one by searching.
+    // Use the normal distribution of the logarithm. The library computes normal quantiles directly,
+    // but needs a numerical search for lognormal ones.
     Delay logarithm = of(new NormalDistribution(null, Math.log(median), sigma));
     return u -> Math.exp(logarithm.quantile(u));
   }
@@ -61,10 +61,10 @@ public interface Delay {
   }
 
   /**
-   * Interpolates linearly between measured quantiles, and uses the last value beyond them.
+   * Returns a distribution that interpolates linearly between measured quantiles. Beyond the last quantile, it uses the last time.
    *
-   * @param shares the quantile levels, ascending from 0 to at most 1
-   * @param times the time at each level
+   * @param shares the cumulative probabilities, ascending from 0 to at most 1
+   * @param times the time at each cumulative probability
    */
   static Delay ofQuantiles(double[] shares, double[] times) {
     UnivariateFunction line = new LinearInterpolator().interpolate(shares, times);

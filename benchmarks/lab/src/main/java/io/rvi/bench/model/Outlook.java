@@ -9,18 +9,13 @@ import io.rvi.bench.model.internal.Forecast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The theoretical prediction for one protocol and replica count under a {@link Scenario}. It is
- * plain data that serializes directly to JSON. Nodes are identical, and fail independently except
- * for common-cause failures. The model ignores any overhead that an implementation adds.
- *
- * <p>Two figures are pessimistic bounds, not forecasts. ISR's {@link #availability} assumes that
- * writes always need ZooKeeper, and {@link Records#yearlyLossAtAck} assumes that every record stays
- * on the fewest replicas allowed. {@code rvi predict} prints them next to its forecasts.
+ * The theoretical prediction for one protocol and replica count under a {@link Scenario}. It is plain data that serializes directly to JSON. Nodes are identical, and fail independently except for common-cause failures. The model ignores any overhead that an implementation adds.
+ * <p>Two figures are pessimistic bounds, not forecasts. ISR's {@link #availability} assumes that writes always need ZooKeeper, and {@link Records#yearlyLossAtAck} assumes that every record stays on the fewest replicas allowed. {@code rvi predict} prints them next to its forecasts.
  *
  * @param replicas n
  * @param minInSync m, or null for a majority quorum
  * @param latency the append latency
- * @param tolerance W, L and L_full
+ * @param tolerance the numbers of crashes and permanent node losses that the log tolerates
  * @param availability the write availability
  * @param durability the durability of acknowledged records
  */
@@ -41,7 +36,7 @@ public record Outlook(
    * @param p50Ms the median, or null if the rate is not sustainable
    * @param p99Ms the 99th percentile, or null if the rate is not sustainable
    * @param rateMax the maximum sustainable rate per second
-   * @param tightest the bottleneck that sets this rate: leader, link or disk
+   * @param tightest the bottleneck that determines {@code rateMax}: leader, link or disk
    */
   public record Latency(
       @Nullable Double p50Ms, @Nullable Double p99Ms, double rateMax, String tightest) {}
@@ -50,7 +45,7 @@ public record Outlook(
    * Write unavailability, as fractions of time.
    *
    * @param independent the unavailability from independent node failures that outlast a failover
-   * @param common the same, including failures that hit all nodes at once
+   * @param common {@code independent} combined with the failures that hit all nodes at once
    * @param failovers the unavailability that failovers add
    * @param total {@code common} and {@code failovers} combined
    * @param nines the total, as nines of availability
@@ -81,8 +76,7 @@ public record Outlook(
    *
    * @param stored bytes stored per byte appended
    * @param sent bytes that the leader sends per byte appended
-   * @param furtherNodes nodes in addition to the replicas, that is, ZooKeeper servers, which all
-   *     logs share
+   * @param furtherNodes the number of ZooKeeper servers needed in addition to the replicas; all logs share them
    */
   public record Bill(int stored, int sent, int furtherNodes) {}
 
@@ -152,7 +146,9 @@ public record Outlook(
     return new Records(copies, yearlyLoss(failures, copies), yearlyLoss(failures, replicas), lost);
   }
 
-  /** Combines independent losses of all copies with a single common-cause loss. */
+  /**
+   * Returns the probability of losing all copies within a year, either through independent disk losses or through one common-cause failure.
+   */
   private static double yearlyLoss(Failures failures, int copies) {
     double lossRate = 1 / failures.diskMttf();
     double alone = (1 - failures.commonShare()) * lossRate;

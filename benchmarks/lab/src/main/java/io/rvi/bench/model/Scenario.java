@@ -9,13 +9,21 @@ import java.util.Optional;
  * @param minInSync {@code min.insync.replicas}, 1 or more; if empty, a majority of the replicas
  */
 public record Scenario(Optional<Integer> minInSync, Load load, Delays delays, Failures failures) {
-  /** When a replica's copy counts towards a commit. */
+  /**
+   * Determines when a replica's copy of a record counts towards a commit.
+   */
   public enum Persistence {
-    /** As soon as it is in memory. */
+    /**
+     * The copy counts as soon as it is in memory.
+     */
     NONE,
-    /** After a group commit, whose fsync covers all records that arrived since the last one. */
+    /**
+     * The copy counts after a group commit, in which one fsync covers all records that arrived since the previous fsync.
+     */
     GROUP,
-    /** After a separate fsync for each record. */
+    /**
+     * The copy counts after a separate fsync for each record.
+     */
     EACH
   }
 
@@ -55,7 +63,7 @@ public record Scenario(Optional<Integer> minInSync, Load load, Delays delays, Fa
    * @param crashInterval the mean time between crashes of one node, including brief ones
    * @param detection the mean time from a crash to its detection
    * @param election the time from detection to the first acknowledgement
-   * @param zooKeeperServers z, 1 or more
+   * @param zooKeeperServers the number of ZooKeeper servers, 1 or more
    * @param diskMttf the mean time to the permanent loss of one copy
    * @param diskRepair the mean time to replace it with a full copy
    * @param pageCacheAge the maximum time for which unflushed bytes stay in memory

@@ -12,7 +12,9 @@ import java.util.function.ToDoubleFunction;
  * result reproducible.
  */
 public final class Bootstrap {
-  /** With this many resamples, the interval's ends vary by about 1% of its width. */
+  /**
+   * The number of resamples. With this many, the interval's ends vary by about 1% of its width.
+   */
   public static final int RESAMPLES = 10_000;
 
   private static final double TAIL = 0.025;
@@ -161,8 +163,7 @@ public final class Bootstrap {
   }
 
   /**
-   * Returns the mean of one resample. It uses compensated summation, and any other method would
-   * change the intervals in stored results.
+   * Returns the mean of one resample. It must keep using compensated summation, because any other method would change the intervals in stored results.
    */
   private static double resampledMean(double[] values, SplittableRandom random) {
     requireForks(values);
@@ -179,7 +180,9 @@ public final class Bootstrap {
     }
   }
 
-  /** Medians of resamples. Counting draws by rank avoids sorting each resample. */
+  /**
+   * Computes the medians of resamples. It counts how often each rank is drawn, which avoids sorting each resample.
+   */
   private static final class Medians {
     private final double[] sorted;
     private final int[][] ranks;

@@ -29,7 +29,9 @@ public enum Mark {
   SATURATED('s'),
   /** Links were delayed on request. This is a test condition, not a defect. */
   LINKS_DELAYED('d'),
-  /** The backends were allowed to differ in a shared setting. */
+  /**
+   * The compared backends were allowed to use different values for a setting that they have in common.
+   */
   DEGRADED_PAIR('g'),
   /** All nodes shared the client's JVM. */
   ONE_JVM('j'),
@@ -46,8 +48,7 @@ public enum Mark {
   /** Acknowledged records could not be read back in time, so a loss cannot be ruled out. */
   NOT_READ_BACK('v'),
   /**
-   * A tail percentile is determined by only one or two time slices of the load, so it describes an
-   * isolated incident.
+   * A tail percentile is determined by only one or two short periods of the load, so it describes an isolated incident.
    */
   FEW_SLICES('w'),
   /**
@@ -84,10 +85,7 @@ public enum Mark {
   }
 
   /**
-   * Returns the marks of a median over repetitions, which are the marks that at least half of the
-   * repetitions have. A minority cannot move the median outside the range of the unmarked
-   * repetitions. {@link #REPLICA_DROPPED} and {@link #NOT_READ_BACK} cast doubt on the measurement
-   * itself, so they apply if any repetition has them.
+   * Returns the marks of a median over repetitions, which are the marks that at least half of the repetitions have. Rarer marks are dropped, because a minority of marked repetitions cannot move the median outside the range of the unmarked ones. {@link #REPLICA_DROPPED} and {@link #NOT_READ_BACK} cast doubt on the measurement itself, so they apply if any repetition has them.
    */
   public static List<Mark> ofMedian(List<List<Mark>> repetitions) {
     return repetitions.stream()
@@ -103,7 +101,9 @@ public enum Mark {
         .toList();
   }
 
-  /** The text that follows a value: a space and the labels in brackets; empty without marks. */
+  /**
+   * Returns the text to print after a value: a space and the labels of the marks in brackets. Returns an empty string if there are no marks.
+   */
   public static String suffix(Collection<Mark> marks) {
     return marks.isEmpty()
         ? ""
@@ -119,7 +119,9 @@ public enum Mark {
             .collect(Collectors.joining("", " [", "]"));
   }
 
-  /** One line that explains the letters of these marks; empty without marks. */
+  /**
+   * Returns one line that explains the letters of these marks, or empty if there are no marks.
+   */
   public static Optional<String> legend(Stream<Mark> marks) {
     return marks
         .distinct()

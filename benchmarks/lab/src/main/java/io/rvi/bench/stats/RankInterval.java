@@ -3,11 +3,10 @@ package io.rvi.bench.stats;
 import org.apache.commons.math3.distribution.BinomialDistribution;
 
 /**
- * The ranks that bound a percentile of independent samples with at least 95% confidence. Operations
- * within one fork are not independent, so for them this is only a lower bound on the uncertainty.
+ * The ranks that bound a percentile of independent samples with at least 95% confidence. Operations within one fork are not independent, so for them the interval is only a lower bound on the uncertainty.
  *
- * @param low the rank, from 1, of the order statistic at the lower end
- * @param high the rank just past the upper end
+ * @param low the 1-based rank of the order statistic at the lower end
+ * @param high the 1-based rank of the order statistic at the upper end, which is exclusive
  * @param coverage the actual confidence, which is at least 0.95 if both ranks lie within the sample
  */
 public record RankInterval(long low, long high, double coverage) {

@@ -4,7 +4,9 @@ package io.rvi.bench.stats;
 public final class SampleSize {
   private static final double ERROR = 0.05;
 
-  /** The safety factor on {@link #minimum}, which by itself samples the tail only about once. */
+  /**
+   * The safety factor that is applied to {@link #minimum}. The minimum alone ensures only about one sample beyond the percentile.
+   */
   private static final int MARGIN = 10;
 
   private SampleSize() {}
@@ -23,7 +25,7 @@ public final class SampleSize {
   }
 
   /**
-   * Whether there are enough samples to report a percentile: ten times the {@link #minimum}.
+   * Whether there are enough samples to report a percentile. This requires ten times the {@link #minimum}.
    *
    * @param quantile above 0, below 1
    * @param samples 0 or more

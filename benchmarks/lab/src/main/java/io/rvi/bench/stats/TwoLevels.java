@@ -41,7 +41,9 @@ public record TwoLevels(
         StatUtils.variance(means));
   }
 
-  /** Returns T2 squared: the variance between forks that iterations do not explain, at least 0. */
+  /**
+   * Returns T2 squared, which is the part of the variance between forks that the variance between iterations does not explain. The result is at least 0.
+   */
   public double betweenForks() {
     return Math.max(0, ofForkMeans - withinForks / iterations);
   }

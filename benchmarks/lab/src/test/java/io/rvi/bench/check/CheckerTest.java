@@ -21,7 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CheckerTest {
   @TempDir Path directory = Path.of("");
 
-  /** A history, its expected violation, and the strings that the message must contain. */
+  /**
+   * Returns a test case with a history, its expected violation, and the strings that the violation's message must contain.
+   */
   private static Arguments broken(String what, Kind kind, Story story, String... named) {
     return Arguments.of(what, kind, story, List.of(named));
   }
@@ -282,7 +284,9 @@ final class CheckerTest {
     assertThat(verdict.lines()).anyMatch(line -> line.startsWith(kind + ": "));
   }
 
-  /** A history without violations. */
+  /**
+   * Returns a test case with a history that has no violations.
+   */
   private static Arguments sound(String what, Story story) {
     return Arguments.of(what, story);
   }
@@ -349,7 +353,8 @@ final class CheckerTest {
 
   @Test
   void shouldPassAnUnknownAppendInEveryPlaceThatItMayHave() throws Exception {
-    // given sequential appends a0, a1 and a2, and b0, sent between a0 and a1 with unknown outcome
+    // given sequential appends a0, a1 and a2, and an append b0 that was sent between a0 and a1 and
+    // has an unknown outcome
     List<String> placements = List.of("a0 a1 a2", "a0 b0 a1 a2", "a0 a1 b0 a2", "a0 a1 a2 b0");
     for (String placement : placements) {
       List<String> names = List.of(placement.split(" ", -1));

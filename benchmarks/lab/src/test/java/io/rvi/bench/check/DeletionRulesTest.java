@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Histories of logs that have deleted records. Each record may take 2,000 bytes on disk. */
+/**
+ * Tests the checker on histories of logs whose retention has deleted records. Each record may take 2,000 bytes on disk.
+ */
 final class DeletionRulesTest {
   private static final long MINUTE_NS = 60_000_000_000L;
   private static final long END_NS = 4 * MINUTE_NS;
@@ -28,7 +30,9 @@ final class DeletionRulesTest {
 
   @TempDir Path directory = Path.of("");
 
-  /** Four records, which are four, three, two and one minutes old at the end. */
+  /**
+   * Returns a history of four records, which are four, three, two and one minutes old when the history ends.
+   */
   private static Story four() {
     Story story = new Story();
     for (int i = 0; i < 4; i++) {
@@ -92,8 +96,7 @@ final class DeletionRulesTest {
   }
 
   /**
-   * Returns a history in which the deleted offsets 1 and 2 were never observed. Two refused appends
-   * raise the number of appends, so that the offsets are not rejected as too high.
+   * Returns a history in which the deleted offsets 1 and 2 were never observed. It includes two refused appends, because the checker would otherwise reject the offsets as too high for the number of appends.
    */
   private static Story withUnseenOffsets() {
     return new Story()

@@ -54,7 +54,9 @@ final class HistoryTest {
     assertThat(read(file, true)).containsExactlyElementsOf(story.events());
   }
 
-  /** Stored histories omit hashes that can be recomputed, so the padding must never change. */
+  /**
+   * The padding of records must never change, because stored histories omit the hashes that can be recomputed from it.
+   */
   @ParameterizedTest
   @ValueSource(ints = {21, 24, 100, 1024})
   void shouldFillRecordsAsEveryReleaseDid(int bytes) {

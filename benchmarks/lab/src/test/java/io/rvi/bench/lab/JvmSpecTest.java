@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The compiler flags of node JVMs. */
+/**
+ * Checks the JIT compiler flags of the nodes' JVMs.
+ */
 final class JvmSpecTest {
   @Test
   void shouldScaleThresholdsOnlyIfAskedAndOnlyWithC2() {

@@ -75,7 +75,7 @@ class LoopVolumeTest {
 
   @Test
   void shouldLoseExactlyTheUnflushedBytesInAPowerLoss() throws Exception {
-    // given a file of which the first half is on the device, and one that never was
+    // given a file whose first half was synced to the device, and a file that was never synced
     Path file = volume().mountPoint().resolve("synced");
     append(file, 1_000, true);
     append(file, 1_000, false);

@@ -62,7 +62,8 @@ final class KnownResponseTest {
   @ParameterizedTest
   @ValueSource(doubles = {0.5, 0.9, 0.99, 0.999})
   void shouldReportTheQuantilesOfALogNormalResponse(double quantile) throws Exception {
-    // given each quantile of the distribution once, in an order drawn from a seed
+    // given response times that include each quantile of the distribution once, in a seeded random
+    // order
     Delay truth = Delay.logNormal(2, 0.6);
     int count = 50_000;
     List<Long> responses = new ArrayList<>();
@@ -89,7 +90,8 @@ final class KnownResponseTest {
     LoadResult open = open(1_000, 60, stalling(10 * ONE_S_NS, ONE_S_NS));
     Histogram closed = closed(60, stalling(10 * ONE_S_NS, ONE_S_NS));
 
-    // then in the open loop a tenth of all operations wait, uniformly for up to a second
+    // then in the open loop a tenth of all operations wait, for a time that is uniform between zero
+    // and one second
     assertThat(open.intended()).isEqualTo(60_000);
     assertThat(ms(open, 0.5)).isCloseTo(1, ONE_PERCENT);
     assertThat(ms(open, 0.9)).isCloseTo(1, within(1.0));

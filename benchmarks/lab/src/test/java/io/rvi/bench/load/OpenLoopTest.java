@@ -108,7 +108,8 @@ class OpenLoopTest {
     // given a log that never responds
     LoadResult result = run(100, 2, 10, new ScriptedLog(clock, sentNs -> ScriptedLog.NEVER));
 
-    // then the ten in flight were sent during the warm-up, and none after them
+    // then the limit of ten operations in flight was reached during the warm-up, and nothing more
+    // was sent
     assertThat(result.counts().of(Outcome.OVERFLOWED)).isEqualTo(200);
     assertThat(result.counts().of(Outcome.COMMITTED)).isZero();
     assertThat(result.percentile(0.5).atLeast()).isTrue();
@@ -146,7 +147,8 @@ class OpenLoopTest {
 
   @Test
   void shouldSayWhatSendingTookOfACore() throws Exception {
-    // given one operation per millisecond that takes 50 us to start, or 500 us during the warm-up
+    // given one operation per millisecond, each of which takes 50 us to start (500 us during the
+    // warm-up)
     LoadResult result =
         run(
             1_000,

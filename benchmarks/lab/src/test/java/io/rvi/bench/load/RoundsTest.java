@@ -9,7 +9,9 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests rounds of 100 lead-in and 100 measured operations, on a virtual clock. */
+/**
+ * Tests measurement rounds on a virtual clock. By default, a round has 100 unmeasured lead-in operations followed by 100 measured ones.
+ */
 final class RoundsTest {
   private static final long MS = 1_000_000;
 
@@ -68,7 +70,8 @@ final class RoundsTest {
 
   @Test
   void shouldNotMistakeBatchesOverASlowLinkForABacklog() throws InterruptedException {
-    // A batch completes every 165 ms: just before the counted part starts, and just after it ends.
+    // A batch completes every 165 ms. One completes just before the measured period starts, and
+    // another just after it ends.
     LongUnaryOperator batched = i -> (10 * i / 165 + 2) * 165 - 10 * i;
     Duration second = Duration.ofSeconds(1);
     OpenLoopPlan plan =

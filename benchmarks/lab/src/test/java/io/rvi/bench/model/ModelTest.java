@@ -15,7 +15,9 @@ class ModelTest {
   private static final Percentage ROUNDING = Percentage.withPercentage(0.01);
   private static final Delay EXPONENTIAL = Delay.exponential(1);
 
-  /** fdatasync of a cloud disk, in microseconds, as published with fio's percentiles. */
+  /**
+   * The fdatasync time of a cloud disk in microseconds, taken from published fio percentiles.
+   */
   private static final Delay FSYNC =
       Delay.ofQuantiles(
           new double[] {
@@ -278,7 +280,7 @@ class ModelTest {
 
     assertThat(nodes.withCommonCause(alone.majority(3), 0.01, 1)).isCloseTo(1.29324e-5, ROUNDING);
     assertThat(nodes.withCommonCause(alone.majority(5), 0.01, 1)).isCloseTo(1.00096e-5, ROUNDING);
-    // An ISR that may elect any survivor is down only when all replicas are.
+    // If any surviving replica may be elected, ISR is down only when all replicas are down.
     assertThat(nodes.withCommonCause(alone.belowOf(1, 3), 0.01, 1)).isCloseTo(1.00009e-5, ROUNDING);
     assertThat(nodes.withCommonCause(alone.belowOf(1, 2), 0.01, 1)).isCloseTo(1.09781e-5, ROUNDING);
   }
@@ -348,9 +350,9 @@ class ModelTest {
 
     Detection.Simulated simulated = Detection.ofRatisLoop(loop, 200_000, 42);
 
-    // The published means are accurate to 1 ms. The published means under load also assume that the
-    // last message arrived shortly before the crash, whereas the simulation has it arrive at the
-    // same instant.
+    // The published means are accurate to 1 ms. Those for a cluster under load also assume that the
+    // last message arrived shortly before the crash, whereas in the simulation it arrives at the
+    // instant of the crash.
     assertThat(simulated.meanMs()).isCloseTo(meanMs, within(2.0));
     assertThat(simulated.p99Ms()).isCloseTo(p99Ms, within(5.0));
   }

@@ -107,7 +107,8 @@ final class OutlookTest {
 
   @Test
   void shouldSayWhatBoundsTheRateAndGiveNoLatencyAboveIt() {
-    // given 1 KiB records, of which a 1,250 MB/s link carries 305,176 per second to 4 followers
+    // given 1 KiB records and a 1,250 MB/s link, which can send 305,176 records per second to 4
+    // followers
     Outlook.Latency latency =
         latency(
             Protocol.IN_SYNC_SET,

@@ -44,8 +44,7 @@ public record Terminal(
   }
 
   /**
-   * Reports lost output, which {@link PrintStream} hides, and returns the exit code to use. A
-   * command that has already failed keeps its code.
+   * Reports any failure to write standard output, because {@link PrintStream} hides such failures. Returns the final exit code. A command that has already failed keeps its exit code.
    */
   public int finish(int exitCode) {
     if (!out.checkError() || isPipe()) {

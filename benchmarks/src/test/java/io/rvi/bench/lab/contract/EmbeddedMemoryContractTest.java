@@ -8,13 +8,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract of backend memory in topology embedded: its nodes share this JVM's memory. */
+/**
+ * Runs the log contract tests against backend {@code memory} in topology {@code embedded}, where the nodes share this JVM's memory.
+ */
 @Tag("slow")
 final class EmbeddedMemoryContractTest extends LogContract {
   @TempDir static Path base;
 
   /**
-   * One instance per test, because only the object that wrote an in-memory directory can read it.
+   * The cluster factory, which is created once per test. An in-memory directory can be read only by the backend instance that wrote it.
    */
   private @Nullable ContractClusters clusters;
 

@@ -13,11 +13,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Creates lab clusters for the contract tests. Each has its own lab, which is closed with it. */
+/**
+ * Creates lab clusters for the contract tests. Each cluster gets a separate lab, which is closed together with the cluster.
+ */
 final class LabClusters implements ContractClusters {
   /**
-   * The backend of the latest cluster, once there is one. Only the object that wrote an in-memory
-   * directory can read it.
+   * The backend instance of the latest cluster, once a cluster has started. An in-memory directory can be read only by the instance that wrote it.
    */
   private volatile LogBackend backend;
 
@@ -41,8 +42,8 @@ final class LabClusters implements ContractClusters {
     try {
       Map<String, String> settings = new TreeMap<>(overrides);
       if (backend.missingFeatures().containsKey(Feature.FLUSH_GROUP)) {
-        // The backend lacks the default flush class. No contract test simulates a power loss, so
-        // any class will do.
+        // The backend does not support the default flush class. No contract test simulates a power
+        // loss, so any class will do.
         settings.putIfAbsent("flush", "none");
       }
       ClusterSpec spec = ClusterSpec.of(backend.name(), nodes, topology).withSettings(settings);

@@ -1,6 +1,8 @@
 package io.rvi.bench.lab.fault;
 
-/** Every fault against backend isr. */
+/**
+ * Injects every fault into backend {@code isr}.
+ */
 final class IsrFaultsTest extends BackendFaults {
   IsrFaultsTest() {
     super("isr");

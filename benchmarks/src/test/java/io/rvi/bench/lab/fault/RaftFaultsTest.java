@@ -17,7 +17,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Every fault against backend raft. */
+/**
+ * Injects every fault into backend {@code raft}.
+ */
 final class RaftFaultsTest extends BackendFaults {
   /** How long a node receives nothing. This is many times a follower's election timeout. */
   private static final Duration DEAF_FOR = Duration.ofSeconds(10);
@@ -26,10 +28,12 @@ final class RaftFaultsTest extends BackendFaults {
     super("raft");
   }
 
-  /** The client looks for a newer leader, even if its first append has only just completed. */
+  /**
+   * Checks that the client looks for a newer leader when its leader is cut off, even if its first append has only just completed.
+   */
   @Test
   void shouldNotWaitForAnAnswerOfALeaderThatIsCutOff() throws Exception {
-    // given a client that would wait for most of a minute
+    // given a client whose request timeout is almost a minute
     Map<String, String> patient =
         Map.of("request.deadline", "60s", "raft.client.rpc.request.timeout", "50s");
     try (LogClient client = cluster().connect("patient", patient)) {
@@ -60,7 +64,7 @@ final class RaftFaultsTest extends BackendFaults {
   }
 
   /**
-   * A node that receives nothing keeps starting elections, which must not raise the others' term.
+   * Checks that a node that receives nothing does not raise the term of the other nodes, although it keeps starting elections.
    */
   private void checkThatLeaderAndTermStay(boolean isHeard) throws Exception {
     // given

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every fault takes effect on stub nodes, heals, and leaves nothing behind. */
+/**
+ * Checks that every fault takes effect on stub nodes, heals, and leaves nothing behind.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class StubFaultsTest {
@@ -117,8 +119,8 @@ class StubFaultsTest {
 
   @Test
   void shouldCallATrialVoidWhoseFaultDidNotLand() {
-    // Only the other nodes connect to n4, so without traffic between nodes its slow link delays
-    // nothing.
+    // Pause the traffic, so that the slow link has nothing to delay. Only the other nodes connect
+    // to n4.
     traffic.pause();
     try {
       FaultOutcome outcome =

@@ -32,13 +32,21 @@ import org.HdrHistogram.Histogram;
 public final class Export {
   /** An export format. */
   public enum Format {
-    /** The OpenMessaging Benchmark's result JSON, a file for each load of each repetition. */
+    /**
+     * The result JSON of the OpenMessaging Benchmark. Each load of each repetition gets one file.
+     */
     OMB,
-    /** HdrHistogram's percentile distribution in milliseconds, also one file per load. */
+    /**
+     * HdrHistogram's percentile distribution, in milliseconds. Each load of each repetition gets one file.
+     */
     HGRM,
-    /** Every figure as CSV, one file. */
+    /**
+     * All figures in a single CSV file.
+     */
     CSV,
-    /** {@link #OMB} without the {@code *99999pct} fields, which that tool's Java reader rejects. */
+    /**
+     * {@link #OMB} without the {@code *99999pct} fields, which the OpenMessaging Benchmark's Java reader rejects.
+     */
     OMB_STRICT
   }
 
@@ -54,8 +62,8 @@ public final class Export {
   /**
    * Exports a bundle.
    *
-   * @param bundle if it is incomplete or invalid, every file says so after the bundle's name
-   * @return the files' texts by name; empty if the bundle has no data for this format
+   * @param bundle the bundle to export. If it is incomplete or invalid, every file says so in a suffix to the bundle's name.
+   * @return the text of each file, keyed by file name; empty if the bundle has no data for this format
    * @throws BundleException if a raw file cannot be read
    */
   public static Map<String, String> of(Bundle bundle, Format format) throws BundleException {
@@ -83,8 +91,7 @@ public final class Export {
   }
 
   /**
-   * Returns the source name, with a suffix if the bundle is invalid or incomplete. A file outlives
-   * the warning on the terminal, and the source name is the only text that all formats have.
+   * Returns the source name, with a suffix if the bundle is invalid or incomplete. The file itself needs this warning, because it outlives the one on the terminal. The warning goes in the source name, because that is the only text that all formats share.
    */
   private static String label(Bundle bundle) {
     if (bundle.validity() != Validity.INVALID) {
@@ -98,7 +105,8 @@ public final class Export {
     Map<String, String> texts = new LinkedHashMap<>();
     Plan plan = RunFiles.plan(bundle);
     if (CellFilter.cells(plan).findAny().isEmpty()) {
-      // These formats describe the loads of cells, and existing clusters have none.
+      // These formats describe the load on each cell. A run against an existing cluster has no
+      // cells.
       return texts;
     }
     for (String path : bundle.files("raw/")) {
@@ -144,8 +152,7 @@ public final class Export {
   }
 
   /**
-   * Returns the cell of a step's directory. The directory is named after the cell, optionally
-   * preceded by the experiment's name.
+   * Returns the cell that a step's directory belongs to. The directory's name is the cell's name, optionally prefixed with the experiment's name.
    */
   private static Cell cell(Plan plan, String directory) throws IOException {
     return CellFilter.cells(plan)
@@ -182,15 +189,14 @@ public final class Export {
             due.accept(line.intendedNs() - warmUpNs);
           }
         });
-    // Fewer than two operations have no gap, and so no rate.
+    // With fewer than two operations there is no gap between them, so no rate can be computed.
     return due.getCount() < 2
         ? Long.MAX_VALUE
         : due.getMax() + (due.getMax() - due.getMin()) / (due.getCount() - 1);
   }
 
   /**
-   * Response times after the warm-up. The interval log cannot supply them, because its intervals do
-   * not end where the warm-up does.
+   * Returns the percentile distribution of the response times after the warm-up. It cannot be built from the interval log, because the end of the warm-up does not fall on an interval boundary.
    */
   private static String distribution(Path operations, long warmUpNs) throws IOException {
     Histogram sum = new Histogram(3);

@@ -13,13 +13,19 @@ public interface ClientRpc {
    */
   CompletableFuture<RaftClientReply> send(RaftClientRequest request);
 
-  /** Sends a request for the list of groups or for a voter change, and waits for a bounded time. */
+  /**
+   * Sends a request that lists the node's groups or changes a group's voters, and waits a bounded time for the reply.
+   */
   RaftClientReply administer(RaftClientRequest request) throws IOException;
 
-  /** Loads what the first request would have to load, without connecting. */
+  /**
+   * Loads the transport in advance, so that the first request does not have to. Does not connect.
+   */
   void prepare();
 
-  /** Lets the network thread complete the requests, whose callbacks must then not block. */
+  /**
+   * Makes requests complete on the network thread. Their callbacks must then not block.
+   */
   void completeDirectly();
 
   /** Fails every request in flight. Does not wait for the node. */

@@ -50,15 +50,16 @@ public final class Dialer {
    * Creates a dialer without opening any connection.
    *
    * @param properties the Ratis configuration of a client
-   * @param network supplies a reference to the network thread for each connection, which releases
-   *     that reference when it closes
+   * @param network supplies each connection with a reference to the network thread. The connection releases the reference when it closes.
    */
   public Dialer(RaftProperties properties, Supplier<NetworkThread> network) {
     this.properties = properties;
     this.network = network;
   }
 
-  /** Returns a transport to a node, which connects when its first request is sent. */
+  /**
+   * Returns a transport to a node. The transport connects when its first request is sent.
+   */
   public ClientRpc open(RaftPeer node, Endpoint endpoint, ClientId client) {
     Transport required = Transport.requiredBy(properties).orElse(null);
     if (required == Transport.GRPC || grpcNodes.contains(endpoint)) {
@@ -90,9 +91,7 @@ public final class Dialer {
   }
 
   /**
-   * Returns the transport that the given nodes use, or empty if none of them answers. This method
-   * blocks. If the answers differ, gRPC wins, because a TCP answer may come from another wiped node
-   * of the same cluster.
+   * Returns the transport that the given nodes use, or empty if none of them answers. This method blocks. If the answers differ, the result is gRPC, because a node that answers over TCP may itself have been wiped and have forgotten the cluster's transport.
    */
   public static Optional<Transport> detect(Collection<Endpoint> nodes) {
     NetworkThread network = NetworkThread.shared();

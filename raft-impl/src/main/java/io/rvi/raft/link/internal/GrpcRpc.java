@@ -49,7 +49,7 @@ final class GrpcRpc implements ClientRpc {
     try {
       var unused = rpc.getProxies().getProxy(peer);
     } catch (IOException | IllegalArgumentException e) {
-      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request fails later.
+      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // Requests will fail too.
     }
   }
 
@@ -58,7 +58,7 @@ final class GrpcRpc implements ClientRpc {
     try {
       DirectReplies.fromServer(rpc, peer);
     } catch (IOException | IllegalArgumentException e) {
-      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request fails later.
+      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // Requests will fail too.
     }
   }
 

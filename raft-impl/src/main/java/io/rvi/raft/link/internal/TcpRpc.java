@@ -30,8 +30,7 @@ final class TcpRpc implements ClientRpc {
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /**
-   * Completes the requests in order. By default it runs on a thread pool, because the callers'
-   * callbacks may block.
+   * The executor that completes the requests, in order. By default it uses a thread pool, because the callbacks of callers may block.
    */
   private volatile Executor completions;
 

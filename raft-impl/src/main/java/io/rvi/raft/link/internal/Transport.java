@@ -13,10 +13,14 @@ public enum Transport {
   TCP,
   GRPC;
 
-  /** The setting that selects a transport, and the Ratis property that passes it on. */
+  /**
+   * The key of the setting that selects a transport. The Ratis property that holds the selected transport has the same key.
+   */
   public static final String KEY = "raft.transport";
 
-  /** The value of the setting. */
+  /**
+   * Returns this transport's name as it is written in the setting.
+   */
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -10,15 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops a node's logs from filling the heap, where every retained entry stays indexed.
+ * Stops a node's logs from filling the heap. Every retained log entry has an index entry on the heap.
  *
- * <p>It counts entries instead of asking the garbage collector, whose figures include garbage. The
- * limit is therefore the same in every run and after a restart. Thread-safe.
+ * <p>This class counts entries instead of asking the garbage collector, whose figures include garbage. The limit is therefore the same in every run and after a restart. Thread-safe.
  */
 public final class LogHeap {
   /**
-   * The heap per log entry: the highest measured size of Ratis's index plus the state machine's
-   * index.
+   * The heap bytes that one log entry takes in Ratis's index and the state machine's index together. This is the highest value measured.
    */
   public static final int BYTES_PER_ENTRY = 440;
 
@@ -33,7 +31,9 @@ public final class LogHeap {
    */
   private static final double FOLLOWER_MARGIN = 1.1;
 
-  /** The entries of all nodes in this JVM, because embedded nodes share one heap. */
+  /**
+   * The number of log entries on all nodes in this JVM. They are counted together because embedded nodes share one heap.
+   */
   private static final AtomicLong ENTRIES_IN_JVM = new AtomicLong();
 
   private final long entriesMax;
@@ -85,8 +85,7 @@ public final class LogHeap {
   }
 
   /**
-   * Returns why the node refuses records from a leader, or empty if it accepts them. The leader may
-   * have a larger heap or fewer replicas than this node.
+   * Returns why the node refuses records from a leader, or empty if it accepts them. A follower needs this check because the leader may have a larger heap or fewer replicas than this node.
    */
   public Optional<String> refusalAsFollower() {
     return ENTRIES_IN_JVM.get() >= entriesMax * FOLLOWER_MARGIN

@@ -20,20 +20,13 @@ import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders the appends and votes that reach one replica, and holds each acknowledgement until the
- * entries are flushed.
+ * Orders the appends and votes that reach one replica, and delays each acknowledgement until the entries are flushed.
  *
- * <p>Ratis 3.3.0 checks the leader's term under its lock but appends outside it, so a delayed
- * append can truncate what a later leader committed. Here <b>no message raises the term while an
- * append is in flight</b>. Ratis itself suspends the election timer for that time.
+ * <p>Ratis 3.3.0 checks the leader's term under its lock but appends outside it, so a delayed append can truncate what a later leader committed. This class ensures that <b>no message raises the term while an append is in flight</b>. Ratis itself suspends the election timer for that time.
  *
- * <p>Ratis also reports success before the flush, both for writes that follow a truncation and for
- * entries that it already has in memory. Here <b>success waits for the flush index</b>. That index
- * is too high while a truncation is queued. A batch of new entries completes only after the
- * truncation; a batch that overlaps the log is made to wait for the appends before it.
+ * <p>Ratis also reports success before the flush, both for writes that follow a truncation and for entries that it already has in memory. This class <b>reports success only once the flush index covers the entries</b>. The flush index is too high while a truncation is queued. That is harmless for a batch of new entries, which completes only after the truncation. A batch that overlaps the log is made to wait for the earlier appends.
  *
- * <p>In steady state nothing waits. A wait that exceeds the request timeout fails the request, and
- * its sender retries. Thread-safe.
+ * <p>In steady state nothing waits. A wait that exceeds the request timeout fails the request, and its sender retries. Thread-safe.
  */
 final class AppendFence {
   private static final Executor NEXT_POLL =
@@ -42,7 +35,9 @@ final class AppendFence {
   private final ReentrantLock delivery = new ReentrantLock();
   private final long timeoutNanos;
 
-  /** Done once every delivered append has succeeded or failed. Written under the lock. */
+  /**
+   * Completes once every delivered append has succeeded or failed. Written under the lock.
+   */
   private volatile CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
 
   AppendFence(long timeoutNanos) {
@@ -133,9 +128,7 @@ final class AppendFence {
   }
 
   /**
-   * Limits the request's commit index to the entries that the request verifies. If a request has no
-   * previous entry, Ratis commits one entry more than that. If the extra entry came from a deposed
-   * leader, the replica could never replace it.
+   * Limits the request's commit index to the last entry that the request proves to match the leader's log. If a request has no previous entry, Ratis would commit one entry beyond that point. If the extra entry came from a deposed leader, the replica could never replace it.
    */
   private static AppendEntriesRequestProto withVerifiedCommit(
       RaftLog log, AppendEntriesRequestProto request) {
@@ -146,13 +139,13 @@ final class AppendFence {
   }
 
   /**
-   * Ratis acknowledges entries only in the reply to their batch. If that reply is lost in an idle
-   * group, a voter change waits forever. So heartbeats repeat the acknowledgement.
+   * Adds the match index to a heartbeat's reply if the entries are flushed, which repeats their acknowledgement. Ratis acknowledges entries only in the reply to their batch. If that reply were lost in an idle group, a voter change would wait forever.
    */
   private AppendEntriesReplyProto withMatchIndex(
       RaftLog log, AppendEntriesRequestProto heartbeat, AppendEntriesReplyProto reply) {
     long previous = heartbeat.getPreviousLog().getIndex();
-    // Check the lock before inFlight, because an append joins inFlight before it releases the lock.
+    // Check the lock before inFlight, because an append is added to inFlight before it releases the
+    // lock.
     boolean delivering = delivery.isLocked() && !delivery.isHeldByCurrentThread();
     boolean flushed = !delivering && inFlight.isDone() && log.getFlushIndex() >= previous;
     return flushed && heartbeat.hasPreviousLog() && reply.getResult() == AppendResult.SUCCESS

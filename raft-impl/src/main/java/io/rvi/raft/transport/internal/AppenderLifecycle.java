@@ -35,26 +35,24 @@ public final class AppenderLifecycle {
   /** Runs {@code begin}, unless the follower is neither a voter nor about to become one. */
   public void start(Runnable begin) {
     if (!isBootstrapping() && !followerIsVoter()) {
-      // A leader elected during a removal completes it but keeps the removed node's appender, and
-      // then can never add that node again. For a non-voter, restart only removes the appender.
+      // A leader that is elected while a node is being removed completes the removal but keeps that
+      // node's appender. It could then never add the node again. So call restart, which for a
+      // non-voter only removes the appender.
       appender.getLeaderState().restart(appender);
       return;
     }
     begin.run();
     checks.started(appender);
     if (!appender.isRunning()) {
-      checks.ended(appender); // It stopped or its group closed before registration.
+      checks.ended(appender); // The appender or its group stopped before registration.
     }
     scheduleStagingCheck();
   }
 
   /**
-   * Stops the appender through {@code end}.
+   * Stops the appender by calling {@code end}. If the appender was running and its follower is still a voter, the leader steps down.
    *
-   * <p>When Ratis gives up on a new voter, it also drops every appender that it has restarted, and
-   * those voters receive nothing until the next election. Restarting the appender again does not
-   * help, because Ratis would then add no voter while this follower is down. The leader therefore
-   * steps down.
+   * <p>When Ratis gives up on a new voter, it also drops every appender that it has restarted. The followers of those appenders then receive nothing until the next election. Restarting the appender again does not help, because Ratis would then be unable to add a voter while this follower is down.
    */
   public <T> T stop(Supplier<T> end) {
     boolean stillNeeded = appender.isRunning() && followerIsVoter();
@@ -71,11 +69,9 @@ public final class AppenderLifecycle {
   }
 
   /**
-   * Reports that the appender could not read or send, and returns whether the leader steps down.
+   * Reports that the appender could not read or send. Returns true if the leader steps down as a result.
    *
-   * <p>Ratis removes a joining node's failed appender, finds no lagging follower left, and makes
-   * the node a voter without its log. Such an appender must therefore not throw, so that its
-   * follower still counts as lagging. The leader abandons the voter change by stepping down.
+   * <p>If a joining node's appender fails, Ratis removes the appender, finds no lagging follower left, and makes the node a voter although it lacks the log. Such an appender must therefore not throw, so that its follower still counts as lagging. The leader abandons the voter change by stepping down.
    */
   public boolean failed(Throwable cause) {
     if (cause instanceof RaftLogIOException unreadable && appender.isRunning()) {
@@ -89,7 +85,9 @@ public final class AppenderLifecycle {
     return true;
   }
 
-  /** Logs the first failure to send a snapshot, because the appender retries without end. */
+  /**
+   * Logs a failure to send a snapshot. Only the first failure is logged, because the appender retries indefinitely.
+   */
   public void snapshotFailed(Throwable cause) {
     if (appender.isRunning() && !reportedSnapshot.getAndSet(true)) {
       LOG.warn("{}: the snapshot was not installed; retrying: {}", appender, cause.toString());

@@ -16,7 +16,9 @@ import org.apache.ratis.util.function.CheckedFunction;
 public final class Candidacy {
   private Candidacy() {}
 
-  /** Rejects a vetoed request without sending it, and tells the node whether the voter answered. */
+  /**
+   * Sends a vote request, and tells the node whether the voter answered. If the node vetoes the request, returns a rejection without sending it.
+   */
   public static RequestVoteReplyProto requestVote(
       RaftServer server,
       ReplicaChecks checks,

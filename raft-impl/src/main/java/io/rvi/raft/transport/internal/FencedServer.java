@@ -51,8 +51,7 @@ public final class FencedServer {
   private final boolean isEager;
 
   /**
-   * Keyed by replica instance and not by group id, because the appends of a closed replica may
-   * never complete.
+   * The guards of each replica. The key is the replica instance and not the group id, because the appends of a closed replica may never complete.
    */
   private final Map<RaftServer.Division, Guards> guards = new WeakHashMap<>();
 
@@ -122,7 +121,7 @@ public final class FencedServer {
                       replica,
                       request.getLeaderTerm(),
                       own.tail().withResumeIndex(log, request, ifTermIsStored(replica, reply))));
-    } catch (IOException | IllegalStateException e) { // The latter means that the log is not open.
+    } catch (IOException | IllegalStateException e) { // IllegalStateException: the log is not open.
       return CompletableFuture.failedFuture(e);
     }
   }
@@ -182,20 +181,18 @@ public final class FencedServer {
             : guards(replica)
                 .fence()
                 .exclusively(() -> UnknownCandidates.vote(server, replica, request));
-    // Granting a real vote raises the term, so a vote granted in term 0 is a pre-vote.
+    // Granting a real vote raises the term, so a reply in term 0 can only grant a pre-vote.
     if (reply.getTerm() == 0 && checks.delaysFirstElection(replica.getMemberId().getGroupId())) {
       return Candidacy.rejection(request, 0);
     }
-    // Ratis shuts down a candidate that is not a voter, even one that is waiting to be added.
-    // Only the catalog decides when a replica is no longer needed.
+    // Never tell the candidate to shut down. Ratis would shut down any candidate that is not a
+    // voter, even one that is waiting to be added. Only the catalog decides when a replica is no
+    // longer needed.
     return EmptyLogVotes.counted(reply).toBuilder().setShouldShutdown(false).build();
   }
 
   /**
-   * A replica that is joining or leaving refuses to vote until a leader contacts it, although the
-   * election of that leader may need its vote. A heartbeat in its current term, which carries and
-   * commits nothing, ends that state. An empty or partly refilled replica has forgotten any earlier
-   * promises, and keeps refusing.
+   * Lets a joining or leaving replica vote. In Ratis, such a replica refuses to vote until a leader contacts it, although electing that leader may need its vote. This method ends the refusal by delivering an empty heartbeat in the replica's current term, which commits nothing. An empty or partly refilled replica keeps refusing, because it has forgotten any earlier promises.
    */
   private void enableVoting(RaftServer.Division replica, RequestVoteRequestProto request)
       throws IOException {
@@ -207,7 +204,7 @@ public final class FencedServer {
     RaftRpcRequestProto.Builder sender = request.getServerRequest().toBuilder();
     RaftPeerId leader = replica.getInfo().getLeaderId();
     if (leader != null) {
-      sender.setRequestorId(leader.toByteString()); // Ratis accepts one leader per term.
+      sender.setRequestorId(leader.toByteString()); // Ratis accepts only one leader per term.
     }
     var unused =
         append(

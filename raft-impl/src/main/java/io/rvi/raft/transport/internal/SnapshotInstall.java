@@ -28,10 +28,7 @@ import org.apache.ratis.util.TimeDuration;
 /**
  * The delivery of one snapshot to a follower.
  *
- * <p>Ratis 3.3.0 installs a snapshot correctly only if the log ends before it and is fully written.
- * It drops queued writes, keeps later entries that its log writer has then forgotten, and adopts
- * the leader's newest voters. So Ratis sees the snapshot only if the replica needs it, after any
- * conflicting entries are truncated, and with the voters as of its last entry.
+ * <p>Ratis 3.3.0 installs a snapshot correctly only if the log ends before the snapshot does and is fully written. Otherwise Ratis drops queued writes, and keeps later entries that its log writer no longer knows about. Ratis also adopts the leader's newest voters. This class therefore passes the snapshot to Ratis only if the replica needs it. It first truncates any conflicting entries, and it supplies the voters as of the snapshot's last entry.
  */
 final class SnapshotInstall {
   private final RaftServer.Division replica;
@@ -48,7 +45,9 @@ final class SnapshotInstall {
     this.timeout = TimeDuration.valueOf(timeoutNanos, TimeUnit.NANOSECONDS);
   }
 
-  /** The caller must hold the fence, so that no append or vote is in flight. */
+  /**
+   * Installs the snapshot if the replica needs it, and returns the reply for the leader. The caller must hold the fence, so that no append or vote is in flight.
+   */
   InstallSnapshotReplyProto run(ReplicaChecks checks, AppendFence fence) throws IOException {
     Optional<TermIndex> conflict = firstConflict();
     AppendEntriesRequestProto heartbeat = heartbeatAfter(conflict.orElse(snapshot.last()));
@@ -80,7 +79,8 @@ final class SnapshotInstall {
   }
 
   private void truncate(RaftLog log, long from) throws IOException {
-    // The truncated entries are not committed, so the limit on pending appends bounds their number.
+    // It is safe to read all truncated entries into memory. They are not committed, so the limit on
+    // pending appends bounds their number.
     List<LogEntryProto> entries = new ArrayList<>();
     for (long index = from; index < log.getNextIndex(); index++) {
       entries.add(log.get(index));
@@ -93,7 +93,8 @@ final class SnapshotInstall {
   private InstallSnapshotReplyProto install() throws IOException {
     SnapshotStore.of(replica).receive(snapshot);
     try {
-      // The state machine stores the snapshot when Ratis pauses it, so Ratis gets no file.
+      // Pass no file to Ratis. The state machine stores the snapshot itself when Ratis pauses the
+      // state machine.
       return replica
           .getRaftServer()
           .installSnapshot(
@@ -117,7 +118,8 @@ final class SnapshotInstall {
   /** The leader's entry at the first index where the two histories are known to differ. */
   private Optional<TermIndex> firstConflict() {
     long end = Math.min(snapshot.index() + 1, replica.getRaftLog().getNextIndex());
-    // Two logs that differ at some index differ at all later ones.
+    // A binary search works, because two logs that differ at some index also differ at all later
+    // indexes.
     long low = 0;
     long high = end;
     while (low < high) {

@@ -11,10 +11,7 @@ import org.apache.ratis.util.LifeCycle;
 
 /**
  * Recognizes the appends that a replica can take without waiting.
- *
- * <p>An append waits if it changes a replica's term or role, overlaps or contradicts the log, or
- * fills the log writer's queue. A slow disk thus moves its own appends off the network thread. The
- * caller must also rule out a vote in progress.
+ * <p>An append waits if it changes a replica's term or role, overlaps or contradicts the log, or fills the log writer's queue. Appends to a slow disk are therefore handled off the network thread. The caller must also rule out a vote in progress.
  */
 public final class RoutineAppends {
   private static final int BACKLOG_MAX = 16;

@@ -1,6 +1,5 @@
 /**
- * Decides which appends a network thread may handle itself, on either transport, and makes Ratis
- * forget entries that will never be applied.
+ * Decides, for both transports, which appends a network thread may handle itself. Also makes Ratis forget entries that will never be applied.
  */
 @NullMarked
 package io.rvi.raft.tuning.internal;

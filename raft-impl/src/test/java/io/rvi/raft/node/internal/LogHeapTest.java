@@ -10,7 +10,9 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 
-/** Only the entries that a log retains count against the heap. */
+/**
+ * Tests that only the entries that a log retains count against the heap.
+ */
 final class LogHeapTest {
   @Test
   void shouldNameRetentionAndTakeAppendsAgainOnceItHasPurgedTheLog() {

@@ -82,7 +82,9 @@ public final class EtcdBackend extends KvBackend {
     return false;
   }
 
-  /** etcd 3.4 and 3.5 keep a fixed number of entries in memory. Each entry is one batch. */
+  /**
+   * Estimates a server's memory use. Versions 3.4 and 3.5 of etcd keep a fixed number of entries in memory, and each entry is one batch.
+   */
   @Override
   public OptionalLong memoryBytes(Settings settings, int recordBytes) {
     long entryBytes = Math.max(recordBytes, settings.get(CommonSettings.BATCH_BYTES));
@@ -130,10 +132,7 @@ public final class EtcdBackend extends KvBackend {
   }
 
   /**
-   * The heartbeat interval that gives the configured mean failure detection time. A follower's
-   * timer ticks independently of the last message, so it campaigns after 9 to 19 silent intervals,
-   * uniformly distributed. The first of n - 1 followers campaigns after a mean of 9 + 10 / n
-   * intervals.
+   * Returns the heartbeat interval that gives the configured mean failure detection time. A follower's timer ticks independently of the last message, so the follower campaigns after 9 to 19 silent intervals, uniformly distributed. With n nodes, the earliest follower campaigns after {@code 9 + 10 / n} intervals on average.
    */
   static long heartbeatMs(Settings settings, int nodes) {
     double intervals = HEARTBEATS_PER_ELECTION - 1 + (double) HEARTBEATS_PER_ELECTION / nodes;
@@ -206,7 +205,8 @@ public final class EtcdBackend extends KvBackend {
         "quota-backend-bytes: " + settings.get(QUOTA),
         "max-request-bytes: " + requestBytesMax(settings),
         "max-txn-ops: " + KvClient.PARTITIONS_MAX,
-        // These defaults differ between versions. snapshot-count bounds the entries in memory.
+        // Set these keys explicitly, because their defaults differ between versions. snapshot-count
+        // limits the number of entries in memory.
         "pre-vote: true",
         "snapshot-count: " + SNAPSHOT_COUNT,
         "logger: zap",

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The class path of one reference backend: its adapter, the official client and, for Kafka, the
- * server. A distribution has it in {@code lib/NAME}; a checkout builds it on first use.
+ * The class path of one reference backend: its adapter, the official client and, for Kafka, the server. In a distribution, the jars are in {@code lib/NAME}. In a source checkout, they are built on first use.
  */
 public final class BackendJars {
   private static final long BUILD_MINUTES_MAX = 20;
@@ -45,7 +44,9 @@ public final class BackendJars {
     this.loader = new URLClassLoader(name, urls, new SharedClasses());
   }
 
-  /** Finds a backend's jars, building them first in a checkout where they are missing or stale. */
+  /**
+   * Finds a backend's jars. In a source checkout, it builds them first if they are missing or stale.
+   */
   public static synchronized BackendJars of(String name) throws StartException {
     BackendJars found = FOUND.get(name);
     if (found == null) {
@@ -69,7 +70,9 @@ public final class BackendJars {
     return jars;
   }
 
-  /** A loader for the jars, the JDK and rvi's own classes, but none of the harness's libraries. */
+  /**
+   * Returns a class loader that sees the jars, the JDK and rvi's own classes, but none of the harness's libraries.
+   */
   public ClassLoader loader() {
     return loader;
   }
@@ -119,7 +122,8 @@ public final class BackendJars {
     Path output = target.resolve("build.out");
     try (FileChannel channel =
         FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      // Another rvi may be building. Closing the channel releases the lock.
+      // Take the lock, because another rvi process may be building. Closing the channel releases
+      // the lock.
       var unused = channel.lock();
       Process build =
           script

@@ -11,11 +11,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** The topics of a cluster in which one consensus group holds every partition on every node. */
+/**
+ * Validates and describes topics for a cluster that has a single consensus group, in which every node stores every partition.
+ */
 public record OneGroup(List<NodeId> nodes) {
   /**
-   * The maximum partitions per topic. It is limited because describing a topic reads the end
-   * offsets of all partitions in one request.
+   * The maximum number of partitions per topic. The limit exists because describing a topic reads the end offsets of all partitions in one request.
    */
   public static final int PARTITIONS_MAX = 1000;
 
@@ -28,7 +29,8 @@ public record OneGroup(List<NodeId> nodes) {
 
   /** The error for an invalid request to create a topic, or empty if the request is valid. */
   public Optional<RequestFailedException> refusal(String name, int partitions, int replicas) {
-    // "." and ".." cannot be created, but existing topics with these names can be opened.
+    // Topics named "." or ".." cannot be created, but existing topics with these names can be
+    // opened.
     if (!isTopic(name) || name.equals(".") || name.equals("..")) {
       return refused(
           ErrorCode.INVALID_ARGUMENT,

@@ -12,9 +12,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The operations that need Kafka's jars. The implementation runs in their class loader. */
+/**
+ * The operations that need Kafka's jars. The implementation runs in the class loader of those jars.
+ */
 public interface KafkaAdapter {
-  /** Creates a client whose producer has the given configuration, apart from its addresses. */
+  /**
+   * Creates a client. {@code producer} is the configuration of its Kafka producer, except for the broker addresses.
+   */
   LogClient connect(ClientSpec spec, Map<String, String> producer);
 
   /**

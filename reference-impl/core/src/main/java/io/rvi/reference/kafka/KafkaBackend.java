@@ -66,7 +66,9 @@ public final class KafkaBackend implements ServerBackend, Attachable {
         Feature.EMBEDDED, "Kafka runs only as separate processes");
   }
 
-  /** Kafka runs every experiment. This override is part of the class's released API. */
+  /**
+   * Returns an empty map, because Kafka supports every experiment. The override is kept because it is part of this class's released API.
+   */
   @Override
   public Map<String, String> unsupportedExperiments() {
     return Map.of();
@@ -197,8 +199,7 @@ public final class KafkaBackend implements ServerBackend, Attachable {
   }
 
   /**
-   * Runs an action with Kafka's loader as the context class loader, through which Kafka and its
-   * logger find classes and resources.
+   * Runs an action with Kafka's class loader as the context class loader. Kafka and its logger find classes and resources through the context class loader.
    */
   private static <T> T withAdapter(Function<KafkaAdapter, T> action) throws StartException {
     ClassLoader loader = BackendJars.of(NAME).loader();

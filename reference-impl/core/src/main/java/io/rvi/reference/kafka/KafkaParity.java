@@ -21,7 +21,9 @@ final class KafkaParity {
           + " rvi's settings, a 10 ms fetch backoff, no controller linger, a 2 MiB compaction"
           + " buffer, no automatic topic creation, and a producer that never blocks or rebootstraps";
 
-  /** For each item, a pattern of the native keys that override it. */
+  /**
+   * Maps each parity item to a pattern that matches the native keys that override the item.
+   */
   private static final Map<ParityItem, String> CHANGED_BY =
       Map.of(
           ParityItem.LINGER, "producer\\.linger\\.ms",
@@ -81,8 +83,8 @@ final class KafkaParity {
 
   private static String detection(Settings settings) {
     long mean = meanDetection(settings).toMillis();
-    // The leader checks for lagging followers twice per lag limit, and may evict a follower from
-    // the ISR before the controller fences it.
+    // The leader checks for lagging followers twice per replica.lag.time.max, and may evict a
+    // follower from the ISR before the controller fences that follower.
     long evicted = settings.get(KafkaSettings.LAG).toMillis() * 5 / 4;
     return mean
         + "ms"

@@ -25,7 +25,9 @@ final class KafkaServers {
   private static final String MAIN = "io.rvi.reference.kafka.adapter.ServerMain";
   private static final String CONTROLLER_PORT = "controller";
 
-  /** Brokers and controllers share one id space, in which a broker's id is its node id. */
+  /**
+   * The offset that is added to a controller's number to form its id. Brokers and controllers share one id space, and a broker's id is its node id.
+   */
   private static final int CONTROLLER_ID_BASE = 1_000;
 
   private static final Map<String, String> LOGGING =
@@ -70,9 +72,7 @@ final class KafkaServers {
   }
 
   /**
-   * The advertised address of each listener. A broker connects to the address that its peer
-   * advertises for the connecting broker's own listener name. One listener per connecting broker
-   * therefore routes each pair of brokers through its own link.
+   * Returns the advertised address of each of a broker's listeners. Kafka connects to the peer's listener that has the same name as the caller's inter-broker listener. Each broker therefore has one listener per calling broker, so that each pair of brokers is routed through a separate link.
    */
   private static Map<String, Endpoint> brokerPorts(ServerSite site) throws StartException {
     ServerId self = site.self();

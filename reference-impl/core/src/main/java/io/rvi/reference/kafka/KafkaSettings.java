@@ -66,9 +66,7 @@ public final class KafkaSettings {
   private static final int IDEMPOTENT_IN_FLIGHT_MAX = 5;
 
   /**
-   * The producer's buffer.memory. Kafka treats it as a limit and does not allocate it, and
-   * pendingBytes is always reached first. Every open or in-flight batch takes a whole buffer, so
-   * the worst case is 6 buffers of 16 MiB for each of 10,000 partitions.
+   * The producer's buffer.memory, set so high that the pendingBytes limit is always reached first. Kafka treats the value as a limit and does not allocate it. Every open or in-flight batch takes a whole buffer, so the worst case is 6 buffers of 16 MiB for each of 10,000 partitions.
    */
   private static final long BUFFER_MEMORY = 1L << 40;
 
@@ -101,7 +99,9 @@ public final class KafkaSettings {
     return key.startsWith(PRODUCER) && !key.matches("producer\\.(id|purgatory)\\..*");
   }
 
-  /** The mean time from a crash to fencing. The controller checks eight times per session. */
+  /**
+   * Returns the mean time from a broker's crash until it is fenced. The controller checks for expired sessions eight times per session timeout.
+   */
   static long detectionMs(Settings settings) {
     return Math.round(sessionMs(settings) * 17 / 16.0 - heartbeatMs(settings) / 2.0);
   }
@@ -122,7 +122,9 @@ public final class KafkaSettings {
     return given == 0 ? derivedMs : given;
   }
 
-  /** The timers in effect, in milliseconds by key. */
+  /**
+   * Returns the effective value of each timer in milliseconds, by setting key.
+   */
   static Map<String, Long> timers(Settings settings) {
     long heartbeat = heartbeatMs(settings);
     long session = sessionMs(settings);
@@ -172,8 +174,8 @@ public final class KafkaSettings {
       config.put("leader.imbalance.check.interval.seconds", balance);
     }
     config.put("auto.create.topics.enable", false);
-    // The default backoffs of 1 s and 25 ms suit a session of 9 s. Here they would dominate the
-    // failover time.
+    // The defaults of these two delays, 1 s and 25 ms, suit a session timeout of 9 s. Here they
+    // would dominate the failover time.
     config.put("replica.fetch.backoff.ms", 10);
     config.put("controller.quorum.append.linger.ms", 0);
     // The default takes 128 MiB of the heap for compaction, which no topic here uses.
@@ -189,8 +191,7 @@ public final class KafkaSettings {
   }
 
   /**
-   * Like {@link #producer}, but lowers the request timeout to fit one client's deadline. Observers
-   * and readers have shorter deadlines than the run for which the timeout was chosen.
+   * Like {@link #producer}, but lowers the request timeout to fit this client's deadline. The timeout is chosen for the run's deadline, but observer and reader clients have shorter deadlines.
    */
   static Map<String, String> clientProducer(Settings settings) {
     Map<String, String> merged = withNativeKeys(derivedProducer(settings), settings, true);
@@ -204,7 +205,9 @@ public final class KafkaSettings {
     return merged;
   }
 
-  /** The configuration that rvi would set without native keys, under the native key names. */
+  /**
+   * Returns the configuration that rvi would set if the user gave no native keys. The keys are named as native keys, so producer keys have their prefix.
+   */
   static Map<String, String> derived(Settings settings) {
     Map<String, String> texts = new TreeMap<>();
     derivedServer(settings).forEach((key, value) -> texts.put(key, value.toString()));
@@ -231,8 +234,8 @@ public final class KafkaSettings {
     config.put("max.request.size", batchBytesMax(settings));
     config.put("buffer.memory", BUFFER_MEMORY);
     config.put("delivery.timeout.ms", deadline);
-    // Only this timeout releases a batch that was sent to a silent leader. The new leader should be
-    // known by the time it expires.
+    // The producer gives up on a request to a silent leader only when request.timeout.ms expires.
+    // The timeout is long enough that the new leader should be known by then.
     long attempt = Math.max(1_000, detectionMs(settings) * 5 / 3);
     long request = Math.min(attempt, deadline - linger);
     config.put("request.timeout.ms", request);
@@ -253,7 +256,9 @@ public final class KafkaSettings {
     return config;
   }
 
-  /** Rejects individually valid values that the producer's constructor would refuse together. */
+  /**
+   * Rejects combinations of values that the producer's constructor would refuse, even though each value is valid by itself.
+   */
   private static void requireConsistent(Map<String, String> producer, Settings settings) {
     if (producer.containsKey("retries") && number(producer, "retries") < 1) {
       throw new SettingException(

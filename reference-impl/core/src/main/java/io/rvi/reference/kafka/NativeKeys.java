@@ -12,14 +12,18 @@ import java.util.TreeMap;
 
 /** Decides which of the user's native keys change Kafka's configuration, and which must not. */
 final class NativeKeys {
-  /** rvi creates every topic with explicit counts, so these broker defaults never apply. */
+  /**
+   * The broker defaults that never apply, because rvi creates every topic with explicit counts. Each is mapped to the parameter that replaces it.
+   */
   static final Map<String, String> SUPERSEDED =
       Map.of("num.partitions", "partitions", "default.replication.factor", "replicas");
 
   private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
   private static final String CLEANUP_POLICY = "log.cleanup.policy";
 
-  /** The keys that roll a segment early, with their defaults. Kafka fsyncs a segment on a roll. */
+  /**
+   * The keys that can make a segment roll earlier, with their defaults. They affect durability, because Kafka fsyncs a segment when it rolls.
+   */
   private static final Map<String, Long> SEGMENT_LIMITS =
       Map.of(
           "log.roll.ms",
@@ -31,7 +35,9 @@ final class NativeKeys {
           "log.index.size.max.bytes",
           10L << 20);
 
-  /** Patterns of the keys that the user must not change, with the reason. They do not overlap. */
+  /**
+   * Patterns of the keys that the user must not change, each mapped to the reason. The patterns do not overlap.
+   */
   private static final Map<String, String> RESERVED =
       Map.of(
           "(node|broker)\\.id|process\\.roles|(metadata\\.)?log\\.dirs?"
@@ -44,7 +50,8 @@ final class NativeKeys {
           "producer\\.(acks|enable\\.idempotence|transactional\\.id|max\\.block\\.ms"
               + "|(key|value)\\.serializer|metadata\\.(recovery\\.strategy|max\\.idle\\.ms))",
           "appends must not block, and must commit once at dense offsets; remove the key",
-          // The scheduler's interval is also the default of log.flush.interval.ms.
+          // The scheduler's interval is reserved too, because it is the default of
+          // log.flush.interval.ms.
           "log\\.flush\\.(scheduler\\.)?interval\\..*",
           "results are labelled with their flush class; remove the key, and set flush=each for an"
               + " fsync per request or flush=none for none",
@@ -85,7 +92,9 @@ final class NativeKeys {
           "producer.max.request.size",
           "producer.buffer.memory");
 
-  /** The 61 bytes of a batch header, and the producer's upper bound for a record's own fields. */
+  /**
+   * The overhead of a batch with one record: 61 bytes for the batch header, plus the producer's upper bound for the record's framing.
+   */
   private static final int RECORD_OVERHEAD_BYTES = 61 + 28;
 
   /** An upper bound on the overhead of a produce request with one batch. */
@@ -94,9 +103,9 @@ final class NativeKeys {
   private NativeKeys() {}
 
   /**
-   * The native keys whose values differ from those in effect without them.
+   * Returns the user's native keys that change something, omitting those that are set to the value already in effect.
    *
-   * @throws SettingException if one of them is reserved
+   * @throws SettingException if a changed key is reserved
    */
   static Map<String, String> changes(Settings settings) {
     Map<String, String> inEffect = new HashMap<>(IMPLICIT);
@@ -124,7 +133,9 @@ final class NativeKeys {
     return entry.getKey().equals("producer.acks") && value.equals("-1") ? "all" : value;
   }
 
-  /** Describes, by key, the settings that make records more or less safe than their flush class. */
+  /**
+   * Describes, by key, the settings that make records more or less durable than the {@code flush} setting implies.
+   */
   static Map<String, String> durabilityChanges(Settings settings) {
     Map<String, String> given = KafkaSettings.nativeKeys(settings);
     Map<String, String> changes = new TreeMap<>();

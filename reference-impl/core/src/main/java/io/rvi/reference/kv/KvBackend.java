@@ -16,7 +16,9 @@ import java.util.Map;
 
 /** The base class of the backends that use a key-value store as a log. */
 public abstract class KvBackend implements ServerBackend {
-  /** An upper bound on the keys, record lengths and deletions in one write. */
+  /**
+   * An upper bound on the bytes that keys, record lengths and deletions add to one write.
+   */
   private static final int REQUEST_OVERHEAD_BYTES = 128 << 10;
 
   private static final Duration ATTEMPT_MIN = Duration.ofSeconds(2);
@@ -84,7 +86,8 @@ public abstract class KvBackend implements ServerBackend {
   @Override
   public Map<ParityItem, String> effective(Settings settings) {
     Map<ParityItem, String> stated = ParityItem.ofCommon(settings);
-    // With one request in flight, a batch is whatever arrived during the previous one.
+    // Only one request is in flight, so a batch consists of the records that arrived during the
+    // previous request.
     stated.put(ParityItem.IN_FLIGHT, "1");
     stated.put(ParityItem.LINGER, "0ms");
     stated.put(ParityItem.STALL_MAX, "no limit");

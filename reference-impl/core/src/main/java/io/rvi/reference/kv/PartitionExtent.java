@@ -4,10 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The range of batches that a partition holds, stored under its <em>head</em> key. It is written
- * once per batch, so that key's version is {@code end.index()}.
+ * The range of batches that a partition holds. It is stored under the partition's <em>head</em> key. That key is written once per batch, so its version is {@code end.index()}.
  *
- * @param deleted the number of batches deleted so far; it can trail {@code start}
+ * @param deleted the number of batches deleted so far, which can lag behind {@code start}
  */
 record PartitionExtent(long deleted, Position start, Position end) {
   /**

@@ -14,8 +14,7 @@ import java.util.stream.LongStream;
 /** Reads one partition from a given node. Thread-safe. */
 final class Reader {
   /**
-   * The maximum batches per response. Batch sizes are unknown in advance, so the response's size is
-   * limited by this count.
+   * The maximum number of batches per response. A count is used to limit the response's size, because batch sizes are unknown in advance.
    */
   private static final int BATCHES_MAX = 32;
 
@@ -40,7 +39,9 @@ final class Reader {
     highWatermark.accumulateAndGet(head.end().offset(), Math::max);
   }
 
-  /** Reads the head. The result is never older than a head that this client saw before the call. */
+  /**
+   * Reads the partition's head key. The result is never older than any value of that key that this client saw before the call.
+   */
   CompletableFuture<PartitionExtent> head(NodeId node, boolean linearizable) {
     long known = highWatermark.get();
     return client
@@ -92,8 +93,7 @@ final class Reader {
   }
 
   /**
-   * Finds the batch that holds an offset. Interpolation is fast for batches of equal size, and
-   * alternating it with bisection bounds the worst case.
+   * Finds the batch that holds an offset. The search alternates between interpolation, which is fast for batches of equal size, and bisection, which bounds the worst case.
    */
   private CompletableFuture<StoredBatch> find(
       NodeId node, long offset, Position low, Position high, boolean bisect) {

@@ -57,7 +57,9 @@ final class Router {
     return call.result;
   }
 
-  /** A node's status, with at most one request in flight to it. Completes on any thread. */
+  /**
+   * Requests a node's status, reusing the request in flight to that node if there is one. The future may complete on any thread.
+   */
   CompletableFuture<Store.Status> status(NodeId node) {
     CompletableFuture<Store.Status> status = statuses.get(node);
     if (status == null) {
@@ -78,8 +80,7 @@ final class Router {
   }
 
   /**
-   * Forgets the leader when a newer epoch appears. A deposed leader would forward writes, which
-   * costs an extra hop.
+   * Forgets the leader when a newer epoch appears. Otherwise writes would go to the deposed leader, which would forward them at the cost of an extra hop.
    */
   void sawEpoch(long seen) {
     if (seen > epoch) {
@@ -96,7 +97,9 @@ final class Router {
     return leader != null;
   }
 
-  /** A suffix for error messages; empty if nothing has failed since the last success. */
+  /**
+   * Describes the last failure, as a suffix for error messages. The text is empty if nothing has failed since the last success.
+   */
   String lastFailure() {
     return lastFailure.isEmpty() ? "" : "; last failure: " + lastFailure;
   }

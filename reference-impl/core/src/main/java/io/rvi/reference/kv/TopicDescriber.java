@@ -12,9 +12,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** Describes a topic by asking every node for its role and heads. Used on the client's thread. */
+/**
+ * Describes a topic by asking every node for its role and for the head key of each partition. Used on the client's thread.
+ */
 final class TopicDescriber {
-  /** Later descriptions do not wait again for a node that has been silent for this long. */
+  /**
+   * How long a node may be silent before later descriptions stop waiting for it.
+   */
   private static final Duration PATIENCE = Duration.ofMillis(300);
 
   private final KvClient client;

@@ -21,10 +21,9 @@ import java.util.UUID;
 /** The files and command lines of one MySQL server. */
 final class MysqlServers {
   /**
-   * Runs on every server with binary logging off, so that all start with the same state. Any local
-   * user can log in as rvi, so that account cannot access files, and can set only one variable,
-   * through the procedure {@code forming}. The variable is unknown during initialization, hence the
-   * prepared statement.
+   * The SQL script that initializes each server. It runs with binary logging off, so that all servers start with the same state.
+   *
+   * <p>Any local user can log in as rvi. That account therefore cannot access files, and can set only one variable, through the procedure {@code forming}. The procedure uses a prepared statement because the variable does not exist yet during initialization.
    */
   private static final String SCHEMA =
       """
@@ -60,8 +59,7 @@ final class MysqlServers {
       """;
 
   /**
-   * The XCOM communication stack would listen on every address, whereas MYSQL uses the SQL port.
-   * The plugin is not loaded during initialization, so its options need the "loose" prefix.
+   * The template of my.cnf. It selects the MYSQL communication stack, which uses the SQL port, because the XCOM stack would listen on every address. The Group Replication plugin is not loaded during initialization, so its options need the "loose" prefix.
    */
   private static final String CONFIGURATION =
       """

@@ -33,7 +33,9 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 
-/** Backend {@code ratis}: unmodified Apache Ratis, the baseline for {@code raft}'s changes. */
+/**
+ * Backend {@code ratis}: unmodified Apache Ratis. It is the baseline for measuring the changes that the {@code raft} backend makes to Ratis.
+ */
 public final class RatisBackend implements ServerBackend {
   /**
    * The ratio of the mean failure detection time to the minimum election timeout, for 2, 3, ...
@@ -41,18 +43,21 @@ public final class RatisBackend implements ServerBackend {
    */
   private static final double[] DETECTION_FACTORS = {2.280, 1.960, 1.806, 1.711, 1.643, 1.590};
 
-  /** Ratis's default buffers hold an entry of 4 MiB, which includes headers. */
+  /**
+   * The maximum payload of an entry. Ratis's default buffers hold an entry of 4 MiB, including its headers.
+   */
   private static final int PAYLOAD_BYTES_MAX = 3 << 20;
 
   private static final int DEFAULT_WINDOW = 8;
 
   /**
-   * The estimated heap per log entry. It is twice what {@code raft} needs, because of Ratis's
-   * metadata entries, plus the offset index.
+   * The estimated heap use per log entry. It covers the offset index, and twice the heap that the {@code raft} backend needs, because Ratis also logs metadata entries.
    */
   private static final int HEAP_BYTES_PER_ENTRY = 1000;
 
-  /** One class of each jar whose hash a bundle records. */
+  /**
+   * One class from each Ratis jar. The classes locate the jars, so that a result bundle can record their hashes.
+   */
   private static final List<String> PARTS =
       List.of("server.impl.RaftServerProxy", "client.RaftClient", "grpc.GrpcFactory");
 

@@ -15,9 +15,13 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Checks the keys that pass through to Ratis's servers, which would ignore a misspelt one. */
+/**
+ * Validates the keys that are passed through to Ratis's servers, because Ratis would ignore a misspelt key.
+ */
 final class RatisKeys {
-  /** Patterns of the keys that rvi sets itself, with the reason. They do not overlap. */
+  /**
+   * Patterns of the keys that rvi sets itself, each mapped to the reason why the user cannot set them. The patterns do not overlap.
+   */
   private static final Map<String, String> RESERVED =
       Map.of(
           ".*\\.(host|port|storage\\.dir)|raft\\.grpc\\.tls\\..*",
@@ -82,7 +86,9 @@ final class RatisKeys {
     }
   }
 
-  /** Ratis declares each key as a constant {@code X_KEY}, usually beside {@code X_DEFAULT}. */
+  /**
+   * Collects the keys that a Ratis configuration class declares, with their types. Ratis declares each key as a constant {@code X_KEY}, usually beside {@code X_DEFAULT}.
+   */
   private static void collect(Class<?> group, Map<String, Class<?>> types) {
     Map<String, Field> fields =
         Stream.of(group.getFields()).collect(Collectors.toMap(Field::getName, field -> field));

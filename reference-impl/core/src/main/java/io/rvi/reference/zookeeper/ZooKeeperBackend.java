@@ -48,7 +48,9 @@ public final class ZooKeeperBackend extends KvBackend {
   /** The time limit for a follower to load a snapshot from its leader. */
   private static final long INIT_LIMIT_MS = 20_000;
 
-  /** A client reads at most 2 MB of a value, unless a JVM-wide property says otherwise. */
+  /**
+   * The maximum payload of one write. A ZooKeeper client reads values of at most 2 MB, unless a JVM-wide property raises that limit.
+   */
   private static final int PAYLOAD_BYTES_MAX = 1536 << 10;
 
   /** Called by {@link java.util.ServiceLoader}. */
@@ -165,7 +167,7 @@ public final class ZooKeeperBackend extends KvBackend {
                 "maxSessionTimeout=" + ZooKeeperStore.SESSION_MS,
                 // All clients may come from one address.
                 "maxClientCnxns=0",
-                // A single server runs ZAB too.
+                // Run the ZAB protocol even with a single server.
                 "standaloneEnabled=false",
                 "admin.enableServer=false",
                 "4lw.commands.whitelist=srvr"));

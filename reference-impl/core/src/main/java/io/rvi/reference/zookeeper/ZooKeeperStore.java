@@ -35,9 +35,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * A store on ZooKeeper, whose keys are children of the root znode. Each server has its own session,
- * which is replaced when its connection breaks, because the client would sleep for up to two
- * seconds before it reconnects.
+ * A store on ZooKeeper, in which each key is a child of the root znode. The store keeps one session per server. It replaces a session when the connection breaks, because ZooKeeper's client would sleep for up to two seconds before reconnecting.
  */
 final class ZooKeeperStore implements Store {
   static final int SESSION_MS = 10_000;
@@ -122,7 +120,7 @@ final class ZooKeeperStore implements Store {
   public CompletableFuture<OptionalLong> write(NodeId node, Write write) {
     List<Op> ops = new ArrayList<>();
     if (write.version() == 0) {
-      // A new znode has version 0, so its version counts the setData calls below.
+      // A new znode has version 0, so its version always equals the number of setData calls on it.
       ops.add(create(write.key(), new byte[0]));
     }
     int set = ops.size();
@@ -202,7 +200,9 @@ final class ZooKeeperStore implements Store {
     blocking.shutdown();
   }
 
-  /** A session that lasts as long as its first connection. */
+  /**
+   * A ZooKeeper session that is discarded when its first connection breaks.
+   */
   private final class Session {
     final ZooKeeper client;
 

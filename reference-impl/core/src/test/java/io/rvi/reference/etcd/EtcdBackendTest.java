@@ -71,7 +71,9 @@ final class EtcdBackendTest {
         .withMessageContaining("GOMAXPROCS");
   }
 
-  /** Simulates etcd's timer: a random 10 to 19 ticks, the first of which comes at any time. */
+  /**
+   * Simulates etcd's election timer, which expires after a random 10 to 19 ticks. The first tick comes at a random time within one interval.
+   */
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5, 7})
   void shouldDetectAFailureAfterTheRequestedMean(int nodes) {

@@ -23,9 +23,13 @@ final class ScriptedStore implements Store {
     DELIVERED,
     REQUEST_LOST,
     RESPONSE_LOST,
-    /** Fails for the client, and takes effect just before the next write. */
+    /**
+     * The client sees a failure, but the write takes effect just before the next write.
+     */
     LATE,
-    /** Takes effect, and no response ever comes. */
+    /**
+     * The write takes effect, but the client never gets a response.
+     */
     SILENT,
     FULL
   }

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The key that limits backends to the flush classes with which they would be deployed. */
+/**
+ * Reads the key {@code deployments}, which limits each backend to the flush classes that it would use in production.
+ */
 public final class FlushChoices {
   private static final String EVERY = "every";
 
@@ -29,8 +31,7 @@ public final class FlushChoices {
   private FlushChoices() {}
 
   /**
-   * Rejects a malformed choice, and a user's choice of a backend and flush class that the run does
-   * not include.
+   * Rejects a malformed choice. It also rejects a choice by the user if the run does not include that combination of backend and flush class.
    */
   public static void check(RunConfig config) {
     List<String> flushes = Stream.of(Flush.values()).map(FlushChoices::label).toList();
@@ -50,8 +51,7 @@ public final class FlushChoices {
   }
 
   /**
-   * Returns the points that the key selects. If it selects none of a backend's points, all of that
-   * backend's points are kept.
+   * Returns the grid points that the key selects. If it selects no point of a backend, all points of that backend are kept.
    */
   public static List<Grid.Point> among(RunConfig config, List<Grid.Point> points) {
     List<String> choices = choices(config);
@@ -65,8 +65,7 @@ public final class FlushChoices {
   }
 
   /**
-   * Returns the run's flush classes that the user chose for a backend, or only the run's first
-   * flush class if the user chose none.
+   * Returns the flush classes of the run that the user chose for a backend. If the user chose none, it returns only the run's first flush class.
    */
   public static List<Flush> orFirst(RunConfig config, String backend) {
     // Ignore a preset's choices, which are meant only for that preset's own experiments.

@@ -32,7 +32,9 @@ public final class GivenValues {
   /** The advice for a command that cannot compare several values. */
   public static final ListRemedy ONLY_ONE = (key, values) -> "give one";
 
-  /** Longer texts are not split, which bounds the time that the pattern below can take. */
+  /**
+   * The length of the longest text that is split into values. The limit bounds the time that the pattern below can take.
+   */
   private static final int LIST_LENGTH_MAX = 500;
 
   /** A comma that is not within the parentheses of a distribution. */

@@ -119,7 +119,9 @@ public final class HostKeys {
     };
   }
 
-  /** The name of the first topology that reads a key. */
+  /**
+   * Returns the name of the topology that reads a key, or {@code hosts} if both topologies read it.
+   */
   public static String topologyOf(Setting<?> key) {
     return of(Topology.HOSTS).contains(key) ? "hosts" : "kubernetes";
   }
@@ -158,7 +160,9 @@ public final class HostKeys {
     }
   }
 
-  /** The hosts of a checked configuration; empty in other topologies. */
+  /**
+   * Returns the hosts of a validated configuration, or an empty list if its topology is not remote.
+   */
   public static List<HostSpec> hosts(RunConfig config, String home) {
     return !config.topology().isRemote()
         ? List.of()

@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a JMH command line selects and sets, which decides how a configuration applies to it.
+ * The benchmarks and options of a JMH command line. They determine how a configuration applies to the command.
  *
  * @param benchmarks the selected benchmarks; empty if they are unknown
- * @param options which of JMH's options {@code -f}, {@code -i}, {@code -r}, {@code -wi} and {@code
- *     -w} are on the command line
+ * @param options which of JMH's options {@code -f}, {@code -i}, {@code -r}, {@code -wi} and {@code -w} are on the command line
  */
 public record JmhRequest(List<Benchmark> benchmarks, Set<String> options) {
   /**
@@ -19,9 +18,8 @@ public record JmhRequest(List<Benchmark> benchmarks, Set<String> options) {
   /**
    * A selected benchmark, with the iteration counts that it declares.
    *
-   * @param experiment the experiment of a run that it corresponds to
-   * @param isTimed whether its iterations last a fixed time, instead of each being a whole trial or
-   *     a single operation
+   * @param experiment the name of the corresponding experiment of {@code rvi run}
+   * @param isTimed whether its iterations last a fixed time, instead of each being a whole trial or a single operation
    */
   public record Benchmark(
       String name,

@@ -21,8 +21,7 @@ import java.util.stream.Collectors;
 /** Types and checks that configuration keys share. A check returns "" for a valid value. */
 public final class KeyChecks {
   /**
-   * The most appends in one load. The limit keeps the data recorded for each append within the
-   * client's heap.
+   * The maximum number of appends in one load. The harness records data for each append, and this limit keeps that data within the client's heap.
    */
   public static final int APPENDS_MAX = 4_000_000;
 
@@ -72,7 +71,9 @@ public final class KeyChecks {
     return new HashSet<>(values).size() < values.size() ? "contains a duplicate value" : "";
   }
 
-  /** Rejects replica counts that the user asked for and would not get. */
+  /**
+   * Rejects replica counts that the user set for a key but that are not among the run's replica counts.
+   */
   public static void requireAmongReplicas(RunConfig config, Setting<?> key, List<Integer> counts) {
     List<Integer> replicas = config.grid().replicas();
     if (config.origin(key).isUsers() && !replicas.containsAll(counts)) {
@@ -80,7 +81,9 @@ public final class KeyChecks {
     }
   }
 
-  /** Rejects a load that is too long for the run's rate. */
+  /**
+   * Rejects a load that would exceed {@code APPENDS_MAX} appends at the run's rate.
+   */
   public static void limitAppends(RunConfig config, Setting<?> key, Duration load) {
     if (config.load().ratePerSecond() * (load.toMillis() / 1_000.0) > APPENDS_MAX) {
       throw config.refusal(
@@ -90,8 +93,7 @@ public final class KeyChecks {
   }
 
   /**
-   * Throws a {@link SettingException} if such a cluster could not start or could not commit a
-   * record.
+   * Throws a {@link SettingException} if a cluster with these settings could not start or could not commit a record.
    */
   public static void checkCluster(
       LogBackend backend, Settings settings, int replicas, int recordBytes) {
@@ -123,7 +125,7 @@ public final class KeyChecks {
                 + ": no append could ever be acknowledged; lower it or drop that replica count");
       }
     }
-    // Deriving the remaining settings throws if the backend's settings contradict each other.
+    // This call is only a check: it throws if the backend's settings contradict each other.
     backend.derivedSettings(settings, replicas);
   }
 

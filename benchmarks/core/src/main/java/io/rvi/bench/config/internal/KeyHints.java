@@ -14,9 +14,7 @@ import java.util.stream.Stream;
 /** Says what to write instead of an unknown key. */
 public final class KeyHints {
   /**
-   * Maps keys of Kafka and the OpenMessaging Benchmark, in lower case and without separators, to
-   * the nearest rvi keys. They are only suggested and not accepted, because their meanings differ
-   * slightly. For example, {@code batch.size} counts record headers.
+   * Maps keys of Kafka and the OpenMessaging Benchmark, in lower case and without separators, to the nearest rvi keys. The foreign keys are not accepted as aliases, because their meanings differ slightly. For example, {@code batch.size} counts record headers.
    */
   private static final Map<String, String> OTHER_TOOLS =
       Map.of(
@@ -35,8 +33,7 @@ public final class KeyHints {
       Pattern.compile("(isr|kafka)?min(imum)?(isrs?|insync(replicas)?)");
 
   /**
-   * The advice on flush values. Users expect fsync to be an on/off switch, and the names of the
-   * flush classes do not mention it.
+   * The advice on which flush value to choose. It is needed because users expect an on/off switch for fsync, and the names of the flush classes do not mention fsync.
    */
   public static final String FLUSH_VALUES = "group to run with fsync, or none to run without it";
 
@@ -55,7 +52,8 @@ public final class KeyHints {
     }
     Matcher ratis = RATIS.matcher(typed);
     if (ratis.matches()) {
-      // Ratis's keys share long prefixes, so a small edit distance between whole keys means little.
+      // Compare only the last part of the key. Ratis keys share long prefixes, so a small edit
+      // distance between whole keys means little.
       String parent = "raft." + ratis.group(1);
       List<String> siblings =
           keys.stream()
@@ -71,8 +69,7 @@ public final class KeyHints {
   }
 
   /**
-   * Returns the end of an error message that suggests the key that was probably meant, if there is
-   * one.
+   * Returns a suggestion of the key that was probably meant, to be appended to an error message. Returns empty if no key is similar.
    */
   static Optional<String> hint(String typed, KeyNames names) {
     UnaryOperator<String> shown =
@@ -91,13 +88,15 @@ public final class KeyHints {
         .or(() -> near(typed, names.all().values().stream().map(Setting::key).toList()));
   }
 
-  /** Returns the rvi keys that users or other tools know under the typed name. */
+  /**
+   * Returns the rvi keys that correspond to a name from another tool or from common usage.
+   */
   public static Stream<String> synonyms(String typed) {
     String folded = KeyNames.fold(typed);
     Matcher minIsr = MIN_ISR.matcher(folded);
     if (minIsr.matches()) {
       String prefix = minIsr.group(1) == null ? "" : minIsr.group(1) + ".";
-      // A scenario file for rvi predict has only the second key.
+      // Offer both names, because a scenario file for rvi predict has only minInSync.
       return Stream.of(prefix + "min.insync.replicas", "minInSync");
     }
     return OTHER_TOOLS.entrySet().stream()

@@ -16,10 +16,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the setting that a typed key means. Letter case and separators do not matter, a backend's
- * prefix may be left out, and a duration's key may end in a unit, as Kafka's do. An ambiguous
- * spelling matches no setting. A key that is passed through to a backend must have its prefix and
- * exact spelling.
+ * Finds the setting that a user's key refers to. Letter case and separators do not matter, and the backend prefix may be left out. The key of a duration may end in a unit, as Kafka's keys do. An ambiguous spelling matches no setting. A key that is passed through to a backend must have the backend prefix and be spelled exactly.
  */
 public final class KeyNames {
   /** What the name of an environment variable starts with. */
@@ -38,9 +35,7 @@ public final class KeyNames {
   private final Map<String, Setting<?>> passThroughByPrefix = new HashMap<>();
 
   /**
-   * A matched setting with its full key. {@code unit} is the unit suffix that the typed key adds to
-   * the declared key or substitutes for its {@code .ms}. It is empty if the key was typed as
-   * declared.
+   * A matched setting with its full key. {@code unit} is the unit suffix that the user appended to the key, or wrote in place of the key's {@code .ms}. It is empty if the user wrote no such suffix.
    */
   public record Match(String key, Setting<?> setting, String unit) {
     /**
@@ -71,14 +66,17 @@ public final class KeyNames {
       }
       boolean common = CommonSettings.all().contains(setting);
       if (text.strip().matches("[+0.]+") && setting.defaultText().equals("0ms") && !common) {
-        // A backend's default of zero means "derived" or "no limit", whereas 0 in Kafka does not.
+        // Reject 0 as ambiguous. In this backend setting, zero means "derived" or "no limit", but
+        // in Kafka it does not.
         throw new SettingException(key, "0 is ambiguous; give a positive number or remove the key");
       }
       return setting.normalize(text.strip() + unit);
     }
   }
 
-  /** The keys of one backend, with or without its prefix. */
+  /**
+   * Creates a lookup for the keys of one backend, which may be written with or without the backend prefix.
+   */
   public static KeyNames of(LogBackend backend) {
     return new KeyNames().add(backend.name() + ".", backend.settings());
   }
@@ -89,8 +87,7 @@ public final class KeyNames {
   }
 
   /**
-   * Like {@link #add}, but if a key without its prefix matches a setting that was added earlier,
-   * the earlier setting wins.
+   * Like {@link #add}, but with lower priority. If a key without its prefix also matches a setting that was added earlier, the earlier setting wins.
    */
   public KeyNames addYielding(String prefix, List<Setting<?>> settings) {
     return add(prefix, settings, true);
@@ -133,7 +130,9 @@ public final class KeyNames {
     return byKey;
   }
 
-  /** The setting that a key or an environment variable means. */
+  /**
+   * Returns the setting that a key or an environment variable refers to.
+   */
   public Optional<Match> find(String typed) {
     Match exact = byVariable.get(byKey.containsKey(typed) ? variable(typed) : typed);
     List<Match> matches = exact == null ? candidates(typed) : List.of(exact);
@@ -143,7 +142,9 @@ public final class KeyNames {
     return matches.size() == 1 ? Optional.of(matches.get(0)) : Optional.empty();
   }
 
-  /** Whether a key is found only because its backend takes keys that it does not list. */
+  /**
+   * Whether a key matches only because its backend accepts undeclared keys.
+   */
   public boolean passesThrough(String typed) {
     return find(typed).filter(match -> !byKey.containsKey(match.key())).isPresent();
   }
@@ -156,7 +157,7 @@ public final class KeyNames {
     String prefix = key.substring(0, key.indexOf('.') + 1);
     return Optional.ofNullable(passThroughByPrefix.get(prefix))
         .flatMap(any -> any.passing(key.substring(prefix.length())))
-        // Flush is a dimension of the run's grid, so it must not be passed through to a backend.
+        // Do not pass flush through to a backend, because the run sets it for each cluster.
         .filter(setting -> !setting.key().equals(CommonSettings.FLUSH.key()))
         .map(setting -> new Match(key, setting, ""));
   }
@@ -173,7 +174,9 @@ public final class KeyNames {
     return KeyHints.complaint(typed, this, otherwise);
   }
 
-  /** The variable that sets a key: {@code recordBytes} is {@code RVI_RECORD_BYTES}. */
+  /**
+   * Returns the environment variable that sets a key, such as {@code RVI_RECORD_BYTES} for {@code recordBytes}.
+   */
   static String variable(String key) {
     return VARIABLE_PREFIX
         + key.replaceAll("([a-z0-9])([A-Z])", "$1_$2")

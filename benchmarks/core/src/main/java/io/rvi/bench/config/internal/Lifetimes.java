@@ -5,9 +5,13 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The durations of a scenario file, which range from microseconds to centuries. */
+/**
+ * Parses and converts the durations of a scenario file, which range from microseconds to centuries.
+ */
 public final class Lifetimes {
-  /** A duration that may also be given in years of 365.25 days, as data sheets give it. */
+  /**
+   * A duration type that also accepts years of 365.25 days, because data sheets give lifetimes in years.
+   */
   public static final SettingType<Duration> TYPE =
       new SettingType<>(
           "a duration with its unit (us, ms, s, min, h, d, y)",

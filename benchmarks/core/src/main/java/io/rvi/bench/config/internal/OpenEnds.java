@@ -16,7 +16,9 @@ import java.util.Optional;
  * the quantiles allow.
  */
 public final class OpenEnds {
-  /** Smaller changes are within the error of the model's arithmetic. */
+  /**
+   * The relative change up to which a figure counts as unchanged. Smaller changes are within the model's numerical error.
+   */
   private static final double TOLERANCE = 0.02;
 
   /** A field of {@link Latency}. */
@@ -25,7 +27,9 @@ public final class OpenEnds {
     P99,
     RATE_MAX;
 
-    /** The latency of a saturated design is infinite. */
+    /**
+     * Returns this figure's value. A saturated design has no p50 or p99, so they count as infinite.
+     */
     private double of(Latency latency) {
       return switch (this) {
         case P50 -> Objects.requireNonNullElse(latency.p50Ms(), Double.POSITIVE_INFINITY);

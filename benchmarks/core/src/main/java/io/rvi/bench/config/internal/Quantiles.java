@@ -19,9 +19,7 @@ public final class Quantiles {
   public static final Pattern KEY = Pattern.compile("(linkRtt|fsync)\\.p(\\d+(?:\\.\\d+)?)");
 
   /**
-   * The fraction of the range below the first or above the last quantile that {@link #shortest} and
-   * {@link #longest} change. It is below 1 because the model tabulates a distribution coarsely, so
-   * a step right next to a given quantile would distort that quantile.
+   * The fraction of the unspecified range that {@link #shortest} and {@link #longest} change. That range lies below the first quantile or above the last one. The fraction is below 1 because the model tabulates a distribution coarsely, so a jump right next to a given quantile would distort that quantile.
    */
   private static final double CHANGED_SHARE = 0.9;
 
@@ -31,7 +29,7 @@ public final class Quantiles {
   private final String name;
 
   /**
-   * The values as written, by quantile (0 to 1). There are at least two, and they do not decrease.
+   * The delays as written in the file, keyed by quantile (0 to 1). There are at least two, and they do not decrease.
    */
   private final NavigableMap<Double, String> texts;
 
@@ -41,10 +39,10 @@ public final class Quantiles {
   }
 
   /**
-   * The quantiles of one delay; empty if there are none.
+   * Returns the quantiles of the named delay, or empty if the scenario gives none.
    *
    * @param values a scenario's values by key, in standard spelling
-   * @throws SettingException if they describe no distribution
+   * @throws SettingException if the quantiles do not describe a distribution
    */
   public static Optional<Quantiles> of(String name, Map<String, String> values) {
     NavigableMap<Double, String> texts = new TreeMap<>();

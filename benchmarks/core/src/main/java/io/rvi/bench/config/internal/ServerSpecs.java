@@ -80,8 +80,8 @@ public final class ServerSpecs {
     require(ID);
     require(DATA_DIR);
     problems.throwIfAny();
-    // Unknown fields only cause a note. They have always been allowed, and they are the only way to
-    // write a comment in JSON.
+    // Unknown fields cause a note, not an error. They have always been allowed, and they are the
+    // only way to write a comment in JSON.
     unread.forEach(
         input ->
             notes.accept(

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The copy of a user's configuration file that a bundle holds. */
+/**
+ * Makes the copy of a user's configuration file that is stored in a result bundle.
+ */
 public final class SharedFile {
   private static final String HEADER =
       "# The original may hold secrets, so this copy hides them and has no comments.\n";
@@ -21,7 +23,7 @@ public final class SharedFile {
   public static byte[] of(ConfigFile file) {
     List<Input> inputs = Input.of(file);
     String text = withoutHarmlessNames(YamlReader.decode(file.bytes()), inputs);
-    // This also finds a secret that was commented out.
+    // Searching the source text also finds a secret that was commented out.
     boolean hasSecret = !Secrets.inSource(text).equals(text);
     StringBuilder copy = new StringBuilder(HEADER);
     for (Input input : inputs) {

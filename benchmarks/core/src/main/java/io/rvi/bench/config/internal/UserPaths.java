@@ -7,7 +7,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Paths that no shell has expanded: those in files, variables and {@code key=value} options. */
+/**
+ * Handles paths that no shell has expanded, because they come from files, environment variables or {@code key=value} options.
+ */
 public final class UserPaths {
   private UserPaths() {}
 
@@ -23,7 +25,9 @@ public final class UserPaths {
         key, SettingType.TEXT, defaultText, meaning, text -> complaint(text, "file"));
   }
 
-  /** The home directory that an environment names; empty if it names none. */
+  /**
+   * Returns the value of {@code HOME}, or an empty string if it is not set.
+   */
   public static String home(Map<String, String> environment) {
     return environment.getOrDefault("HOME", "");
   }

@@ -12,7 +12,9 @@ public final class WorkloadKeys {
 
   public static final int PARTITIONS_MAX = 1_000;
 
-  /** The limit on producers, and on consumers. */
+  /**
+   * The maximum number of producers, and also the maximum number of consumers.
+   */
   public static final int CLIENTS_MAX = 100;
 
   public static final Setting<String> FILE =

@@ -34,8 +34,7 @@ import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Reads one YAML or JSON document. It builds the tree from SnakeYAML's events, because the
- * library's composer bounds neither the nesting nor the size that aliases expand to.
+ * Reads one YAML or JSON document. It builds the tree from SnakeYAML's events, because the library's composer does not limit the nesting depth or the expanded size of aliases.
  */
 public final class YamlReader {
   private static final int DEPTH_MAX = 32;
@@ -73,14 +72,16 @@ public final class YamlReader {
 
   private YamlReader(String text) {
     source = text;
-    // With a smaller buffer, scanning a long scalar takes quadratic time.
+    // Buffer the whole text. With a smaller buffer, scanning a long scalar takes quadratic time.
     LoadSettings settings = LoadSettings.builder().setBufferSize(text.length() + 2).build();
     // JSON may be indented with tabs, which SnakeYAML rejects.
     String spaced = text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text;
     events = new Parse(settings).parseString(spaced).iterator();
   }
 
-  /** The top-level keys of a file; throws a {@link ConfigException} naming file and line. */
+  /**
+   * Returns the top-level entries of a file. If the file is invalid, throws a {@link ConfigException} that names the file and the line.
+   */
   public static List<Entry> entries(ConfigFile file) {
     try {
       String text = decode(file.bytes());
@@ -99,7 +100,9 @@ public final class YamlReader {
     }
   }
 
-  /** Reads a text; throws an {@link IllegalArgumentException} naming line and cause. */
+  /**
+   * Parses a text. If it is invalid, throws an {@link IllegalArgumentException} that names the line and the cause.
+   */
   public static YamlNode read(String text) {
     try {
       return new YamlReader(text).document();

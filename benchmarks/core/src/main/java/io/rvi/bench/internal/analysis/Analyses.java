@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 
-/** The registered analyses. Their order decides step seeds, so new ones go last. */
+/**
+ * The registered analyses. Their order determines the seeds of the steps, so register new analyses last.
+ */
 public final class Analyses {
   private static final List<Registration> REGISTERED =
       ServiceLoader.load(Registration.class, Registration.class.getClassLoader()).stream()

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Judges the frozen claims. They span several experiments, so the experiments module provides the
- * implementation.
+ * Judges a run against the fixed list of claims. The claims span several experiments, so the experiments module provides the implementation.
  */
 public interface ClaimJudge {
-  /** The verdicts on a run, sorted by id. */
+  /**
+   * Returns the verdicts on a run, sorted by claim id.
+   */
   List<Claim> judge(RunData run);
 
   /** The verdicts of the registered judge. */

@@ -18,7 +18,9 @@ import java.util.Optional;
  * it.
  */
 public interface ExperimentAnalysis {
-  /** The experiment's name in key {@code experiment} and in a stored plan. */
+  /**
+   * The experiment's name, as it appears in the configuration key {@code experiment} and in a stored plan.
+   */
   String name();
 
   /** The subject of a design review that this experiment measures, if any. */
@@ -49,15 +51,16 @@ public interface ExperimentAnalysis {
     return List.of();
   }
 
-  /** Records what limits the run's validity or decides its exit code. */
+  /**
+   * Adds to the verdict anything that limits the run's validity or determines its exit code.
+   */
   default void judge(RunData run, RunVerdict verdict) {}
 
   /** Returns the experiment's figures, tables, charts and checks of raw files. */
   ExperimentReport report();
 
   /**
-   * Whether a step belongs to this experiment and needs no warm-up, so that it runs before the
-   * loads.
+   * Whether a step belongs to this experiment and needs no warm-up. Such a step runs before the loads.
    */
   default boolean isEarly(Plan plan, Step step) {
     return false;

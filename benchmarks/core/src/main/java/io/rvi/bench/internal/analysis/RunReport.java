@@ -75,7 +75,9 @@ public final class RunReport {
     return new RunReport(RunData.of(plan, findings, bundle));
   }
 
-  /** Parses a file of a bundle. Malformed content counts as damage. */
+  /**
+   * Parses a file of a bundle. If the content is malformed, the bundle is reported as damaged.
+   */
   public static <T> T parse(Bundle bundle, String path, Function<String, T> parser)
       throws BundleException {
     try {
@@ -101,7 +103,9 @@ public final class RunReport {
     return check.complaints();
   }
 
-  /** The run that it reports on. */
+  /**
+   * Returns the run that this report describes.
+   */
   public RunData run() {
     return run;
   }
@@ -146,7 +150,9 @@ public final class RunReport {
     return find(stored.id()).map(again -> SampleLimits.add(stored, again.figure())).orElse(stored);
   }
 
-  /** Finds one figure. It stops deriving experiments as soon as the figure is found. */
+  /**
+   * Finds one figure. It derives the figures of one experiment at a time, and stops as soon as it finds the figure.
+   */
   Optional<DescribedFigure> find(FigureId id) throws IOException {
     Predicate<DescribedFigure> isWanted = one -> one.figure().id().equals(id);
     List<ExperimentAnalysis> likeliestFirst =
@@ -171,7 +177,9 @@ public final class RunReport {
     return new FigureIndex(DescribedFigure.figures(described));
   }
 
-  /** The basis of every figure. */
+  /**
+   * Returns the basis of every figure, which describes what the figure means and how it was measured.
+   */
   public Map<FigureId, Basis> bases() throws IOException {
     BasisBuilder bases = new BasisBuilder(run);
     Map<FigureId, Basis> all = new LinkedHashMap<>();
@@ -180,7 +188,9 @@ public final class RunReport {
     return all;
   }
 
-  /** The marks and caveats of the table and of these figures, as structured values. */
+  /**
+   * Returns the marks and caveats of the decision table and of the figures that match the predicate, as structured values.
+   */
   public Qualifiers qualifiers(Predicate<FigureId> figures) throws IOException {
     Map<String, List<Mark>> marks = new HashMap<>();
     CellWarnings.of(run.plan(), run.findings())
@@ -228,7 +238,9 @@ public final class RunReport {
     return files;
   }
 
-  /** The experiments' own sections. */
+  /**
+   * Returns the report sections that the experiments contribute.
+   */
   public List<Section> tables() {
     return reports.stream().flatMap(report -> report.tables(run).stream()).toList();
   }
@@ -288,7 +300,9 @@ public final class RunReport {
     }
   }
 
-  /** The lines that a run prints once its failure trials are over. They do not need a bundle. */
+  /**
+   * Returns the lines that a run prints once its failure trials are over. This method works before a bundle exists.
+   */
   public List<String> early(int width) {
     Summary summary =
         Summary.of(CellFilter.cells(run.plan()).toList(), DescribedFigure.figures(headline()));

@@ -24,9 +24,7 @@ import java.util.Random;
 import java.util.function.BiFunction;
 
 /**
- * Orders the steps of a plan, shuffled by its seed. Baselines run before and after the cells that
- * share them, or interleaved with them in a paired plan, so that a drift in the machine's speed
- * affects both.
+ * Orders the steps of a plan, and shuffles them with the plan's seed. Baselines run before and after the cells that share them. In a paired plan, they are interleaved with those cells instead. Either way, a drift in the machine's speed affects both the baselines and the cells.
  */
 public final class StepOrder {
 
@@ -45,8 +43,7 @@ public final class StepOrder {
   }
 
   /**
-   * Returns the grid's steps, followed by the steps of each experiment. The order for a given seed
-   * must never change.
+   * Returns the steps for the plan's cells and their baselines, followed by the steps of each experiment. Under rules that run failure trials first, those steps then move to the front. The order for a given seed must never change.
    */
   public static List<Step> of(Plan plan) {
     StepOrder order = new StepOrder(plan);
@@ -55,7 +52,8 @@ public final class StepOrder {
             ? order.onSharedClusters(plan.cells())
             : order.onOwnClusters(plan.cells());
     if (!Layouts.isSingle(plan.shape())) {
-      // The baseline supports only one partition and one producer, so other layouts have none.
+      // The baseline supports only one partition and one producer, so other layouts get no baseline
+      // steps.
       steps.removeIf(Step.FloorStep.class::isInstance);
     }
     steps.addAll(Analyses.collect(experiment -> experiment.steps(plan, order)));
@@ -65,12 +63,16 @@ public final class StepOrder {
     return steps;
   }
 
-  /** Whether a step only counts failures or times their stalls. */
+  /**
+   * Whether a step only counts failures or measures the stalls that they cause. Such a step can run before the loads.
+   */
   private static boolean isEarly(Plan plan, Step step) {
     return Analyses.all().stream().anyMatch(experiment -> experiment.isEarly(plan, step));
   }
 
-  /** The steps of each item in each repetition; every repetition shuffles the items again. */
+  /**
+   * Returns the steps of every item for each repetition. The items are shuffled again in every repetition.
+   */
   public <T> List<Step> repeated(
       int forks, List<T> items, BiFunction<T, Integer, List<Step>> each) {
     List<Step> steps = new ArrayList<>();
@@ -124,7 +126,9 @@ public final class StepOrder {
     return steps;
   }
 
-  /** The order of plans without rounds. {@code RunJson.plan} relies on it. */
+  /**
+   * Orders the steps of a plan without interleaved rounds, in which each cell has its own cluster. {@code RunJson.plan} relies on this order.
+   */
   private List<Step> onOwnClusters(List<Cell> cells) {
     Map<Group, List<Cell>> groups = new LinkedHashMap<>();
     for (Cell cell : cells) {
@@ -177,7 +181,9 @@ public final class StepOrder {
     }
   }
 
-  /** The step for cells that are loaded together. */
+  /**
+   * Returns the step that measures these cells under load together.
+   */
   public static Step.LoadStep loadStep(List<Cell> cells, int fork) {
     // The flush classes alternate in ABBA order across repetitions. That order is balanced, and
     // does not bias the comparison of odd and even repetitions.

@@ -32,7 +32,9 @@ public final class StoredReport {
 
   private StoredReport() {}
 
-  /** The data of a bundle that has a table of its cells. */
+  /**
+   * Reads the report data of a bundle. The bundle must have a decision table.
+   */
   public static ReportData data(Bundle bundle) throws BundleException {
     return data(bundle, report(bundle), RunReport::tables);
   }
@@ -85,8 +87,8 @@ public final class StoredReport {
    */
   public static ReportData summary(Bundle bundle) throws BundleException {
     ReportData data = data(bundle, forLimits(bundle), run -> List.of());
-    // The first screen shows the sections of fault schedules, timelines, JMH runs and experiments
-    // without a summary metric.
+    // The first screen shows the experiments' sections only for fault schedules, timelines, JMH
+    // runs, and experiments that have no metric in the summary table.
     return bundle.has(RunFiles.FAULT_TRIALS)
             || bundle.has(RunFiles.ATTACH)
             || bundle.has(RunFiles.JMH_PLAN)
@@ -119,12 +121,16 @@ public final class StoredReport {
     }
   }
 
-  /** Like {@link #figures(Bundle)} for a single figure, which is faster. */
+  /**
+   * Like {@link #figures(Bundle)}, but returns only the given figure and is therefore faster.
+   */
   public static CitedFigure figure(Bundle bundle, CitedFigure stored) throws BundleException {
     return derive(bundle, forLimits(bundle), run -> run.shown(stored), stored);
   }
 
-  /** Like {@link #figures(Bundle)} for a few figures. */
+  /**
+   * Like {@link #figures(Bundle)}, but returns only the given figures. Use it when only a few are needed.
+   */
   public static List<CitedFigure> figures(Bundle bundle, List<CitedFigure> stored)
       throws BundleException {
     Derivation<List<CitedFigure>> each =
@@ -160,8 +166,7 @@ public final class StoredReport {
   }
 
   /**
-   * Returns the report from which the {@link SampleLimits} are derived. It is empty if the figures
-   * already store them, which avoids reading the findings.
+   * Returns the report from which the {@link SampleLimits} are derived. If the stored figures already include those limits, returns empty to avoid reading the findings.
    */
   private static Optional<RunReport> forLimits(Bundle bundle) throws BundleException {
     return bundle.has(RunFiles.FINDINGS) && !Rules.of(RunFiles.plan(bundle)).limitsClaimsToSamples()
@@ -169,7 +174,9 @@ public final class StoredReport {
         : Optional.empty();
   }
 
-  /** Infers the qualifiers of results that do not store them. */
+  /**
+   * Infers the qualifiers (marks and caveats) for results that do not store them.
+   */
   public static Qualifiers inferred(
       DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
     return LegacyQualifiers.of(
@@ -182,14 +189,15 @@ public final class StoredReport {
         bundle.id(), bundle.digest().orElse(""), bundle.validity(), bundle.reasons());
   }
 
-  /** The experiments' own sections. */
+  /**
+   * Returns the report sections that the experiments contribute.
+   */
   public static List<Section> sections(Bundle bundle) throws BundleException {
     return derive(bundle, report(bundle), RunReport::tables, List.of());
   }
 
   /**
-   * What a figure is, in one sentence; empty if that is unknown. For a bundle that stores no
-   * meanings, the experiments describe its figures again.
+   * Returns one sentence that says what a figure means, or an empty string if that is unknown. If the bundle does not store the sentence, it is derived again from the bundle's findings.
    */
   public static String meaning(Bundle bundle, CitedFigure figure) throws BundleException {
     String stored = new FigureBasis(bundle).meaning(figure);

@@ -5,7 +5,9 @@ package io.rvi.bench.internal.analysis;
  * experiment.
  */
 public enum Subject {
-  /** Append latency on the links of the run. */
+  /**
+   * Append latency over the network links that the run uses.
+   */
   LATENCY,
   /** Append latency at several added round trips. */
   ROUND_TRIPS,

@@ -61,9 +61,7 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Returns why timed figures must not be cited because of their warm-up, if there is a reason.
-   * Either the JVMs were cold, or the run used rules version 1, which did not check for a steady
-   * state.
+   * Returns the reason why the warm-up makes timed figures uncitable, or empty if it does not. There are two possible reasons: the JVMs were cold, or the run used rules version 1, which did not check for a steady state.
    */
   private Optional<Uncitable> cold() {
     if (data.qualifiers().coldJvms()) {
@@ -76,7 +74,9 @@ public record Caveats(ReportData data) {
     return figure.value() != null && data.meanings().basis(figure).has(Basis.Trait.SPEED);
   }
 
-  /** Why a figure must not be cited; empty if it may be. */
+  /**
+   * Returns the reasons why a figure must not be cited. The set is empty if the figure may be cited.
+   */
   public Set<Uncitable> against(CitedFigure figure) {
     Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);
     if (isInvalid()) {
@@ -120,8 +120,8 @@ public record Caveats(ReportData data) {
         .sorted()
         .forEach(reason -> words.add(reason.label()));
     data.rows(figures).stream().flatMap(row -> marks(row).stream()).forEach(words::add);
-    // Add only the problems that mark a load. The run's status and the rows' marks cover the
-    // others.
+    // Add only the problems that put a mark on a load. The other problems already appear in the
+    // run's status or in the marks of the rows.
     figures.forEach(figure -> words.addAll(data.meanings().caveats(figure, Problem::marksLoad)));
     return List.copyOf(words);
   }
@@ -146,8 +146,7 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Whether the run is invalid or violated a guarantee, so that its status must be read before its
-   * findings.
+   * Whether the run is invalid or violated a guarantee. If so, readers must see its status before its findings.
    */
   public boolean isGrave() {
     return isInvalid() || violations().findAny().isPresent();
@@ -208,7 +207,9 @@ public record Caveats(ReportData data) {
             .link("Details", "limits"));
   }
 
-  /** Every problem that the status does not state. */
+  /**
+   * Describes every problem that the status paragraph does not already mention.
+   */
   public List<String> problems() {
     List<Problem> all =
         data.meanings().problems().stream()

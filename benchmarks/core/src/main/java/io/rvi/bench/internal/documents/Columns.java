@@ -32,12 +32,16 @@ public final class Columns<R> {
     this(row -> "");
   }
 
-  /** Columns whose figures' ids start with a prefix such as {@code experiment/cell/event.}. */
+  /**
+   * Creates columns that define figures. The id of each figure starts with its row's prefix, such as {@code experiment/cell/event.}.
+   */
   public Columns(Function<R, String> idPrefix) {
     this.idPrefix = idPrefix;
   }
 
-  /** Names each row's event or level, so that its figures' meanings can be read without an id. */
+  /**
+   * Sets the words that identify a row, such as its event or slowdown. They are added to the description of each figure in the row, so that the description is clear without the figure's id.
+   */
   public void about(Function<R, String> words) {
     subject = row -> " (" + words.apply(row) + ")";
   }
@@ -114,8 +118,7 @@ public final class Columns<R> {
   }
 
   /**
-   * A section with the table under its finding, then the notes and a legend of its intervals and
-   * marks.
+   * Returns a section that shows the finding, the table, the notes, and a legend of the table's intervals and marks, in that order.
    */
   public Section section(String title, String finding, List<R> rows, List<String> notes) {
     List<String> all = new ArrayList<>(notes);

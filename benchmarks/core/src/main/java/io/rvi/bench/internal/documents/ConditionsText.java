@@ -109,7 +109,9 @@ public record ConditionsText(ReportData data) {
     return join(host(), fsync, records);
   }
 
-  /** The length of pauses that a configuration key sets; may be empty. */
+  /**
+   * Describes the pause length that a configuration key sets. Returns an empty string if the key is absent or zero.
+   */
   public String pauses(String key) {
     return data.conditions()
         .value(key)
@@ -119,8 +121,7 @@ public record ConditionsText(ReportData data) {
   }
 
   /**
-   * Describes {@code min.insync.replicas} for these cells. If it varies, the text gives the value
-   * 1, which labels and cell names may omit.
+   * Describes {@code min.insync.replicas} for these cells. If the value varies, the text says "1 unless stated", because labels and cell names may omit the value 1.
    */
   private String minInSync(List<Row> rows) {
     List<Integer> values =

@@ -19,7 +19,9 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The table and figures of end-to-end latency. Loads without consumers add nothing to it. */
+/**
+ * Builds the table and figures of end-to-end latency. Loads without consumers are ignored.
+ */
 public final class EndToEnd {
   public static final String P50 = "end-to-end.p50";
   public static final String P99 = "end-to-end.p99";
@@ -40,7 +42,9 @@ public final class EndToEnd {
     this.plan = plan;
   }
 
-  /** Adds the repetitions of one cell at one rate, whose figures' ids start with the prefix. */
+  /**
+   * Adds the repetitions of one cell at one rate. The ids of the resulting figures start with {@code idPrefix}.
+   */
   public void add(
       String idPrefix, String cell, List<LoadFinding> loads, Supplier<Measurement> how) {
     List<LoadFinding> timed = loads.stream().filter(load -> load.endToEnd() != null).toList();
@@ -49,7 +53,9 @@ public final class EndToEnd {
     }
   }
 
-  /** The marks of an end-to-end percentile: its own, and those of the conditions of its load. */
+  /**
+   * Returns the marks of an end-to-end percentile, including the marks that follow from the conditions during its load.
+   */
   public static List<Mark> marks(LoadFinding load, Function<LoadFinding, Percentile> which) {
     Percentile percentile = which.apply(received(load));
     return Mark.union(
@@ -69,7 +75,9 @@ public final class EndToEnd {
     return columns().described(rows, row -> row.how().get());
   }
 
-  /** The table, if it has rows. */
+  /**
+   * Returns one section with the table, or no section if the table has no rows.
+   */
   public List<Section> sections(String title) {
     String finding = "Producer to consumer with " + Layouts.inWords(Layouts.of(plan.shape()));
     return rows.isEmpty()

@@ -15,9 +15,7 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An experiment's part of the derived files, the report and {@code verify}. Every method is called
- * for every run, so it must cope with a run that lacks the experiment. Results depend on the bundle
- * alone.
+ * An experiment's contribution to the derived files, the report and {@code verify}. Every method is called for every run, so it must handle a run that did not include the experiment. Results depend only on the bundle.
  */
 public interface ExperimentReport {
   /**
@@ -37,8 +35,7 @@ public interface ExperimentReport {
   }
 
   /**
-   * Describes in words what distinguishes figures of the same metric and cell, for the figures
-   * whose ids abbreviate that difference.
+   * Returns a description of each figure's variant, which is what distinguishes it from other figures of the same metric and cell. It covers only the figures whose ids abbreviate the variant.
    */
   default Map<FigureId, String> variants(RunData run) {
     return Map.of();
@@ -53,18 +50,14 @@ public interface ExperimentReport {
   default void check(RunData run, RawCheck check) {}
 
   /**
-   * Returns regular expressions for the paths of the files that a figure is derived from, or none
-   * for another experiment's figure. The cell's files that are named after the experiment need not
-   * be listed.
+   * Returns regular expressions for the paths of the files that a figure is derived from. The list is empty for another experiment's figure. It may omit files of the figure's cell that are named after the experiment.
    */
   default List<String> sources(FigureId id) {
     return List.of();
   }
 
   /**
-   * Describes how {@code export} reads one of this experiment's files of operations, whose name is
-   * given without the extension. Returns empty for another experiment's file, and for a
-   * single-producer load without a warm-up, which is exported whole.
+   * Describes how {@code export} reads one of this experiment's operation logs. {@code name} is the file name without its extension. Returns empty for another experiment's file. Also returns empty for a single-producer load without a warm-up, because that load is exported whole.
    */
   default Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
     return Optional.empty();
@@ -79,8 +72,7 @@ public interface ExperimentReport {
   default void addJson(RunData run, ObjectNode root) {}
 
   /**
-   * Returns extra blocks for the first screen. The figures on that screen are selected by the table
-   * of metrics instead.
+   * Returns extra blocks for the first screen. This method does not choose the figures on that screen; the table of metrics does.
    */
   default List<Block> summary(ReportData data) {
     return List.of();

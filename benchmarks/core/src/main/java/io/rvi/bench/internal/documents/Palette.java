@@ -7,7 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Gives a protocol the same colour in every report, so that slides can mix their charts. */
+/**
+ * Gives each protocol the same colour in every report, so that a slide deck can mix charts from different reports.
+ */
 final class Palette {
   private static final List<ReplicationProtocol> RESERVED =
       List.of(ReplicationProtocol.IN_SYNC_SET, ReplicationProtocol.MAJORITY);

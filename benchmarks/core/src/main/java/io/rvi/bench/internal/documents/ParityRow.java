@@ -79,7 +79,9 @@ public record ParityRow(
             .collect(Collectors.joining(" "));
   }
 
-  /** Whether the values differ only because a product cannot follow the shared settings. */
+  /**
+   * Whether the values differ only because a third-party product cannot use the shared settings.
+   */
   public boolean isProductsLimit() {
     return !isEqual
         && isInherent
@@ -103,9 +105,7 @@ public record ParityRow(
   }
 
   /**
-   * Whether a run's backends differ in an item in which they could be equal. Callers of the
-   * released entry points pass no bundle, so the answer then comes from the plan's list of
-   * differences.
+   * Whether a run's backends differ in a setting that could have been equal. The answer normally comes from the bundle's parity file. Callers of the previously released entry points pass no bundle, so for them it comes from the plan's list of differences.
    */
   public static boolean isAllowedToDiffer(RunData run, String key) {
     return run.read(Conditions.PARITY_PATH, JsonNode.class)

@@ -5,11 +5,12 @@ import java.util.Map;
 import java.util.ServiceLoader;
 
 /**
- * The words for settings, and the experiments that each affects. The experiments module provides
- * the implementation. A key without a phrase is stated as {@code key=value}.
+ * Provides the phrase that describes each setting in a report, and the experiments that the setting affects. The experiments module provides the implementation. A key without a phrase is stated as {@code key=value}.
  */
 public interface Phrasebook {
-  /** When a setting is stated. */
+  /**
+   * The condition under which a report states a setting.
+   */
   enum When {
     /**
      * The setting is always stated, because the experiment's figures are meaningless without it.
@@ -18,8 +19,7 @@ public interface Phrasebook {
     /** The setting is stated if a preset or the user set it. */
     SET,
     /**
-     * The setting is stated only if the user set it. It is part of the method, so every preset has
-     * a value for it.
+     * The setting is stated only if the user set it. Such a setting is part of the measurement method, so every preset has a value for it.
      */
     SET_BY_USER
   }
@@ -39,7 +39,9 @@ public interface Phrasebook {
   /** The experiments that warm up and measure a steady load. */
   List<String> withLoads();
 
-  /** The experiments whose loads follow {@code latencyInOneJvm}. */
+  /**
+   * The experiments whose loads are affected by {@code latencyInOneJvm}.
+   */
   List<String> inOneJvm();
 
   /** Loads the implementation that is listed in {@code META-INF/services}. */

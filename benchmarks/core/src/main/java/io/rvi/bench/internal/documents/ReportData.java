@@ -164,7 +164,9 @@ public record ReportData(
     return qualifiers.marksOf(row.cell());
   }
 
-  /** The backends by name. */
+  /**
+   * Returns the names of the backends, sorted.
+   */
   public List<String> backends() {
     return Stream.concat(table.rows().stream().map(Row::backend), declarations.keySet().stream())
         .distinct()

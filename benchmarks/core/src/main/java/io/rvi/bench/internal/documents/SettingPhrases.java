@@ -10,8 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Puts a run's settings into words. A key that is not listed here appears as {@code key=value}
- * whenever it was set, so that a new key, or a backend's own, cannot go unmentioned.
+ * Puts a run's settings into words. A key that is listed neither here nor in the {@code Phrasebook} appears as {@code key=value} whenever it was set. This ensures that new keys and backend-specific keys are always mentioned.
  */
 public final class SettingPhrases {
   /**
@@ -58,8 +57,7 @@ public final class SettingPhrases {
           "distanceMatchedWindows");
 
   /**
-   * The keys for which the conditions state the effective value, which can differ from the
-   * configured one.
+   * The keys that need no phrase because the run's conditions already state their effective value. That value can differ from the configured one.
    */
   private static final Set<String> AS_IN_EFFECT =
       Set.of(
@@ -76,9 +74,7 @@ public final class SettingPhrases {
           "allow");
 
   /**
-   * The keys that do not affect the figures themselves. A preset only sets other keys, and {@code
-   * jmh} adds a separate result. The rest are paths; the conditions describe the disk and the
-   * backends instead.
+   * The keys that do not affect the figures themselves. A preset only sets other keys, and {@code jmh} adds a separate result. The other keys are paths. The run's conditions describe the disk and the backends, rather than their paths.
    */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("preset", "jmh", "backendPath", "output", "work");
@@ -163,8 +159,7 @@ public final class SettingPhrases {
   }
 
   /**
-   * Whether the run included any of these experiments; an empty list means all. A run on existing
-   * clusters selects no experiments, so the result is then always true.
+   * Whether the run included any of these experiments. An empty list stands for all experiments. The result is always true for a run on existing clusters, because such a run selects no experiments.
    */
   private boolean ran(List<String> experiments) {
     return experiments.isEmpty()

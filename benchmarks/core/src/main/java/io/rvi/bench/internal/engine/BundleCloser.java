@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a bundle whose trials have ended into a finished one. */
+/**
+ * Finalizes a bundle after its trials have ended.
+ */
 public final class BundleCloser {
 
   private BundleCloser() {}

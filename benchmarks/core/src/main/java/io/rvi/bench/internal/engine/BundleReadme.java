@@ -5,7 +5,9 @@ import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.ResultId;
 import java.util.List;
 
-/** The files at the top of a bundle that people read first. */
+/**
+ * Generates the top-level files of a bundle, which people read first.
+ */
 final class BundleReadme {
   private BundleReadme() {}
 

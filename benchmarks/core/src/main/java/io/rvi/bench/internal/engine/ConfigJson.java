@@ -13,7 +13,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ConfigJson {
   private ConfigJson() {}
 
-  /** All keys, for display to the user. */
+  /**
+   * Returns all settings as JSON, for display to the user.
+   */
   public static String write(List<Assignment> assignments) {
     ObjectNode root = Json.object();
     for (Assignment assignment : assignments) {
@@ -26,8 +28,7 @@ public final class ConfigJson {
   }
 
   /**
-   * The keys to store in a bundle. Paths are left out, because they reveal the user's directories
-   * and do not affect the figures. The file system type is recorded with the environment.
+   * Returns the settings to store in a bundle, as JSON. Paths are left out, because they reveal the user's directories and do not affect the figures. The file system type is recorded with the environment.
    */
   public static String writePublic(List<Assignment> assignments) {
     List<Assignment> kept = new ArrayList<>();
@@ -36,7 +37,7 @@ public final class ConfigJson {
       if (!RunKeys.isPath(a.key())) {
         kept.add(new Assignment(a.key(), a.text(), origin, a.meaning()));
       } else if (a.key().equals("backendPath") && !BackendPath.entries().isEmpty()) {
-        // The command that repeats the run needs the jars' names.
+        // Keep the names of the jars, because the command that repeats the run needs them.
         List<String> names =
             BackendPath.entries().stream().map(jar -> "" + jar.getFileName()).toList();
         kept.add(new Assignment(a.key(), String.join(", ", names), origin, a.meaning()));

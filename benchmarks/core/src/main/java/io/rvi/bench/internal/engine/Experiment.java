@@ -16,42 +16,47 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * One kind of measurement, from its keys to its trials. Its {@link #analysis} reads what they
- * store. Implementations are stateless, and each is listed once, as a {@link Registration}.
+ * One kind of measurement. An experiment defines its configuration keys and its trials, and its {@link #analysis} reads what the trials store. Implementations are stateless, and each is listed once, as a {@link Registration}.
  *
- * <p>Only {@link #plan} depends on the selection. Every other method is called for every run, and
- * returns nothing if the experiment was not part of it.
+ * <p>Only {@link #plan} depends on which experiments were selected. Every other method is called for every run, and returns nothing if the experiment was not part of that run.
  */
 public interface Experiment extends Registration {
-  /** The experiment's name in the key {@code experiment}. */
+  /**
+   * The experiment's name, as it is written in the configuration key {@code experiment}.
+   */
   default String name() {
     return analysis().name();
   }
 
   /**
-   * What the experiment measures, in a few words for the description of the key {@code experiment}.
+   * Returns a few words on what the experiment measures. They appear in the description of the key {@code experiment}.
    */
   String summary();
 
   /**
-   * Whether the key {@code experiment} selects this experiment. If not, its own keys turn it on,
-   * and {@link #plan} is always called.
+   * Whether this experiment is selected through the key {@code experiment}. If not, it is enabled through its own keys, and {@link #plan} is always called.
    */
   default boolean isSelectable() {
     return true;
   }
 
-  /** Whether its load runs over links delayed by key {@code linkDelay}. */
+  /**
+   * Whether the experiment's load runs over links that are delayed by the key {@code linkDelay}.
+   */
   default boolean delaysLinks() {
     return false;
   }
 
-  /** Whether it measures latency in trials of its own, whose intervals need {@code repetitions}. */
+  /**
+   * Whether the experiment measures latency in its own trials. The confidence intervals of such trials depend on the key {@code repetitions}.
+   */
   default boolean hasOwnLoads() {
     return false;
   }
 
-  /** Whether it simulates a network, whose actual round trip the run must then measure. */
+  /**
+   * Whether the experiment simulates network delay. If so, the run must measure the actual round-trip time.
+   */
   default boolean addsDistance(RunConfig config) {
     return delaysLinks() && config.load().linkDelay().isPresent();
   }
@@ -64,7 +69,9 @@ public interface Experiment extends Registration {
     return true;
   }
 
-  /** Whether each host stands for a zone, which holds one node and one of the coordinators. */
+  /**
+   * Whether each host represents a zone and runs one node and one of the coordinators.
+   */
   default boolean spansZones() {
     return false;
   }
@@ -86,16 +93,18 @@ public interface Experiment extends Registration {
   }
 
   /**
-   * The sets of clusters and baselines that a trial keeps alive together if memory allows.
+   * Returns the sets of clusters and baselines that a trial runs at the same time if there is enough memory.
    *
-   * @param specs gives a cell's cluster with the run's JVM settings
+   * @param specs returns the cluster spec of a cell, with the run's JVM settings applied
    */
   default List<List<MemoryBudget.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     return List.of();
   }
 
-  /** Its loads that do not follow {@code ratePerSecond}, for estimates of heap and disk use. */
+  /**
+   * Returns the experiment's loads whose rate is not set by {@code ratePerSecond}. They are used to estimate heap and disk use.
+   */
   default List<PlannedLoad> loadsAtOwnRates(Plan plan) {
     return List.of();
   }
@@ -108,15 +117,21 @@ public interface Experiment extends Registration {
     return Set.of();
   }
 
-  /** Its configuration keys. */
+  /**
+   * The experiment's configuration keys.
+   */
   List<Setting<?>> keys();
 
-  /** The keys of other experiments that it reads too. */
+  /**
+   * The keys that belong to other experiments but that this experiment also reads.
+   */
   default Set<String> borrowedKeys() {
     return Set.of();
   }
 
-  /** The shared keys that it does not read, each with the key that it reads instead. */
+  /**
+   * Maps each shared key that this experiment ignores to the key that it reads instead.
+   */
   default Map<String, String> replacedKeys() {
     return Map.of();
   }
@@ -124,7 +139,9 @@ public interface Experiment extends Registration {
   /** Throws {@link RunConfig#refusal} for values that cannot work together. */
   default void check(RunConfig config) {}
 
-  /** Adds its trials. A new experiment calls {@link PlanDraft#trial}. */
+  /**
+   * Adds the experiment's trials to the draft. New experiments should do so with {@link PlanDraft#trial}.
+   */
   void plan(PlanDraft draft);
 
   /** Returns this experiment's task in a step, or empty if it has none. */
@@ -132,7 +149,9 @@ public interface Experiment extends Registration {
     return Optional.empty();
   }
 
-  /** Its work that runs at the end of a latency repetition, instead of as a task. */
+  /**
+   * Returns the work that this experiment runs at the end of a latency repetition, instead of as a separate task.
+   */
   default List<FollowUp> followUps(Plan plan, Step.LoadStep step) {
     return List.of();
   }

@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 public final class Experiments {
   private static final List<Experiment> ALL = Analyses.registered(Experiment.class);
 
-  /** The key that selects experiments; the first two are the default. */
+  /**
+   * The configuration key that selects experiments. Its default is the first two selectable experiments.
+   */
   public static final Setting<List<String>> KEY = key();
 
   private Experiments() {}

@@ -21,7 +21,9 @@ import java.util.function.UnaryOperator;
 public final class HarnessNoise {
   private static final String BACKEND = "memory";
 
-  /** High enough that half a second gives enough samples for a p99. */
+  /**
+   * The append rate per second. It is high enough that half a second gives enough samples for a p99.
+   */
   private static final double RATE = 6_000;
 
   private static final Duration WARM_UP = Duration.ofMillis(200);

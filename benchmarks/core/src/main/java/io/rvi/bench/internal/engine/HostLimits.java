@@ -8,7 +8,9 @@ import io.rvi.bench.internal.figures.CellFilter;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the remote topologies cannot run. */
+/**
+ * Checks that a run can be executed on remote hosts.
+ */
 public final class HostLimits {
   private HostLimits() {}
 
@@ -18,7 +20,9 @@ public final class HostLimits {
         .anyMatch(one -> one.spansZones() && config.value(Experiments.KEY).contains(one.name()));
   }
 
-  /** Rejects a run that these hosts cannot execute, naming the experiment or cell. */
+  /**
+   * Rejects a run that these hosts cannot execute. The error names the offending experiment or cell.
+   */
   public static void check(RunConfig config, int hosts) {
     Plan plan = PlanDraft.plan(config).plan();
     List<String> possible =
@@ -37,8 +41,9 @@ public final class HostLimits {
               + " cannot run on remote hosts; use topology processes, or choose among "
               + String.join(", ", possible));
     }
-    // If there were more hosts than nodes, a cluster's coordinators would be placed outside the
-    // zones of its nodes.
+    // An experiment that spans zones must use the run's highest replica count. Otherwise there
+    // would be more hosts than nodes, and coordinators would be placed outside the zones of the
+    // nodes.
     int widest = CellFilter.cells(plan).mapToInt(Cell::replicas).max().orElse(0);
     for (Plan.Extra trial : plan.extras()) {
       if (trial.cell().replicas() < widest

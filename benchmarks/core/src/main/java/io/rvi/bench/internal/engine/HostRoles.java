@@ -22,8 +22,7 @@ public final class HostRoles {
   private final int listed;
 
   /**
-   * Maps a host's index and a kind of coordinator to the clusters for which that host runs such a
-   * coordinator.
+   * The clusters for which a host runs a coordinator, keyed by the host's index and then by the kind of coordinator.
    */
   private final Map<Integer, Map<String, Set<String>>> coordinators = new TreeMap<>();
 
@@ -34,7 +33,8 @@ public final class HostRoles {
     this.run = run;
     List<Cell> cells = CellFilter.cells(run.plan()).toList();
     nodes = cells.stream().mapToInt(Cell::replicas).max().orElse(0);
-    // In zones, the coordinators share the nodes' hosts, and spare hosts stay unused.
+    // If each host represents a zone, the coordinators run on the same hosts as the nodes, and
+    // spare hosts stay unused.
     this.listed = HostLimits.spansZones(run.config()) ? Math.min(listed, nodes) : listed;
     for (Trial trial : run.trials()) {
       int count = Experiments.of(trial).coordinators(trial);

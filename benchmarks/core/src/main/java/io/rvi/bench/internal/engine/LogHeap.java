@@ -7,11 +7,8 @@ import io.rvi.spi.Settings;
 import java.util.Locale;
 
 /**
- * Estimates the heap that a backend needs during a load if it keeps the index of its log on the
- * heap.
- *
- * <p>{@code doctor}, {@code run} and {@code plan} warn if the log would outgrow the disk, or if its
- * entries would take over two thirds of the heap.
+ * Estimates the heap needed during a load, for backends that keep their log index on the heap.
+ * <p>{@code doctor}, {@code run} and {@code plan} warn if the log would outgrow the disk, or if its entries would take over two thirds of the heap.
  */
 public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings settings) {
   /**
@@ -20,10 +17,14 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
    */
   public static final double BATCHES_PER_SECOND_MAX = 1_000;
 
-  /** The old generation's share of the heap, where everything that is kept ends up. */
+  /**
+   * The usable share of the heap. It is the share of the old generation, where all long-lived objects end up.
+   */
   private static final double USABLE_HEAP_SHARE = 2.0 / 3;
 
-  /** The heap that the fullest JVM needs; 0 for a backend that keeps no entries there. */
+  /**
+   * Returns the heap in bytes that the JVM with the most log entries needs, or 0 if the backend keeps no entries on the heap.
+   */
   public double bytes() {
     return entries() * bytesPerEntry() / USABLE_HEAP_SHARE;
   }
@@ -48,7 +49,9 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
         load.keys());
   }
 
-  /** The entries in the fullest JVM, whose node has a replica of every topic. */
+  /**
+   * Returns the number of log entries in the JVM that has the most. The node in that JVM has a replica of every topic.
+   */
   private double entries() {
     double batchesMax = BATCHES_PER_SECOND_MAX * layout.producers() * layout.partitions();
     int batchBytes = settings.get(CommonSettings.BATCH_BYTES);

@@ -55,8 +55,7 @@ public final class PlanDraft {
   private String experiment = "";
 
   /**
-   * The number of rounds. Each third of a measurement needs at least one, because the medians of
-   * the thirds are compared to detect drift.
+   * The number of rounds. Each third of a measurement needs at least one round, because drift is detected by comparing the medians of the thirds.
    */
   private int rounds = 3;
 
@@ -171,14 +170,18 @@ public final class PlanDraft {
             .toList());
   }
 
-  /** The cells at each of the run's record sizes, the smallest size first. */
+  /**
+   * Returns a copy of the cells for each of the run's record sizes, smallest size first.
+   */
   public List<Cell> atEverySize(List<Cell> cells) {
     return config.recordSizes().stream()
         .flatMap(bytes -> cells.stream().map(cell -> withRecordBytes(cell, bytes)))
         .toList();
   }
 
-  /** The same cell with records of another size. */
+  /**
+   * Returns a copy of the cell with a different record size.
+   */
   public static Cell withRecordBytes(Cell cell, int bytes) {
     return new Cell(
         cell.backend(),
@@ -192,8 +195,7 @@ public final class PlanDraft {
   }
 
   /**
-   * Returns the configured cell, followed by a variant for each other min ISR value that the key
-   * {@code minInSync} gives it.
+   * Returns the configured cell, followed by one variant of it for each other min ISR value in the key {@code minInSync}.
    */
   public List<Cell> designs(Cell configured) {
     Map<String, Cell> byName = new LinkedHashMap<>(Map.of(configured.name(), configured));
@@ -202,7 +204,9 @@ public final class PlanDraft {
     return List.copyOf(byName.values());
   }
 
-  /** The cell of a point, once for each value that the user listed for its min ISR. */
+  /**
+   * Returns one cell for each min ISR value that the user listed for the point's backend, or a single cell if there is no such list.
+   */
   public List<Cell> swept(Grid.Point point) {
     List<Integer> values = sweep(point.backend());
     return values.isEmpty() ? List.of(cell(point, Map.of())) : atMinInSync(point, values);
@@ -225,8 +229,7 @@ public final class PlanDraft {
   }
 
   /**
-   * Returns one cell for each value in the key {@code minInSync} or in the backend's own min ISR
-   * list. If that key does not apply, returns the {@link #swept} cells.
+   * Returns one cell for each min ISR value that is listed in the key {@code minInSync} or in the backend's settings. If {@code minInSync} does not apply, returns the {@link #swept} cells.
    */
   public List<Cell> variants(Grid.Point point) {
     Set<Integer> values = new TreeSet<>(config.experiments().minInSyncAt(point.replicas()));
@@ -316,7 +319,9 @@ public final class PlanDraft {
     needVolumes.add(experiment);
   }
 
-  /** Sets the decision table's cells at a point, each at every record size. */
+  /**
+   * Sets the decision table's cells for a grid point. Each cell is added at every record size.
+   */
   public void grid(Grid.Point point, List<Cell> cells) {
     grid.put(point, atEverySize(cells));
   }
@@ -337,7 +342,9 @@ public final class PlanDraft {
     scope = which;
   }
 
-  /** Sets the experiment's own field of {@link Plan}. */
+  /**
+   * Updates the field of {@link Plan} that describes this experiment's trials.
+   */
   public void trials(UnaryOperator<Plan.Trials> change) {
     trials = change.apply(trials);
   }
@@ -437,14 +444,15 @@ public final class PlanDraft {
     return Stream.concat(early.stream(), others.stream()).toList();
   }
 
-  /** How cells are warmed up and loaded. */
+  /**
+   * Returns the shape that defines how cells are warmed up and put under load.
+   */
   public Shape shape() {
     return shape(scope == null ? Duration.ZERO : config.load().duration());
   }
 
   /**
-   * How cells are warmed up and loaded in an experiment that measures its own load for the given
-   * time.
+   * Returns the warm-up and load shape for an experiment that runs its own load and measures it for the given time.
    */
   public Shape shape(Duration measured) {
     LoadShape load = config.load();

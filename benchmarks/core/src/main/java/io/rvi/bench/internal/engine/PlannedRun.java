@@ -35,7 +35,7 @@ import java.util.TreeMap;
  * A plan together with everything else that is needed to run it.
  *
  * @param trials the trials, in the order in which they run
- * @param files texts for the bundle's {@code config/}, by name
+ * @param files the contents of files for the bundle's {@code config/}, by file name
  * @param notes what the plan leaves out, and why
  * @param needVolumes the experiments that need loop devices
  */
@@ -51,13 +51,13 @@ public record PlannedRun(
   /** The seconds that it takes to archive the servers' classes. */
   public static final double REHEARSAL_S = 15;
 
-  /** A well-formed address that never resolves (RFC 6761). */
+  /**
+   * Replaces the address of an external ZooKeeper in a bundle. It is well-formed but never resolves (RFC 6761).
+   */
   private static final String EXTERNAL_ZOOKEEPER = "external.invalid:2181";
 
   /**
-   * The cells that JMH also benchmarks: one per backend, in the first flush class, at the smallest
-   * record size, with three replicas or the nearest count, preferably a lower one. There are none
-   * if links are delayed.
+   * Returns the cells that JMH also benchmarks, or none if links are delayed. There is one cell per backend, with the first flush class and the smallest record size. It has three replicas if possible, otherwise the nearest lower count, and otherwise the nearest higher count.
    */
   public List<Cell> jmhCells() {
     // JMH starts its own clusters without link delays, so its figures would not be comparable.
@@ -78,7 +78,9 @@ public record PlannedRun(
         .toList();
   }
 
-  /** Finds the programs of the backends that run, by name. It may run a build to fetch them. */
+  /**
+   * Returns the installed programs of the run's backends, keyed by backend name. This may run a build to fetch them.
+   */
   public Map<String, Installation> install() throws StartException {
     Map<String, Installation> found = new TreeMap<>();
     for (String name : CellFilter.cells(plan).map(Cell::backend).distinct().toList()) {
@@ -102,8 +104,7 @@ public record PlannedRun(
   }
 
   /**
-   * Returns the settings that the run does not honour, and the changes to guarantees that the
-   * cells' names do not show.
+   * Returns the settings that the run does not honour, and any changes to durability guarantees that are not visible in a cell's name.
    */
   public Deviations deviations() {
     Set<Deviations.ChangedGuarantee> changes = new LinkedHashSet<>();
@@ -169,12 +170,16 @@ public record PlannedRun(
                     own.zooKeeperServers(), own.tickMs(), Optional.of(config.zookeeper())));
   }
 
-  /** The likely time of each kind of trial, in order of appearance. */
+  /**
+   * Returns the estimated total duration of each kind of trial, in order of first appearance.
+   */
   public static Map<String, Duration> times(List<Trial> trials) {
     return times(trials, 1);
   }
 
-  /** The likely time of each kind of trial in this run, given its JIT thresholds. */
+  /**
+   * Returns the estimated total duration of each kind of trial in this run, taking the run's JIT thresholds into account.
+   */
   public Map<String, Duration> times() {
     return times(trials, config.thresholdScaling());
   }

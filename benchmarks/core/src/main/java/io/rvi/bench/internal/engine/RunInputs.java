@@ -92,7 +92,9 @@ public final class RunInputs {
     writer.add(Section.ENV, "environment.json", Json.text(environment));
   }
 
-  /** What each backend declares, and the hashes of its files. */
+  /**
+   * Returns each backend's declaration and the hashes of its files, as JSON.
+   */
   public static ObjectNode backends(PlannedRun run) throws IOException, StartException {
     Map<String, Installation> installations = run.install();
     ObjectNode root = Json.object().put("version", 1);

@@ -14,7 +14,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes the files and command lines of other products' servers to a bundle, once per setup. */
+/**
+ * Writes the configuration files and command lines of third-party servers to a bundle, once for each distinct cluster spec.
+ */
 public final class ServerConfigurations {
   private final BundleWriter writer;
   private final PlannedRun run;

@@ -11,13 +11,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unit that a run executes, reports and resumes from.
+ * The unit of work that a run executes, reports and resumes from.
  *
- * @param cells the cells that it measures, or that it is the baseline of; at least one
+ * @param cells the cells that the trial measures, or whose baseline it measures; at least one
  * @param fork the repetition, from 0
- * @param position the index that determines the trial's seed; it does not change when trials are
- *     reordered
- * @param step its entry in {@code Plan.steps}; null if it has none
+ * @param position the index that determines the trial's seed; it does not change when trials are reordered
+ * @param step the trial's entry in {@code Plan.steps}; null if it has none
  */
 public record Trial(
     String experiment, List<Cell> cells, int fork, Task task, int position, @Nullable Step step) {
@@ -71,7 +70,9 @@ public record Trial(
             + experiment;
   }
 
-  /** Its name, repetition and size, as {@code rvi plan} lists them. */
+  /**
+   * Describes the trial's name, repetition and size, as {@code rvi plan} lists them.
+   */
   public String description() {
     return name()
         + ", repetition "
@@ -79,7 +80,9 @@ public record Trial(
         + (task.size().isEmpty() ? "" : ", " + task.size());
   }
 
-  /** The heading under which its time is estimated. */
+  /**
+   * The kind of trial, which is the heading under which its duration is counted in time estimates.
+   */
   String kind() {
     return step == null ? experiment : step.kind();
   }

@@ -29,7 +29,9 @@ public final class TrialRunner {
     this.contexts = (seed, phases) -> new TrialContext(lab, work, tuning, raw, seed, found, phases);
   }
 
-  /** Runs a trial of a plan with this seed, and returns its progress line. */
+  /**
+   * Runs a trial and returns its progress line. {@code planSeed} is the seed of the trial's plan.
+   */
   public String run(long planSeed, Trial trial) throws InterruptedException {
     return run(planSeed, trial, phase -> {});
   }
@@ -62,7 +64,9 @@ public final class TrialRunner {
     found.restore(added);
   }
 
-  /** What trials have added since a snapshot of {@link #findings}. */
+  /**
+   * Returns the findings that trials have added since an earlier snapshot from {@link #findings}.
+   */
   public Findings since(Findings before) {
     return found.since(before);
   }
@@ -72,7 +76,9 @@ public final class TrialRunner {
     complete = true;
   }
 
-  /** What was found so far; safe to call from any thread. */
+  /**
+   * Returns a snapshot of the findings so far. It is safe to call from any thread.
+   */
   public Findings findings() {
     return found.snapshot(complete);
   }

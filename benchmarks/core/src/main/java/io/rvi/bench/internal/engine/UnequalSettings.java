@@ -15,13 +15,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Finds the {@linkplain SharedKeys shared keys} in which the backends of a run differ. The parity
- * check covers the settings that all backends have.
+ * Finds the {@linkplain SharedKeys shared keys} in which the backends of a run differ. Settings that every backend has are covered by the parity check instead.
  */
 public final class UnequalSettings {
   private UnequalSettings() {}
 
-  /** One note for each difference between the backends of these cells. */
+  /**
+   * Returns one note for each difference between the backends of these cells.
+   */
   public static List<String> notes(List<Cell> cells) {
     List<String> notes = new ArrayList<>();
     for (Setting<?> shared : SharedKeys.of(Lab.backends())) {
@@ -32,7 +33,8 @@ public final class UnequalSettings {
       for (Cell cell : cells) {
         Optional<Setting<?>> own = SharedKeys.declared(Lab.backend(cell.backend()), key);
         if (own.isEmpty()) {
-          // Kafka accepts the key with its prefix as a pass-through key, without declaring it.
+          // A backend may support a key without declaring it: Kafka passes the key through if it is
+          // given with the backend's prefix.
           if (!cell.settings().containsKey(key)) {
             lacking.add(cell.backend());
           }
@@ -48,8 +50,8 @@ public final class UnequalSettings {
             "the backends differ in %s (%s); to make them equal, set it without a prefix"
                 .formatted(key, inWords(values)));
       }
-      // Report only retention keys: min ISR is specific to ISR, but retention matters for every
-      // log.
+      // Only retention keys are reported as unsupported, because retention matters for every log,
+      // whereas min ISR is specific to ISR.
       if (isChanged && !lacking.isEmpty() && isRetention(key)) {
         notes.add(key + " does not apply to " + String.join(", ", lacking));
       }

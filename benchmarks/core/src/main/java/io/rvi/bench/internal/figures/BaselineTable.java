@@ -19,9 +19,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits each latency into the baseline, which is the cost of the acknowledgement rule, and the
- * overhead that the implementation adds. Bundles whose baseline had only one append in flight have
- * no rows.
+ * Splits each latency into the baseline, which is the cost of the acknowledgement rule, and the overhead that the implementation adds. The table has no rows if the bundle's baseline had only one append in flight.
  *
  * @param failures one line per baseline run that failed
  */
@@ -32,11 +30,11 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
   }
 
   /**
-   * One latency, in milliseconds.
+   * One latency statistic, in milliseconds.
    *
-   * @param level the slow followers; null for the latency experiment
-   * @param condition the level or the link delay, in words
-   * @param statistic such as {@code p50} or {@code p99.during}
+   * @param level the slowdown that was applied to followers; null for the latency experiment
+   * @param condition a description of the slowdown or the link delay
+   * @param statistic the name of the statistic, such as {@code p50} or {@code p99.during}
    */
   public record Row(
       String cell,
@@ -47,7 +45,9 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
       Figure baseline,
       Figure overhead) {}
 
-  /** The table of a run, which may be incomplete. */
+  /**
+   * Builds the table for a run. The run may be incomplete.
+   */
   public static BaselineTable of(Plan plan, Findings findings) {
     List<Row> rows = new ArrayList<>();
     for (DecisionTable.Row row : DecisionTables.of(plan, findings).rows()) {

@@ -17,8 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Derives the warnings of a cell. The decision table prints them; a run's validity uses their
- * marks.
+ * Derives the warnings of a cell. The decision table prints the warnings, and their marks affect the run's validity.
  */
 public final class CellWarnings {
   public static final Warning ONE_JVM = new Warning(Mark.ONE_JVM, "NOT CITABLE");
@@ -55,8 +54,8 @@ public final class CellWarnings {
     if (!plan.marksFigures() && loads.stream().anyMatch(LoadFinding::unsteady)) {
       warnings.add(new Warning(Mark.NOT_STEADY));
     }
-    // Of the marks at the high rate, only a broken promise applies to the whole cell. The others
-    // apply only to that rate's figures.
+    // Among the marks of the high-rate load, only PROMISE_BROKEN applies to the whole cell. The
+    // other marks apply only to the figures at that rate.
     ConditionMarks.of(LoadLevel.HIGH.loads(findings, cell.name()), "repetitions", true).stream()
         .filter(warning -> warning.mark() == Mark.PROMISE_BROKEN)
         .forEach(warnings::add);

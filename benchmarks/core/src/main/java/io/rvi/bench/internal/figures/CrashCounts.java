@@ -9,17 +9,17 @@ import java.util.OptionalInt;
 
 /** Combines the repetitions of a crash trial. */
 public final class CrashCounts {
-  /** The text that is shown in place of a count. */
+  /**
+   * The text that is shown in place of a count if the trials did not determine one.
+   */
   public static final String UNDECIDED = "undecided";
 
   private CrashCounts() {}
 
   /**
-   * Returns the lowest count of crashes survived, because a failure that is survived only sometimes
-   * is not tolerated. An undecided repetition might have had a lower count. If there is one, the
-   * result is therefore undecided too, unless another count is already below theory.
+   * Returns the lowest number of crashes survived in any repetition, because a failure that is survived only sometimes is not tolerated. If any repetition is undecided, its count might have been lower, so the result is undecided too. The exception is when another repetition's count is already below the theoretical value.
    *
-   * @param absent the remark if there is no repetition
+   * @param absent the remark to use if there is no repetition
    */
   public static Tolerance of(List<CrashFinding> repetitions, int theory, String absent) {
     if (repetitions.isEmpty()) {
@@ -36,7 +36,7 @@ public final class CrashCounts {
   }
 
   /**
-   * Returns the count of a decided repetition, which is the lowest count among its decided trials.
+   * Returns the number of crashes survived in a decided repetition, which is the lowest number among its decided trials.
    */
   public static int least(CrashFinding repetition) {
     return repetition.allTrials().stream()

@@ -54,7 +54,9 @@ public final class DecisionTables {
     this.figures = new LoadFigures(plan);
   }
 
-  /** The table of a run, which may be incomplete. */
+  /**
+   * Builds the decision table for a run. The run may be incomplete.
+   */
   public static DecisionTable of(Plan plan, Findings findings) {
     DecisionTables tables = new DecisionTables(plan, findings);
     List<DecisionTable.Row> rows =
@@ -69,7 +71,9 @@ public final class DecisionTables {
     return new DecisionTable(tables.stamp(), tables.notes(rows), rows);
   }
 
-  /** A sentence on how the p99 of these rows was computed; empty unless one of them is pooled. */
+  /**
+   * Returns a sentence that explains how the p99 of these rows was computed, or empty if no row has a pooled p99.
+   */
   public static Optional<String> pooling(Findings findings, List<DecisionTable.Row> rows) {
     return PooledPercentile.inWords(
             rows.stream()
@@ -80,8 +84,7 @@ public final class DecisionTables {
   }
 
   /**
-   * Every cell for which the plan has a step of any kind. This includes the cells of other
-   * experiments, because a run of only outages, for example, still reports its results by cell.
+   * Returns every cell for which the plan has a step of any kind. This includes the cells of experiments with their own trials. For example, a run that measures only outages still reports its results by cell.
    */
   public static Collection<Cell> tabled(Plan plan) {
     Map<String, Cell> cells = new LinkedHashMap<>();
@@ -96,7 +99,9 @@ public final class DecisionTables {
     return plan.cells().contains(cell) && Repetitions.of(plan).has(cell, 0);
   }
 
-  /** Whether a plan repeats its loads too rarely for intervals. */
+  /**
+   * Whether a plan has too few repetitions of its loads for confidence intervals.
+   */
   public static boolean isPreview(Plan plan) {
     int repetitions = Repetitions.of(plan).underLoad();
     RatePlan sweep = plan.rate();
@@ -109,7 +114,9 @@ public final class DecisionTables {
         || (Loads.hasLoad(plan.shape()) && repetitions < Pairing.repetitionsNeeded(plan));
   }
 
-  /** The part of the stamp that says how the backends differ; empty if they do not. */
+  /**
+   * Returns the part of the table's stamp that says how the backends differ, or an empty string if they do not differ.
+   */
   public static String differences(Plan plan) {
     return plan.differences().isEmpty()
         ? ""
@@ -277,9 +284,7 @@ public final class DecisionTables {
   }
 
   /**
-   * Returns the fewest disk losses survived in any trial, because a tolerance must hold every time.
-   * A trial that ended before it lost a record or reached the last replica gives only a lower
-   * bound, and is left out.
+   * Returns the fewest disk losses survived in any trial, because a tolerance must hold every time. A trial is left out if it neither lost a record nor reached the last replica, because it gives only a lower bound.
    */
   private static DecisionTable.Tolerance permanentLoss(
       int theory, List<LossFinding> losses, ToIntFunction<LossFinding> measure) {

@@ -20,32 +20,38 @@ import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * Summarizes one load over its repetitions. Each figure is a median, with an interval if there are
- * enough repetitions. A percentile is reported as missing if any repetition missed its rate or has
- * too few samples.
+ * Summarizes one load over its repetitions. Each figure is a median, with an interval if there are enough repetitions. A percentile is reported as missing if any repetition missed its rate or has too few samples.
  *
  * @param seed the seed of the bootstrap resampling
  * @param marksFigures see {@link Plan#marksFigures}
- * @param forksNeeded the fewest repetitions that give a median an interval
+ * @param forksNeeded the minimum number of repetitions for a median to get a confidence interval
  */
 public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   /** The fewest repetitions whose range contains the true median with 95% confidence. */
   public static final int FORKS_FOR_RANKS = 6;
 
-  /** Fewer clusters than this do not show how much clusters differ. */
+  /**
+   * The minimum number of clusters needed to estimate the variation between clusters.
+   */
   static final int CLUSTERS_TO_GENERALIZE = 5;
 
-  /** Records in flight at full speed: several full requests, far below the client's bound. */
+  /**
+   * The number of records in flight at full speed. It is enough for several full requests, but far below the client's limit.
+   */
   public static final int PIPELINE_DEPTH = 256;
 
   private static final double NS_PER_MS = 1e6;
 
-  /** Uses a plan's seed and rules. */
+  /**
+   * Creates an instance with a plan's seed and rules.
+   */
   public LoadFigures(Plan plan) {
     this(plan.seed(), plan.marksFigures(), forksNeeded(plan));
   }
 
-  /** The fewest repetitions that give a median an interval under a plan's rules. */
+  /**
+   * Returns the minimum number of repetitions for a median to get a confidence interval under a plan's rules.
+   */
   public static int forksNeeded(Plan plan) {
     if (Rules.of(plan).usesStudentIntervals()) {
       return PairedRatio.REPETITIONS_MIN;
@@ -53,7 +59,9 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
     return Rules.of(plan).pairsLoads() ? FORKS_FOR_RANKS : Tables.FORKS_FOR_INTERVAL;
   }
 
-  /** Whether these repetitions are enough for a pooled percentile's interval, or for a verdict. */
+  /**
+   * Whether there are enough repetitions to compute a pooled percentile's interval or to reach a verdict.
+   */
   public boolean areEnough(List<LoadFinding> loads) {
     return loads.size()
         >= (loads.stream().allMatch(load -> load.slices() != null)
@@ -61,7 +69,9 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
             : Tables.FORKS_FOR_INTERVAL);
   }
 
-  /** Adds the marks of the loads that a figure summarizes. */
+  /**
+   * Returns the figure with the marks of the loads that it summarizes.
+   */
   public Figure marked(
       Figure figure, List<LoadFinding> loads, Function<LoadFinding, List<Mark>> marks) {
     return marksFigures && figure.value() != null
@@ -77,12 +87,16 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
         LoadFinding::throughputMarks);
   }
 
-  /** The p99 in milliseconds, pooled if only all loads together have enough operations. */
+  /**
+   * Returns the p99 in milliseconds. The loads are pooled if some load has too few operations for a p99 but all loads together have enough.
+   */
   public Figure p99(List<LoadFinding> loads) {
     return PooledPercentile.p99(loads, this).orElseGet(() -> percentile(loads, LoadFinding::p99));
   }
 
-  /** A percentile in milliseconds. */
+  /**
+   * Returns the median of a percentile over the repetitions, in milliseconds.
+   */
   public Figure percentile(List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
     if (loads.stream().anyMatch(LoadFinding::saturated)) {
       return Figure.missing("ms", "the rate was missed: the figure would be of a growing queue")
@@ -140,8 +154,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   }
 
   /**
-   * Returns a figure with this interval. The interval's kind is a range if its ends are the minimum
-   * and maximum of the values, and {@code otherwise} if not.
+   * Returns a figure with this interval. If the interval's ends are the minimum and maximum of the values, its kind is {@code RANGE}. If not, its kind is given by {@code otherwise}.
    */
   private static Figure withInterval(
       Interval interval, String unit, double[] values, IntervalKind otherwise) {
@@ -162,13 +175,15 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
         : IntervalKind.CONFIDENCE;
   }
 
-  /** Whether trials that share clusters are enough for an interval. */
+  /**
+   * Whether there are enough trials and clusters to compute an interval.
+   */
   public static boolean hasInterval(int trials, int clusters) {
     return CitingRule.isEnough(trials, clusters);
   }
 
   /**
-   * The median of trials that share clusters, with an interval if there are enough of both.
+   * Returns the median of trials that share clusters, with an interval if there are enough trials and enough clusters.
    *
    * @param clusters the finite values of each cluster's trials, in any order; none may be empty
    */

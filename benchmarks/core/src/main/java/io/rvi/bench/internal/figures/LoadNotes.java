@@ -164,7 +164,9 @@ public final class LoadNotes {
     return notes;
   }
 
-  /** The length and outcome of the warm-ups for latency, in one line. */
+  /**
+   * Describes the length and outcome of the latency experiment's warm-ups in one line.
+   */
   public static String warmUp(Plan plan, Findings findings) {
     List<WarmUpCurve> curves =
         findings.cells().stream()
@@ -190,7 +192,9 @@ public final class LoadNotes {
             + " latency measurements.";
   }
 
-  /** The range of the lengths of one or more warm-ups, such as {@code 40 to 95 s}. */
+  /**
+   * Describes how long one or more warm-ups took, such as {@code 40 to 95 s}.
+   */
   private static String length(List<WarmUpCurve> curves) {
     LongSummaryStatistics all =
         curves.stream().mapToLong(curve -> Math.round(curve.seconds())).summaryStatistics();

@@ -15,18 +15,19 @@ import org.apache.commons.math3.stat.StatUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ratio of two interleaved loads. It is computed for each round, in which both loads see the
- * same host conditions, and then averaged within each repetition. Fresh clusters differ more than
- * rounds do, so its uncertainty is taken only from the spread across repetitions. A {@linkplain
- * #difference difference} is computed in the same way.
+ * The ratio of two interleaved loads. It is computed for each round, in which both loads see the same host conditions, and then averaged within each repetition. Fresh clusters differ more than rounds do, so the ratio's uncertainty is estimated only from the spread across repetitions. A {@linkplain #difference difference} is computed in the same way.
  *
  * @param isWithinRun whether the figure's interval comes from the rounds of a single repetition
  */
 public record PairedRatio(Figure figure, boolean isWithinRun) {
-  /** The fewest repetitions, or rounds of a single repetition, that give an interval. */
+  /**
+   * The minimum number of repetitions needed for an interval. If there is only one repetition, this many rounds are needed instead.
+   */
   public static final int REPETITIONS_MIN = CitingRule.MEASUREMENTS_MIN;
 
-  /** One in this many rounds is trimmed at each end, so that a stall does not decide the mean. */
+  /**
+   * One in this many rounds is trimmed from each end of the sorted values, so that a stall does not dominate the mean.
+   */
   private static final int TRIMMED_PART = 5;
 
   private static final double NS_PER_MS = 1e6;
@@ -93,7 +94,9 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
         : Optional.of(new Interval(low, value, high));
   }
 
-  /** Whether some repetition had two loads in different sets. */
+  /**
+   * Whether, in any repetition, two of these loads ran in different sets of clusters and so were not paired.
+   */
   public static boolean wereApart(List<Series> some, List<Series> others) {
     return some.stream()
         .anyMatch(
@@ -111,8 +114,7 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * Returns the mean difference in milliseconds between series in nanoseconds. It is empty in the
-   * same cases as the ratio.
+   * Returns the mean difference in milliseconds between two loads whose series are in nanoseconds. It is empty if no repetition has both loads, or if failed operations make the mean of a repetition non-finite.
    */
   public static Optional<PairedRatio> difference(List<Series> over, List<Series> under) {
     return of(over, under, Scale.DIFFERENCE);
@@ -192,7 +194,9 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
         "");
   }
 
-  /** The exponential, {@linkplain #rounded rounded} like every value computed from logarithms. */
+  /**
+   * Returns the exponential of {@code log}. It is {@linkplain #rounded rounded}, as is every value that is computed from logarithms.
+   */
   static double exp(double log) {
     return rounded(Math.exp(log));
   }

@@ -42,15 +42,15 @@ public final class Pairing {
     return plan.load() != null && Objects.equals(plan.load().oneJvm(), true);
   }
 
-  /** Whether the plan is a preview in one JVM that saves time wherever its figures allow. */
+  /**
+   * Whether the plan is a shortened preview. Such a preview runs in one JVM, and saves time wherever its figures allow it.
+   */
   public static boolean isShortened(Plan plan) {
     return Rules.of(plan).shortensPreviews() && isInOneJvm(plan);
   }
 
   /**
-   * Whether crash trials halt nodes in the client's JVM, whose code the loads have compiled. They
-   * do not if the plan has disk-loss trials, which reuse the crash clusters and need separate
-   * processes.
+   * Whether crash trials halt nodes inside the client's JVM, which the loads have already warmed up. Returns false if the plan has disk-loss trials, because those reuse the clusters of the crash trials and need separate processes.
    */
   public static boolean haltsNodes(Plan plan) {
     boolean isAsked =
@@ -63,7 +63,9 @@ public final class Pairing {
         && plan.cells().stream().anyMatch(Cell::crashes);
   }
 
-  /** Whether a shortened preview has neither bursts nor enough appends for a p99. */
+  /**
+   * Whether the plan is a shortened preview that measures only medians, because it has no saturation load and too few appends for a p99.
+   */
   public static boolean hasOnlyMedians(Plan plan) {
     Shape shape = plan.shape();
     double appends = shape.ratePerSecond() * shape.measured().toMillis() / 1e3;

@@ -20,8 +20,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A percentile of the operations of all repetitions together, for loads that are too short to have
- * their own. Its interval resamples whole repetitions, whose operations are not independent.
+ * Computes a percentile over the operations of all repetitions together. It is used when a single repetition is too short for that percentile. The interval is computed by resampling whole repetitions, because the operations within a repetition are not independent.
  */
 public final class PooledPercentile {
   private static final double NS_PER_MS = 1e6;
@@ -66,9 +65,7 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the pooled percentile in milliseconds. It is empty if the rate was missed, if the times
-   * of a load are missing, if every repetition has enough operations, or if all together have too
-   * few.
+   * Returns the pooled percentile in milliseconds. It is empty if a load missed its rate, if the times of a load are missing, if every repetition has enough operations without pooling, or if all repetitions together have too few.
    *
    * @param times the slowest times of each load
    */
@@ -85,8 +82,9 @@ public final class PooledPercentile {
     Ranking services = new Ranking(quantile, times, SlowestTimes::serviceNs);
     long valueNs = responses.at(once);
     String remark = remark(operations);
-    // Lateness and slices are judged on the pooled times below. This placeholder has no service
-    // time and counts as having too few samples, so that no single load adds those marks.
+    // The marks for sender lateness and for too few slices are derived from the pooled times below.
+    // To keep individual loads from adding those marks, pass them a placeholder percentile that has
+    // no service time and counts as having too few samples.
     Percentile punctual = new Percentile(quantile, valueNs, false, false, operations);
     List<Mark> marks =
         Mark.union(
@@ -108,8 +106,7 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the pooled percentile, without marks, of times that belong to no finding. {@code times}
-   * has one entry for each repetition.
+   * Returns the pooled percentile of times that are not stored in a finding. The result has no marks. {@code times} has one entry for each repetition.
    *
    * @param deadline the lower bound on the time of a failed operation
    */
@@ -152,8 +149,7 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the marks that apply to a median of these repetitions, plus {@code CPU_STARVED} if any
-   * repetition has it. A single starved repetition can supply the whole tail.
+   * Returns the marks that apply to a median of these repetitions, plus {@code CPU_STARVED} if any repetition has it. One starved repetition is enough, because it can account for the whole tail of the pooled times.
    */
   private static List<Mark> marks(List<List<Mark>> repetitions) {
     Stream<Mark> starved =
@@ -189,13 +185,17 @@ public final class PooledPercentile {
         : Optional.of("pooled over " + least + sizes.getMax() + " operations");
   }
 
-  /** Finds the nearest rank in any resample by counting down from the slowest operation. */
+  /**
+   * Finds the nearest-rank percentile of any resample of the repetitions, by counting down from the slowest operation.
+   */
   private static final class Ranking {
     private final double quantile;
     private final List<SlowestTimes> forks;
     private final Time[] descending;
 
-    /** Whether no result so far depended on a time that was not stored. */
+    /**
+     * True as long as no result has depended on a time that was not stored.
+     */
     private boolean isExact = true;
 
     /**
@@ -220,7 +220,9 @@ public final class PooledPercentile {
       descending = all.toArray(Time[]::new);
     }
 
-    /** The percentile when each repetition counts as often as it was drawn. */
+    /**
+     * Returns the percentile of a resample. {@code draws} gives the number of times that each repetition was drawn.
+     */
     long at(int[] draws) {
       long operations = 0;
       long passed = 0;

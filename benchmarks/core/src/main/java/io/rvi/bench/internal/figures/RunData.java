@@ -20,9 +20,9 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run recorded.
+ * The data that a run recorded.
  *
- * @param directory its bundle; null if only plan and findings are known
+ * @param directory the directory of the run's bundle; null if only the plan and findings are known
  * @param checking the bundle that checks each file before it is read; null if files are not checked
  * @param cache the results of {@link #derived}
  */
@@ -38,8 +38,7 @@ public record RunData(
   }
 
   /**
-   * The run of an existing bundle. See {@link #refusal} for how files that fail the bundle's check
-   * are reported.
+   * Returns the run data of an existing bundle. See {@link #refusal} for how files that fail the bundle's check are reported.
    */
   public static RunData of(Plan plan, Findings findings, Bundle bundle) {
     return new RunData(plan, findings, bundle.directory(), bundle, new HashMap<>());
@@ -62,7 +61,9 @@ public record RunData(
         : new BundleException(String.valueOf(e.getMessage()), e);
   }
 
-  /** A value that follows from plan and findings, computed once: bootstrap intervals are slow. */
+  /**
+   * Returns a value that is derived from the plan and findings. The value is cached, because bootstrap intervals are slow to compute.
+   */
   public <T> T derived(Class<T> type, BiFunction<Plan, Findings, T> derivation) {
     return type.cast(cache.computeIfAbsent(type, key -> derivation.apply(plan, findings)));
   }
@@ -82,7 +83,9 @@ public record RunData(
     return directory != null && Files.isDirectory(directory.resolve(path));
   }
 
-  /** The location of a file of the bundle that is about to be read. */
+  /**
+   * Returns the path of a bundle file that is about to be read. If files are checked, this checks the file first.
+   */
   public Path path(String file) {
     if (checking != null) {
       try {
@@ -94,7 +97,9 @@ public record RunData(
     return Objects.requireNonNull(directory).resolve(file);
   }
 
-  /** A JSON file of the bundle; empty if it is absent. */
+  /**
+   * Reads a JSON file of the bundle, or returns empty if the file is absent.
+   */
   public <T> Optional<T> read(String file, Class<T> type) {
     try {
       return has(file)
@@ -105,7 +110,9 @@ public record RunData(
     }
   }
 
-  /** What an experiment's trials stored with {@code TrialContext.store}, in plan order. */
+  /**
+   * Returns the values that an experiment's trials stored with {@code TrialContext.store}, in plan order.
+   */
   public <T> List<T> stored(String experiment, Class<T> type) {
     return plan.extras().stream()
         .filter(trial -> trial.experiment().equals(experiment))
@@ -114,7 +121,9 @@ public record RunData(
         .toList();
   }
 
-  /** The directory below {@code raw/} of one repetition of a step, with a trailing slash. */
+  /**
+   * Returns the directory for one repetition of a step, relative to {@code raw/} and with a trailing slash.
+   */
   public static String place(String step, int fork) {
     return String.format(Locale.ROOT, "%s/f%02d/", step, fork);
   }

@@ -9,7 +9,9 @@ import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Topology;
 import java.util.stream.Collectors;
 
-/** Which of a plan's cells are loaded on the same cluster. */
+/**
+ * Determines which of a plan's cells share a cluster while they are under load.
+ */
 public record SharedClusters(Plan plan) {
 
   /**
@@ -50,7 +52,9 @@ public record SharedClusters(Plan plan) {
         && loaded.replicas() >= guest.replicas();
   }
 
-  /** Whether some JVMs are loaded in several flush classes. */
+  /**
+   * Whether any set of JVMs runs the loads of more than one flush class.
+   */
   public boolean mixFlushClasses() {
     Repetitions repetitions = Repetitions.of(plan);
     return repetitions.sharesClusters()
@@ -64,7 +68,9 @@ public record SharedClusters(Plan plan) {
             .anyMatch(flushes -> flushes.size() > 1);
   }
 
-  /** Whether flush classes follow each other in the same JVMs. */
+  /**
+   * Whether the flush classes run one after another in the same JVMs.
+   */
   private boolean renewsNodes(Cell cell) {
     return Rules.of(plan).renewsNodes()
         && cell.topology() != Topology.EMBEDDED

@@ -28,12 +28,16 @@ public final class SlowTables {
 
   private SlowTables() {}
 
-  /** The table of a run, which may be incomplete. */
+  /**
+   * Builds the slow-follower table for a run. The run may be incomplete.
+   */
   public static SlowTable of(Plan plan, Findings findings) {
     return ofClusters(plan, findings.slow());
   }
 
-  /** The table of some of a run's clusters. */
+  /**
+   * Builds the slow-follower table from only the given clusters of a run.
+   */
   public static SlowTable ofClusters(Plan plan, List<SlowFinding> clusters) {
     SlowPlan slow = plan.slow();
     List<Row> rows = new ArrayList<>();
@@ -55,7 +59,9 @@ public final class SlowTables {
     return new SlowTable(rows);
   }
 
-  /** Returns the marks of a median over the clusters on which this slowdown was not void. */
+  /**
+   * Returns the marks for a median over a cell's clusters. Only clusters with a valid trial of this slowdown are included.
+   */
   private static List<Mark> marks(List<SlowFinding> clusters, Cell cell, SlowLevel level) {
     Predicate<Level> counts = made -> made.level().equals(level) && made.voidBecause() == null;
     return Mark.ofMedian(
@@ -98,7 +104,7 @@ public final class SlowTables {
   }
 
   /**
-   * The acknowledgement rate during a level, relative to the rate before; null if that was zero.
+   * Returns the acknowledgement rate during a slowdown divided by the rate before it, or null if the earlier rate was zero.
    */
   private static @Nullable Double kept(Level level) {
     SlowFinding.Times times = level.times();
@@ -118,7 +124,7 @@ public final class SlowTables {
   }
 
   /**
-   * The median over clusters. It is a lower bound if some percentile falls among failed appends.
+   * Returns the median of a percentile over the clusters. The result is a lower bound if the percentile falls among failed appends on any cluster.
    */
   private static Figure percentile(
       List<Level> levels,

@@ -10,12 +10,10 @@ import java.util.Arrays;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * Means of trials that share clusters. A bootstrap of few trials is too narrow, so its interval is
- * widened to Student's t interval. Each array holds the trials of one cluster, and none is empty.
+ * Computes means of trials that share clusters. With few trials, a bootstrap interval is too narrow, so it is widened to Student's t interval. Each array holds the trials of one cluster, and none is empty.
  *
  * @param seed the seed of the bootstrap
- * @param widens whether the interval is widened; false for the rules versions that stored the plain
- *     bootstrap interval
+ * @param widens whether the interval is widened; false for the rules versions that stored the plain bootstrap interval
  */
 public record TrialMeans(long seed, boolean widens) {
 
@@ -25,8 +23,7 @@ public record TrialMeans(long seed, boolean widens) {
   }
 
   /**
-   * The mean in milliseconds, with an interval if there are enough trials and clusters. The
-   * interval reaches below zero only if a trial does.
+   * The mean in milliseconds, with an interval if there are enough trials and clusters. The interval extends below zero only if the value of some trial is negative.
    */
   public Figure mean(double[][] clusters) {
     double[] trials = trials(clusters);
@@ -44,13 +41,16 @@ public record TrialMeans(long seed, boolean widens) {
             stored.equals(wide) ? LoadFigures.coverage(clusters.length) : IntervalKind.TOO_NARROW);
   }
 
-  /** The ratio of the means of two independent samples, each of two or more positive values. */
+  /**
+   * Returns the ratio of the means of two independent samples. Each sample must have two or more values, all of them positive.
+   */
   public Interval ratio(double[][] over, double[][] under) {
     Interval resampled = new Bootstrap(seed).ratioOfMeans(over, under);
     if (!widens) {
       return resampled;
     }
-    // Relative margins are margins of the logarithms, and those add in quadrature.
+    // A relative margin approximates the margin of the logarithm, so the two relative margins add
+    // in quadrature.
     double factor =
         Math.exp(
             Math.hypot(
@@ -67,8 +67,7 @@ public record TrialMeans(long seed, boolean widens) {
   }
 
   /**
-   * Returns the half-width of Student's t interval over the trials. With enough clusters, it
-   * returns the half-width over the clusters instead if that is larger.
+   * Returns the half-width of Student's t interval over the trials. If there are enough clusters, the half-width over the clusters is computed too, and the larger of the two is returned.
    */
   static double margin(double[][] clusters) {
     double[] trials = trials(clusters);
@@ -79,7 +78,7 @@ public record TrialMeans(long seed, boolean widens) {
     if (count < LoadFigures.CLUSTERS_TO_GENERALIZE) {
       return overTrials;
     }
-    // Each cluster has the same weight as in the mean, so clusters may differ in size.
+    // Clusters may differ in size, so weight each by its number of trials, as the mean does.
     double mean = StatUtils.mean(trials);
     double[] deviations =
         Arrays.stream(clusters)

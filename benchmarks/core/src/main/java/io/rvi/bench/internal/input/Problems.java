@@ -9,7 +9,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Collects what is wrong with an input, so that one attempt shows all of it. */
+/**
+ * Collects the errors in an input, so that the user sees all of them at once.
+ */
 public final class Problems {
   private static final int COUNT_MAX = 30;
   private static final int LENGTH_MAX = 1_000;
@@ -65,7 +67,9 @@ public final class Problems {
     }
   }
 
-  /** Throws a {@link ConfigException} with every problem so far. */
+  /**
+   * Throws a {@link ConfigException} that lists every problem added so far, if there are any.
+   */
   public void throwIfAny() {
     if (!lines.isEmpty()) {
       throw ConfigException.of(List.copyOf(lines));

@@ -23,7 +23,9 @@ public final class CellVerdict {
     this.where = where;
   }
 
-  /** Returns a verdict for problems that concern only the figures of one event or level. */
+  /**
+   * Returns a verdict for recording problems that affect only the figures of one event or slowdown level.
+   */
   public CellVerdict part(String part) {
     return new CellVerdict(
         verdict,
@@ -31,7 +33,9 @@ public final class CellVerdict {
         where);
   }
 
-  /** Records a problem that has no corresponding mark, if it applies. Citations quote the label. */
+  /**
+   * If {@code applies} is true, records a problem that has no corresponding mark. Citations quote the label.
+   */
   public void addIf(boolean applies, Severity severity, String label) {
     addIf(applies, severity, label, "");
   }
@@ -48,8 +52,7 @@ public final class CellVerdict {
   }
 
   /**
-   * Records a problem that has no corresponding mark, if it applies. The evidence appears in the
-   * problem's reason, but not in its label.
+   * If {@code applies} is true, records a problem that has no corresponding mark. The evidence appears in the problem's reason, but not in its label.
    */
   public void addIf(boolean applies, Severity severity, String label, @Nullable String evidence) {
     if (applies) {
@@ -83,7 +86,8 @@ public final class CellVerdict {
     addIf(failure != null, Severity.INVALID, new Warning(Mark.FAILED, String.valueOf(failure)));
     if (audit != null) {
       addIf(!audit.violations().isEmpty(), Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
-      // A read that timed out shows neither that records are lost nor that they are safe.
+      // A read that timed out does not show whether the records are lost or safe, so the trial is
+      // invalid.
       addIf(
           audit.unavailable() > 0,
           Severity.INVALID,
@@ -92,7 +96,9 @@ public final class CellVerdict {
     }
   }
 
-  /** Records whether the consumers of a load, if it has any, kept up. */
+  /**
+   * Records a problem if the load has consumers and they did not keep up.
+   */
   public void addConsumers(@Nullable LoadFinding load) {
     LoadFinding received = load == null ? null : load.endToEnd();
     addIf(
@@ -102,8 +108,7 @@ public final class CellVerdict {
   }
 
   /**
-   * Records lost records, unfinished read-backs and dropouts, even where no figure carries their
-   * mark.
+   * Adds a problem for lost records, for unfinished read-backs and for replicas that dropped out, even if no figure has the corresponding mark.
    *
    * @param what a plural noun for the loads, such as "repetitions"
    */

@@ -25,8 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Collects the stored findings that a bundle's raw files do not support. It provides the checks
- * that experiments share.
+ * Checks stored findings against a bundle's raw files, and collects the mismatches. It provides the checks that experiments share.
  */
 public final class RawCheck {
   private final RunData run;
@@ -39,7 +38,9 @@ public final class RawCheck {
     List<String> complaints(Path file) throws IOException;
   }
 
-  /** A check of a run that has a directory. */
+  /**
+   * Creates a check for a run. The run must have a bundle directory.
+   */
   public RawCheck(RunData run) {
     this(run, new ArrayList<>(), UnaryOperator.identity());
   }
@@ -51,8 +52,7 @@ public final class RawCheck {
   }
 
   /**
-   * Returns a check for a run that is nested in this one. {@code ownPlace} maps the usual paths of
-   * its files to their actual paths.
+   * Returns a check for a run that is nested in this one. {@code ownPlace} maps the usual paths of the nested run's files to their actual paths.
    */
   public RawCheck ofPart(RunData part, UnaryOperator<String> ownPlace) {
     return new RawCheck(part, complaints, ownPlace);
@@ -73,7 +73,9 @@ public final class RawCheck {
     return condition ? List.of() : List.of(complaint);
   }
 
-  /** A complaint unless a recount of lost records equals the stored count. */
+  /**
+   * Returns a complaint if the recounted number of lost records differs from the stored number.
+   */
   public static List<String> lost(long again, long stored) {
     return expect(again == stored, again + " records lost, not " + stored);
   }
@@ -88,7 +90,9 @@ public final class RawCheck {
     complaints.add(place.apply(path) + ": " + complaint);
   }
 
-  /** Runs a check. A file that cannot be read is a complaint too. */
+  /**
+   * Runs a check on a file. If the file cannot be read, that is recorded as a complaint too.
+   */
   public void file(String path, FileCheck check) {
     try {
       check.complaints(run.path(place.apply(path))).forEach(complaint -> complain(path, complaint));
@@ -97,7 +101,9 @@ public final class RawCheck {
     }
   }
 
-  /** Checks a stored audit against the checker's verdict on its history. */
+  /**
+   * Runs the checker on the history at {@code path}, and compares its verdict with the stored audit.
+   */
   public void audit(String path, AckAudit stored) {
     String complaint = "the checker's verdict on it is not that of the findings";
     file(path, file -> expect(isSame(AckAudit.of(Checker.check(file)), stored), complaint));
@@ -147,13 +153,17 @@ public final class RawCheck {
         "the sender's lateness of the findings is not this");
   }
 
-  /** Checks a load's operations and JVM pauses; {@code name} is their path without extension. */
+  /**
+   * Checks a load's operations and JVM pauses. {@code name} is the path of their files, without the extension.
+   */
   public void load(String name, LoadFinding load, long warmUpNs) {
     file(name + ".csv.gz", file -> load(OperationTimes.read(file, warmUpNs), load));
     pauses(name + ".", load);
   }
 
-  /** Checks the end-to-end figures of a load with an uncounted lead-in of this length. */
+  /**
+   * Checks a load's end-to-end figures, ignoring the operations in the first {@code warmUpNs} nanoseconds.
+   */
   public void endToEnd(String name, LoadFinding load, long warmUpNs) {
     endToEnd(
         name, load, received -> file -> receipts(OperationTimes.read(file, warmUpNs), received));
@@ -185,7 +195,8 @@ public final class RawCheck {
           && all.stream()
               .allMatch(one -> Objects.equals(one.serviceNs(), times.serviceNs(one.quantile())));
     }
-    // Findings without conditions predate this rule, so they are not checked against it.
+    // Findings without conditions were written before this lateness rule existed, so they are not
+    // checked against it.
     boolean isLate = lateNs > LoadResult.LATE_ABOVE * load.p50().valueNs();
     return load.conditions() == null
         || (lateNs == load.latenessP99Ns() && isLate == load.senderLate());
@@ -195,7 +206,7 @@ public final class RawCheck {
   public void pauses(String prefix, LoadFinding load) {
     LoadConditions conditions = load.conditions();
     for (JvmPauses jvm : conditions == null ? List.<JvmPauses>of() : conditions.jvms()) {
-      // The harness reports sums and has no log.
+      // Skip the harness's JVM, because it reports only totals and has no GC log.
       if (!jvm.process().equals(JvmPauses.HARNESS)) {
         file(prefix + jvm.process() + ".gc.log", file -> pauses(file, jvm));
       }

@@ -20,8 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Collects the problems of a finished run and derives its validity. Only their severities decide;
- * the reasons are for display.
+ * Collects the problems of a finished run and derives the run's validity. The validity depends on the severities of the problems. Their reasons are only for display.
  */
 public final class RunVerdict {
 
@@ -33,8 +32,8 @@ public final class RunVerdict {
     DecisionTable table = run.table();
     verdict.addIf(!run.findings().complete(), Severity.INVALID, "not every step was run");
     if (DecisionTables.isPreview(run.plan()) || !run.plan().differences().isEmpty()) {
-      // Too few repetitions limit only the figures measured under load. Unequal backend settings
-      // limit every figure.
+      // Having too few repetitions affects only the figures measured under load. Unequal backend
+      // settings affect every figure.
       boolean isEqual = run.plan().differences().isEmpty();
       String text = table.stamp() + ", preset " + preset;
       verdict.add(
@@ -112,7 +111,9 @@ public final class RunVerdict {
     return problems.stream().sorted(Comparator.comparing(Problem::severity)).toList();
   }
 
-  /** The severity of the worst problem that fails the run; empty if it passed. */
+  /**
+   * Returns the severity of the worst problem that fails the run, or empty if the run passed.
+   */
   public Optional<Severity> failure() {
     return problems().stream()
         .map(Problem::severity)
@@ -131,7 +132,9 @@ public final class RunVerdict {
     return reasons().isEmpty() ? Validity.VALID : Validity.DEGRADED;
   }
 
-  /** Why the bundle is not valid, most severe reason first. */
+  /**
+   * Returns the reasons why the bundle is not valid, most severe first.
+   */
   public List<String> reasons() {
     return Problem.reasons(problems());
   }

@@ -16,12 +16,12 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Compares a derived file with its re-derivation by value, so that rewording never fails a stored
- * bundle. Every field counts as a value unless it is listed here. An empty field equals an absent
- * one, which lets a later format add optional fields.
+ * Compares a stored derived file with a freshly derived copy. Only values are compared, so that a change of wording never makes a stored bundle fail verification. Every field counts as a value unless this class lists it as prose. An empty field equals an absent one, which lets a later format add optional fields.
  */
 public final class StoredValues {
-  /** The first part of the ids of figures whose note is a verdict, and therefore a value. */
+  /**
+   * The id prefix of figures whose note is a verdict. Such a note is compared as a value, unlike other notes.
+   */
   public static final String VERDICT = "verdict";
 
   /**
@@ -34,8 +34,7 @@ public final class StoredValues {
       Set.of("note", "notes", "remark", "remarks", "claim", "expected", "text");
 
   /**
-   * The fields whose sentences are displayed as stored. The numbers and marks that these sentences
-   * quote are therefore compared as values.
+   * The fields that contain sentences which are displayed exactly as stored. The numbers and marks in these sentences are therefore compared as values.
    */
   private static final Set<String> EVIDENCE = Set.of("marks", "seen", "stamp");
 
@@ -44,7 +43,9 @@ public final class StoredValues {
 
   private StoredValues() {}
 
-  /** Whether a stored JSON or CSV file has the derived values. Further CSV columns are ignored. */
+  /**
+   * Whether a stored JSON or CSV file has the same values as the freshly derived one. CSV columns that only the derived file has are ignored.
+   */
   public static boolean match(String path, String stored, String derived) {
     return path.endsWith(".csv")
         ? matchColumns(csv(stored), csv(derived))
@@ -93,7 +94,7 @@ public final class StoredValues {
   }
 
   /**
-   * Whether a figure is a latency comparison, whose note holds its verdict, such as {@code slower}.
+   * Whether a figure is a latency comparison. The note of such a figure is its verdict, such as {@code slower}.
    */
   private static boolean isVerdict(JsonNode figure) {
     return figure.path("id").asString("").startsWith(VERDICT + "/")

@@ -25,7 +25,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The user's bundles and the published ones, with the short names that commands accept. */
+/**
+ * Lists the user's bundles and the published bundles, and resolves the short names that commands accept for them.
+ */
 public final class Catalog {
   /** The name for the user's newest bundle. It never refers to a published bundle. */
   public static final String LATEST = "latest";
@@ -55,8 +57,7 @@ public final class Catalog {
   /**
    * A bundle and a summary of its run. The bundle's files have not been checked.
    *
-   * @param name the run's preset. If the run overrode the preset's experiments, this is the name of
-   *     the file that overrode them, or else {@code custom}.
+   * @param name the run's preset, unless the preset's experiments were overridden. In that case it is the name of the file that overrode them, or {@code custom} if no file did.
    * @param experiments the run's experiments, as a list for display
    * @param isCurrent whether the bundle is complete, and neither INVALID nor superseded
    */
@@ -78,8 +79,7 @@ public final class Catalog {
   }
 
   /**
-   * Returns the directories of the user's bundles, oldest first, followed by those of any other
-   * published bundles.
+   * Returns the directories of the user's bundles, oldest first, followed by the directories of published bundles that are not among them.
    */
   public List<Path> directories() throws BundleException {
     List<Path> all = new ArrayList<>(new BundleShelf(own).directories());
@@ -135,8 +135,7 @@ public final class Catalog {
   }
 
   /**
-   * The current bundles: the user's VALID ones, then the published VALID ones, then the others.
-   * Within each group, the newest comes first.
+   * Returns the current bundles. The user's VALID bundles come first, then the published VALID bundles, and then the rest. Within each group, the newest comes first.
    */
   public List<Entry> current() throws BundleException {
     return entries().stream().filter(Entry::isCurrent).toList();
@@ -172,7 +171,8 @@ public final class Catalog {
     try {
       return new BundleShelf(own).find(name);
     } catch (NoSuchBundleException e) {
-      // A directory of the user's bundles must not be mistaken for a preset of the same name.
+      // If the name is a directory that contains bundles, do not mistake it for a preset of the
+      // same name.
       if (!new BundleShelf(Path.of(name)).directories().isEmpty()) {
         throw e;
       }

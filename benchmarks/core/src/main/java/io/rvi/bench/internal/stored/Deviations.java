@@ -8,8 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The contents of {@code config/deviations.json}: where a run departs from what was asked for, or
- * from what its cells' names imply. A run that does neither has no such file.
+ * The contents of {@code config/deviations.json}. The file lists where a run differs from what the user asked for, or from what the names of its cells imply. A run without such differences has no such file.
  */
 public record Deviations(
     int version, List<Unhonoured> settings, List<ChangedGuarantee> durability) {
@@ -45,9 +44,9 @@ public record Deviations(
   public record Unhonoured(String key, String origin, int line, Kind kind, String reason) {}
 
   /**
-   * A backend's own key that changes what an acknowledgement guarantees in one cell.
+   * A backend-specific key that changes what an acknowledgement guarantees in one cell.
    *
-   * @param label such as {@code isr with unclean leader election}
+   * @param label a description of the change, such as {@code isr with unclean leader election}
    */
   public record ChangedGuarantee(String cell, String key, String label) {}
 
@@ -67,7 +66,9 @@ public record Deviations(
         .toList();
   }
 
-  /** One line for each changed guarantee, and for each reason why settings were not honoured. */
+  /**
+   * Returns one line for each changed guarantee, and one line for each reason why settings were not honoured.
+   */
   public List<String> lines() {
     Stream<String> changed =
         durability.stream()

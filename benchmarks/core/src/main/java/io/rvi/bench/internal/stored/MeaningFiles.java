@@ -29,13 +29,19 @@ import tools.jackson.databind.JsonNode;
  * without these files, both are inferred.
  */
 public final class MeaningFiles {
-  /** The path of the bases in a bundle. */
+  /**
+   * The path in a bundle of the file that stores each figure's basis.
+   */
   public static final String BASIS = "derived/basis.json";
 
-  /** The path of the problems in a bundle. */
+  /**
+   * The path in a bundle of the file that stores the run's problems.
+   */
   public static final String PROBLEMS = "derived/problems.json";
 
-  /** The path of the qualifiers in a bundle. */
+  /**
+   * The path in a bundle of the file that stores the qualifiers.
+   */
   public static final String QUALIFIERS = "derived/qualifiers.json";
 
   private static final int BASIS_VERSION = 2;
@@ -110,8 +116,7 @@ public final class MeaningFiles {
   }
 
   /**
-   * The label for a bundle's validity. A bundle without stored problems keeps the label that it was
-   * published with.
+   * Returns the label for a bundle's validity. If the bundle stores no problems file, it keeps the label that it was published with.
    */
   public static String standing(Bundle bundle) throws BundleException {
     return bundle.isComplete() && bundle.has(PROBLEMS) && Problem.onlyPreview(problems(bundle))

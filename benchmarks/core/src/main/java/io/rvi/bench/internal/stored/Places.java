@@ -64,8 +64,8 @@ public final class Places {
     try {
       return Bundle.open(directory).isComplete();
     } catch (BundleException e) {
-      // An unreadable manifest may come from a newer rvi. Other tools use the same file name, so
-      // also require the directory of derived files.
+      // An unreadable manifest may come from a newer rvi, so the directory may still be a bundle.
+      // Other tools use the same file name, so also require the directory of derived files.
       return e.isDamaged() && Files.isDirectory(directory.resolve(Section.DERIVED.directory()));
     }
   }

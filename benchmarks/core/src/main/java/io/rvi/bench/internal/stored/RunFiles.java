@@ -34,10 +34,14 @@ public final class RunFiles {
   /** The path of the decision table, which lists all cells. */
   public static final String TABLE = "derived/decision-table.json";
 
-  /** The file in {@code config/} with the command that repeats a run other than {@code rvi run}. */
+  /**
+   * The name of the file in {@code config/} that contains the command to repeat a run. It is used by commands other than {@code rvi run}.
+   */
   public static final String COMMAND = "command.txt";
 
-  /** The history of a fault trial, in its repetition's directory. */
+  /**
+   * The name of a fault trial's history file, which is in the directory of the trial's repetition.
+   */
   public static final String FAULT_HISTORY = "faults.history";
 
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
@@ -56,8 +60,7 @@ public final class RunFiles {
   }
 
   /**
-   * Serializes a record with one list entry per line, because full indentation would take up much
-   * of the largest files.
+   * Serializes a record with one list entry per line, because full indentation would make the largest files much larger.
    */
   public static String writeCompact(Record data) {
     // Writing and re-parsing the text rejects numbers that JSON cannot represent.

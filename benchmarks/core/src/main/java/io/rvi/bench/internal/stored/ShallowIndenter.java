@@ -3,7 +3,9 @@ package io.rvi.bench.internal.stored;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 
-/** Starts new lines only down to a nesting level, so that each deeper value stays on one line. */
+/**
+ * Inserts line breaks only up to a maximum nesting depth, so that each value below that depth stays on one line.
+ */
 record ShallowIndenter(int levelMax) implements DefaultPrettyPrinter.Indenter {
   @Override
   public void writeIndentation(JsonGenerator out, int level) {

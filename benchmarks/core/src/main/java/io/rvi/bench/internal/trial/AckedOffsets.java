@@ -12,9 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The offsets at which a load's records were acknowledged. Thread-safe.
- *
- * <p>This runs inside the measurement, so it only stores three numbers per record, in chunks that
- * are never copied and that the garbage collector need not trace.
+ * <p>This code runs during the measurement, so it stores only three numbers per record. They are kept in chunks that are never copied and that the garbage collector need not trace.
  */
 final class AckedOffsets {
   static final Comparator<Ack> BY_OFFSET = Comparator.comparingLong(Ack::offset);
@@ -22,13 +20,17 @@ final class AckedOffsets {
   private static final int FIELDS = 3;
   private static final int CHUNK = 1_024;
 
-  /** A sample consists of blocks of consecutive appends, because one read returns a whole block. */
+  /**
+   * The maximum number of records in a block. Appends are sampled in blocks of consecutive records, because a single read returns a whole block.
+   */
   private static final int BLOCK_RECORDS_MAX = 64;
 
   private static final int BLOCK_BYTES = 64 << 10;
   private static final int ONE_BLOCK_IN = 16;
 
-  /** A log loses its tail first, so a sample always includes this many of the latest appends. */
+  /**
+   * The number of latest appends that a sample always includes, because a log loses its tail first.
+   */
   private static final int TAIL = 64;
 
   private final boolean isSample;
@@ -46,7 +48,9 @@ final class AckedOffsets {
 
   private record Skipped(int partition, long stamp, CompletableFuture<Appended> append) {}
 
-  /** Tracks every append, or a seeded sample that includes the first and the last ones. */
+  /**
+   * Creates a tracker for every append or, if {@code isSample} is true, for a seeded sample that always includes the first and last appends.
+   */
   AckedOffsets(boolean isSample, int recordBytes, long seed) {
     this.isSample = isSample;
     this.blockRecords =
@@ -54,7 +58,9 @@ final class AckedOffsets {
     this.seed = seed;
   }
 
-  /** Returns a future that completes like {@code append}, once its outcome is noted. */
+  /**
+   * Tracks an append. The returned future completes with the same result as {@code append}, after the outcome has been recorded.
+   */
   CompletableFuture<Appended> track(int partition, long stamp, CompletableFuture<Appended> append) {
     long number = sent.getAndIncrement();
     if (isSample && !isSampled(number / blockRecords)) {
@@ -96,7 +102,9 @@ final class AckedOffsets {
     return isStalled;
   }
 
-  /** The acknowledgements of a partition, by offset. */
+  /**
+   * Returns the acknowledgements of a partition, sorted by offset.
+   */
   synchronized List<Ack> of(int partition) {
     List<Ack> acks = new ArrayList<>();
     for (int i = 0; i < size; i++) {

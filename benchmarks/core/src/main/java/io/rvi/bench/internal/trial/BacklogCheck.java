@@ -20,8 +20,7 @@ public record BacklogCheck(Duration medianMax) {
   private static final int SLOWEST_FACTOR = 3;
 
   /**
-   * Returns the check for a cell. No append may take half of the failure detection time, because
-   * that would look like a failure.
+   * Returns the check for a cell. Every append must take less than half of the failure detection time, because a slower one would look like a failure.
    */
   public static BacklogCheck of(Cell cell) {
     Duration share = CellSettings.failureDetection(cell).dividedBy(2 * SLOWEST_FACTOR);
@@ -31,8 +30,7 @@ public record BacklogCheck(Duration medianMax) {
   }
 
   /**
-   * Whether the cluster keeps up, judged by the appends of the last half second, and by at least
-   * the last ten appends.
+   * Whether the cluster keeps up. This is judged from the appends of the last half second, or from the last ten appends if there were fewer in that time.
    */
   public boolean isKept(OperationLog operations, long nowNs) {
     int size = operations.size();
@@ -48,7 +46,7 @@ public record BacklogCheck(Duration medianMax) {
       waitedNs[i - first] =
           switch (operations.outcome(i)) {
             case COMMITTED -> operations.responseNs(i);
-            // Still in flight.
+            // The append is still in flight, so use its age.
             case TIMED_OUT -> nowNs - operations.intendedNs(i);
             default -> Long.MAX_VALUE;
           };

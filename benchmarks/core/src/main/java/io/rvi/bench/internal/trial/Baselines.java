@@ -40,7 +40,7 @@ public final class Baselines {
   static final Duration CLOSED = Duration.ofMillis(200);
 
   /**
-   * The warm-up for JMH's longer measurements. A baseline is a few loops, which compile quickly.
+   * The warm-up for JMH's longer measurements. It can be this short because a baseline consists of a few loops, which the JIT compiles quickly.
    */
   private static final Duration LONG_WARM_UP = Duration.ofSeconds(3);
 
@@ -52,12 +52,16 @@ public final class Baselines {
    */
   static final Delay WARM_DELAY = new Delay.Constant(20_000);
 
-  /** Typical time to start and warm the processes, without and with proxies. */
+  /**
+   * The typical time in seconds to start and warm up the processes without proxies. {@code PROXIED_SETUP_S} is the time with proxies.
+   */
   static final double SETUP_S = 1.7;
 
   static final double PROXIED_SETUP_S = 3;
 
-  /** Samples to take where latencies spread widely: under random delays or slow followers. */
+  /**
+   * The number of samples to take when latencies vary widely, as they do with random delays or slow followers.
+   */
   private static final int SPREAD_SAMPLES = 500;
 
   private static final double LEVEL_MIN_S = 5;
@@ -65,7 +69,9 @@ public final class Baselines {
   private final Testbed testbed;
   private final Path base;
 
-  /** {@code base} is an existing directory on the file system that holds the cells' data. */
+  /**
+   * Creates an instance. {@code base} must be an existing directory on the same file system as the cells' data.
+   */
   public Baselines(Testbed testbed, Path base) {
     this.testbed = testbed;
     this.base = base;
@@ -97,8 +103,7 @@ public final class Baselines {
   }
 
   /**
-   * Measures the baseline at each delay or pause level, under the acknowledgement rule of the
-   * step's cell. Returns one finding per level.
+   * Measures the baseline under each of the step's slowdowns (delays or pauses), using the acknowledgement rule of the step's cell. Returns one finding per slowdown.
    */
   public List<FloorFinding> measure(Step.SlowStep step, SlowPlan plan, long seed)
       throws InterruptedException {
@@ -164,14 +169,18 @@ public final class Baselines {
         measured);
   }
 
-  /** The expected duration of a step's baseline. */
+  /**
+   * Returns the expected duration of a step's baseline, in seconds.
+   */
   public static double seconds(Step.FloorStep step, Shape shape) {
     Delay delay = BaselineSpecs.delay(step.spec(), shape).orElse(Delay.NONE);
     return (delay.equals(Delay.NONE) ? SETUP_S : PROXIED_SETUP_S)
         + length(shape, new Arrivals.Constant(shape.ratePerSecond()), delay).toMillis() / 1e3;
   }
 
-  /** The expected duration of a step's slowed baselines. */
+  /**
+   * Returns the expected duration of a step's baselines with slow followers, in seconds.
+   */
   public static double seconds(Step.SlowStep step, SlowPlan plan) {
     long millis =
         levels(step).stream()
@@ -181,8 +190,7 @@ public final class Baselines {
   }
 
   /**
-   * Returns the step's levels except for a cut link. A cut link tests failure detection, which the
-   * baseline does not have.
+   * Returns the step's slowdowns, except those that cut a link. Cutting a link tests failure detection, which the baseline does not have.
    */
   private static List<SlowLevel> levels(Step.SlowStep step) {
     return step.levels().stream()
@@ -193,7 +201,9 @@ public final class Baselines {
   /** How a baseline starts: its warm-up, then a closed loop of the given length. */
   private record Setup(long seed, boolean isProxied, Duration warmUp, Duration closed) {}
 
-  /** What is measured on a warm baseline, given the latencies of its closed loop. */
+  /**
+   * A measurement to run on a baseline that is warmed up. It receives the latencies of the initial closed loop.
+   */
   private interface Work<T> {
     T on(RunningFloor baseline, BaselineFaults faults, Histogram closed)
         throws IOException, InterruptedException;
@@ -230,8 +240,8 @@ public final class Baselines {
     faults.delay(level.followers(), new Delay.Constant(level.millis() * 1_000_000));
     LoadResult paced = baseline.paced(arrivals, length, () -> {});
     faults.delay(level.followers(), Delay.NONE);
-    // Let the delayed bytes drain. A majority does not wait for them, and they must not hold up the
-    // next level.
+    // Let the delayed bytes drain, so that they do not delay the next slowdown's measurement. They
+    // may still be in flight, because a majority does not wait for them.
     Thread.sleep(SlowLevels.addedRoundTripMs(level));
     return paced;
   }
@@ -246,8 +256,7 @@ public final class Baselines {
   }
 
   /**
-   * Returns how long to measure the baseline: one second, or longer if a median needs more samples,
-   * but no longer than the backend is measured.
+   * Returns how long to measure the baseline. This is one second, or longer if a median needs more samples. It never exceeds the time for which the backend is measured.
    */
   private static Duration length(Shape shape, Arrivals arrivals, Delay delay) {
     double ns = 1e9;
@@ -264,8 +273,7 @@ public final class Baselines {
   }
 
   /**
-   * Returns how long to measure one level: a whole number of pause periods, but no longer than the
-   * backend is measured at that level.
+   * Returns how long to measure the baseline under one slowdown. This is a whole number of pause periods, but it never exceeds the time for which the backend is measured under that slowdown.
    */
   private static Duration length(SlowPlan plan) {
     long seconds = (long) Math.ceil(Math.max(LEVEL_MIN_S, SPREAD_SAMPLES / plan.ratePerSecond()));

@@ -15,9 +15,9 @@ public final class BoundedWait {
   private BoundedWait() {}
 
   /**
-   * Polls a condition until it holds or the timeout expires.
+   * Polls a condition until it is true or the timeout expires.
    *
-   * @return whether it held in time
+   * @return whether the condition became true in time
    */
   public static boolean until(BooleanSupplier condition, Duration max) throws InterruptedException {
     long endNs = System.nanoTime() + max.toNanos();

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The warm-up of a cluster's JVMs. It watches their compilers, and fails as soon as a node does.
+ * Warms up a cluster's JVMs while watching their JIT compilers. The warm-up fails as soon as a node fails.
  */
 public final class ClusterWarmUp {
   private final Cluster cluster;
@@ -35,8 +35,7 @@ public final class ClusterWarmUp {
   private static final double SHARED_JVM_SCALING = 1 / 3.0;
 
   /**
-   * The backends whose client code this JVM has already compiled. This JVM keeps the default JIT
-   * thresholds, so lower thresholds in the nodes shorten the warm-up only once the client is warm.
+   * The backends whose client code this JVM has already compiled. This JVM keeps the default JIT thresholds. Lowering the nodes' thresholds therefore shortens the warm-up only if the client code is already compiled.
    */
   private static final Set<String> WARM_CLIENTS = ConcurrentHashMap.newKeySet();
 
@@ -46,9 +45,7 @@ public final class ClusterWarmUp {
   /**
    * Prepares a warm-up.
    *
-   * @param inspected the logs that the experiment inspects while it measures. The first connection
-   *     or request of a new kind deoptimizes the nodes' network code for seconds, so each window
-   *     includes them.
+   * @param inspected the logs that the experiment inspects while it measures. Each warm-up window inspects one of them too, because the first connection or request of a new kind deoptimizes the nodes' network code for seconds.
    */
   public ClusterWarmUp(Cluster cluster, WarmUpLimits limits, List<ReplicatedLog> inspected) {
     Deque<ReplicatedLog> inTurn = new ArrayDeque<>(inspected);
@@ -101,8 +98,7 @@ public final class ClusterWarmUp {
   }
 
   /**
-   * Prepares for an open loop: primes the JVMs unless that was done, and collects their heaps. Add
-   * any link delays afterwards, because priming is faster without them.
+   * Prepares for an open-loop load. Primes the JVMs if they are not yet primed, and runs a garbage collection in them. Add any link delays afterwards, because priming is faster without delays.
    */
   public void prepare(WarmUpLoad openLoop, WarmUpLoad closedLoop) throws InterruptedException {
     if (!isPrimed) {
@@ -116,8 +112,7 @@ public final class ClusterWarmUp {
   }
 
   /**
-   * Applies the load that will be measured next, until it is steady. Each load after the first gets
-   * a short warm-up with its own curve.
+   * Applies the load that will be measured next, until it is steady. Every load after the first gets a shorter warm-up and a separate warm-up curve.
    */
   public WarmUpCurve apply(WarmUpLoad load) throws InterruptedException {
     WarmUp next = isWarm ? warmUp.forFurtherShape() : warmUp;
@@ -136,16 +131,14 @@ public final class ClusterWarmUp {
   }
 
   /**
-   * Applies the latest load, which is already steady, at another rate until the compilers are
-   * quiet.
+   * Warms up the most recent load at a different rate, until the JIT compilers are quiet. The load must already be steady at its previous rate.
    */
   public WarmUpCurve applyAnotherRate(WarmUpLoad load) throws InterruptedException {
     return warmUp.forFurtherShape().applyWhileCompiling(load);
   }
 
   /**
-   * Throws if the cluster lost a node under load, because its figures would then describe fewer
-   * replicas.
+   * Throws if the cluster lost a node under load, because the results would then describe fewer replicas.
    *
    * @throws LabException naming the node and the cause
    */

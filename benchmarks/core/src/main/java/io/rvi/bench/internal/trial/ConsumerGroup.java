@@ -24,11 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Consumers that share the partitions of a new topic, each with its own client and thread.
- *
- * <p>Reads do not wait for records, so consumers poll. Polling every idle partition each
- * millisecond would take more CPU time than the load itself. A partition is therefore polled only
- * while a record is on its way, starting at a random point of the polling interval. A record then
- * waits as long as it would for a consumer that never stops polling.
+ * <p>Reads do not wait for records, so consumers poll. Polling every idle partition each millisecond would take more CPU time than the load itself. A partition is therefore polled only while a record is expected. The first poll comes at a random point in the polling interval, so the record waits as long as it would with a consumer that polls continuously.
  */
 final class ConsumerGroup implements AutoCloseable {
   /** The pause after an empty read, as in the backends' own consumers. */
@@ -43,10 +39,9 @@ final class ConsumerGroup implements AutoCloseable {
   private final Random phases;
 
   /**
-   * Gives each consumer a range of partitions, as Kafka does by default. Round robin would give it
-   * the partitions of a single leader. The caller closes the clients.
+   * Assigns each consumer a range of partitions, as Kafka does by default. With round-robin assignment, all of a consumer's partitions would have the same leader. The caller closes the clients.
    *
-   * @param receiver is given each payload, and {@link System#nanoTime} at its receipt
+   * @param receiver is called with each payload and the {@link System#nanoTime} at which it arrived
    */
   ConsumerGroup(
       List<LogClient> clients,
@@ -57,7 +52,7 @@ final class ConsumerGroup implements AutoCloseable {
     this.receiver = receiver;
     this.phases = new Random(seed);
     for (int i = 0; i < clients.size(); i++) {
-      // Reads that complete after the close are dropped.
+      // Drop the results of reads that complete after this group is closed.
       threads.add(
           new ScheduledThreadPoolExecutor(
               1, ConsumerGroup::daemon, new ThreadPoolExecutor.DiscardPolicy()));
@@ -74,7 +69,9 @@ final class ConsumerGroup implements AutoCloseable {
     return thread;
   }
 
-  /** Polls a partition until an append has failed or its record has been received. */
+  /**
+   * Polls a partition until the given append has failed or its record has been received.
+   */
   CompletableFuture<Appended> expect(int partition, CompletableFuture<Appended> append) {
     Cursor cursor = cursors.get(partition);
     cursor.appending.incrementAndGet();
@@ -107,7 +104,9 @@ final class ConsumerGroup implements AutoCloseable {
     private final AtomicBoolean polling = new AtomicBoolean();
     private volatile long next;
 
-    /** How long the last read took. It is part of the polling interval. */
+    /**
+     * The duration of the last read. The polling interval is this duration plus the pause.
+     */
     private volatile long readNs;
 
     private long readStartNs;
@@ -158,8 +157,8 @@ final class ConsumerGroup implements AutoCloseable {
     private void received(@Nullable Batch batch, @Nullable Throwable error) {
       if (batch != null) {
         long nowNs = System.nanoTime();
-        // Limit the growth, because a read that was delayed by a failure says nothing about the
-        // usual polling interval.
+        // Limit how fast readNs can grow, because a read that was delayed by a failure says nothing
+        // about the usual polling interval.
         readNs = Math.min(nowNs - readStartNs, 2 * readNs + PAUSE_NS);
         batch.records().forEach(record -> receiver.accept(record.payload(), nowNs));
         next = batch.nextOffset();

@@ -12,12 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds replicas that dropped out, from successive descriptions of a topic. Thread-safe.
+ * Compares successive descriptions of a topic to find replicas that dropped out. Thread-safe.
  *
- * <p>The in-sync set alone is not enough: a majority protocol keeps an absent replica as a voter.
+ * <p>Checking the in-sync set is not enough, because a majority protocol keeps an absent replica as a voter.
  */
 final class DropoutDetector {
-  /** The log end of a replica that did not respond. */
+  /**
+   * The placeholder for the log end offset of a replica that did not respond.
+   */
   private static final long SILENT = -1;
 
   private final Duration detection;
@@ -46,8 +48,7 @@ final class DropoutDetector {
   private record Suspicion(long logEnd, long sinceNs) {}
 
   /**
-   * Creates a detector that tolerates an unresponsive or stuck replica for less than {@code
-   * detection}.
+   * Creates a detector. A replica counts as a dropout once it has been unresponsive or stuck for {@code detection}.
    */
   DropoutDetector(Duration detection) {
     this.detection = detection;
@@ -72,25 +73,27 @@ final class DropoutDetector {
     if (logEnd >= partition.highWatermark()) {
       suspects.remove(replica);
     } else if (earlier == null || earlier.logEnd() != logEnd) {
-      // One late response, or lag while making progress, is normal on a busy machine.
+      // Only suspect the replica for now. On a busy machine it is normal to respond late once, or
+      // to lag while making progress.
       suspects.put(replica, new Suspicion(logEnd, nowNs));
     } else if (nowNs - earlier.sinceNs() >= detection.toNanos()) {
-      // Only now is it a dropout. After one late response, some clients omit the node from the next
-      // few descriptions too.
+      // Count a dropout only after the whole detection time, because some clients omit a node from
+      // several descriptions after a single late response.
       dropouts.putIfAbsent(node, logEnd == SILENT ? Sign.UNRESPONSIVE : Sign.STUCK);
     }
   }
 
   /**
-   * Whether a replica was missing from the latest description, so that more descriptions are needed
-   * to decide if it dropped out.
+   * Whether more descriptions are needed to decide if a replica dropped out, because it was missing from the latest one.
    */
   synchronized boolean awaitsResponse() {
     return dropouts.isEmpty()
         && suspects.values().stream().anyMatch(suspicion -> suspicion.logEnd() == SILENT);
   }
 
-  /** Whether a dropout was found, or no replica is suspected of one. */
+  /**
+   * Whether the result is clear: either a dropout was found, or no replica is under suspicion.
+   */
   synchronized boolean isDecided() {
     return !dropouts.isEmpty() || suspects.isEmpty();
   }

@@ -44,7 +44,9 @@ public final class FindingsLog {
         .toList();
   }
 
-  /** Applies what {@link #since} returned in an earlier process. */
+  /**
+   * Adds the findings that {@link #since} returned in an earlier process.
+   */
   public void restore(Findings added) {
     for (CellFinding found : added.cells()) {
       int at = indexOf(found);

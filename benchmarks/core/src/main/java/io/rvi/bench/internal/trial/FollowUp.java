@@ -7,8 +7,7 @@ import io.rvi.spi.StartException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work of another experiment that runs after a latency repetition and reuses its warm JVMs, which
- * saves a warm-up.
+ * Work that another experiment runs after a latency repetition. It reuses that repetition's warm JVMs, which saves a warm-up.
  */
 public interface FollowUp {
   /** The name shown in plans and progress lines. */
@@ -37,8 +36,7 @@ public interface FollowUp {
   @FunctionalInterface
   interface WarmJvms {
     /**
-     * Returns the cell's topic, creating it if necessary. Its replicas keep the roles in which they
-     * were warmed up.
+     * Returns the cell's topic, creating it if necessary. Each replica keeps the role that it had during the warm-up.
      */
     WarmTopic topic(Cell cell) throws StartException, TrialException, InterruptedException;
   }

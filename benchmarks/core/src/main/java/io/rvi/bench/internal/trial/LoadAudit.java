@@ -23,18 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks one load on one topic: that every replica took part in each round, and that the
- * acknowledged records are in the log afterwards.
+ * Audits one load on one topic. It checks that every replica took part in each round, and that the acknowledged records are in the log afterwards.
  */
 public final class LoadAudit {
   /**
-   * The repeats allowed over all rounds of a load. A replica that keeps dropping out is reported.
+   * How many rounds of one load may be repeated in total. After that, a dropout is reported and its round is kept.
    */
   private static final int REPEATS_MAX = 2;
 
   /**
-   * The number of runs of consecutive records to read back from a sample, in total over all
-   * partitions.
+   * How many ranges of consecutive offsets are read back from a sample, in total over all partitions.
    */
   private static final int SAMPLE_RUNS = 32;
 
@@ -69,7 +67,9 @@ public final class LoadAudit {
     this.acks = new AckedOffsets(extent == Extent.SAMPLE, clients.stamped(0).length, seed);
   }
 
-  /** Tracks appends and watches the replicas until the round is closed. */
+  /**
+   * Begins a round, which tracks appends and watches the replicas until it is closed.
+   */
   public Round begin() {
     return new Round();
   }
@@ -126,7 +126,9 @@ public final class LoadAudit {
     dropouts.addAll(ofRound);
   }
 
-  /** Waits for the replicas that dropped out of a discarded round. */
+  /**
+   * Waits until the replicas that dropped out during a discarded round are in sync again.
+   */
   void awaitReturn(List<String> ofRound) throws TrialException {
     if (!ofRound.isEmpty()) {
       LoadedCluster.awaitLevel(cluster, clients.topic(), "after " + String.join(", ", ofRound));
@@ -165,8 +167,7 @@ public final class LoadAudit {
   }
 
   /**
-   * Thins out the runs of consecutive offsets to limit the number of reads. The last run is always
-   * kept, because a log loses its tail first.
+   * Keeps a random subset of the ranges of consecutive offsets, to limit the number of reads. The last range is always kept, because a log loses its tail first.
    */
   private List<Ack> thinned(List<Ack> all, Random random) {
     List<List<Ack>> runs = new ArrayList<>();

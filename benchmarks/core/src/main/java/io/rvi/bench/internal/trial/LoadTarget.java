@@ -9,12 +9,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster or a baseline in a repetition. Its methods are called in the order in which they appear
- * here.
+ * A cluster or a baseline that is put under load during a repetition. The methods are called in the order in which they are declared.
  */
 public interface LoadTarget extends PairedGroup.Member {
   /**
-   * Starts and warms up a set of targets, and runs one slice of each of their loads in every round.
+   * Starts and warms up a set of targets, and then measures their latency in rounds. Each round runs one slice (a short part) of every load.
    */
   static void measureLatency(
       PairedGroup<LoadTarget> set, int number, int rounds, Consumer<String> phases)
@@ -41,45 +40,57 @@ public interface LoadTarget extends PairedGroup.Member {
   /** The number of nodes. */
   int replicas();
 
-  /** The payload size of its records. */
+  /**
+   * The payload size of the target's records.
+   */
   int recordBytes();
 
   /** The memory that the target needs. */
   MemoryBudget.Need need();
 
   /**
-   * Whether the target can warm up while others do. This is safe if its warm-up only counts
-   * operations, because their load then cannot distort it.
+   * Whether the target can warm up at the same time as other targets. This is safe if its warm-up only counts operations, because load from the other targets cannot distort a count.
    */
   default boolean warmsBesideOthers() {
     return false;
   }
 
-  /** Starts its processes and gets their code compiled. */
+  /**
+   * Starts the target's processes and runs them until their code is JIT-compiled.
+   */
   void start(int set) throws StartException, TrialException, IOException, InterruptedException;
 
-  /** Applies the measured load until it is steady, once every target has started. */
+  /**
+   * Applies the load that will be measured, until it is steady. Called after every target has started.
+   */
   default void settle() throws StartException, TrialException, IOException, InterruptedException {}
 
   /**
-   * Restores replicas and leaders before slices and before bursts. Any target's warm-up can
-   * saturate the CPUs for long enough to move a leader.
+   * Restores the target's replicas and leaders. Called before the slices and before the bursts, because any target's warm-up can saturate the CPUs for long enough to move a leader.
    */
   default void level() throws TrialException, IOException, InterruptedException {}
 
-  /** Returns the target's latency loads. Each call of a load runs one slice. */
+  /**
+   * Returns one task for each of the target's latency loads. Each run of a task measures one slice.
+   */
   List<StepWork> latencySlices();
 
   /** Starts an idle period. No target is under load until {@link #endIdle}. */
   default void beginIdle() throws IOException {}
 
-  /** Ends the period without load. */
+  /**
+   * Ends the idle period.
+   */
   default void endIdle() throws IOException {}
 
-  /** Checks the loads so far and warms up for the high rate, in a plan that has one. */
+  /**
+   * Checks the loads that have run so far, and warms up for the high rate. Applies only if the plan includes a high rate.
+   */
   default void settleAtHighRate() throws TrialException, IOException, InterruptedException {}
 
-  /** Returns the target's loads at the high rate. Each call of a load runs one slice. */
+  /**
+   * Returns one task for each of the target's high-rate loads. Each run of a task measures one slice.
+   */
   default List<StepWork> highRateSlices() {
     return List.of();
   }
@@ -88,12 +99,16 @@ public interface LoadTarget extends PairedGroup.Member {
   default void endLatency()
       throws StartException, TrialException, IOException, InterruptedException {}
 
-  /** Returns the target's loads at full speed. Each call of a load runs one burst. */
+  /**
+   * Returns one task for each of the target's full-speed loads. Each run of a task measures one burst.
+   */
   default List<StepWork> bursts() {
     return List.of();
   }
 
-  /** Checks its loads and writes their raw files. */
+  /**
+   * Checks the target's loads and writes their raw files.
+   */
   default void finish() throws StartException, TrialException, IOException, InterruptedException {}
 
   /** Adds the target's findings to the log. Called after the target has been closed. */

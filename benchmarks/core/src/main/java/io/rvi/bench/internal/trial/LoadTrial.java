@@ -44,13 +44,14 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loads of one shape on one topic: an open loop for latency and a full pipeline for throughput.
- * The caller warms the cluster and then runs the rounds, between those of other topics.
+ * Runs two loads on one topic: an open loop for latency and a full pipeline for throughput. Both use the same load shape. The caller warms up the cluster and then runs the rounds, interleaved with the rounds of other topics.
  */
 public final class LoadTrial implements AutoCloseable {
   public static final String TOPIC = "load";
 
-  /** The length of a round at full speed is divided by this to get its uncounted lead-in. */
+  /**
+   * The first 1/N of a full-speed round is a lead-in that is not measured. This constant is N.
+   */
   private static final int SATURATION_LEAD_IN_PART = 3;
 
   /**
@@ -71,12 +72,13 @@ public final class LoadTrial implements AutoCloseable {
   private static final int OWN_QUANTILES = 200;
   private static final double PERCENT = 100;
 
-  /** An open loop overflows when it has this many seconds' worth of appends in flight. */
+  /**
+   * The limit on an open loop's appends in flight, expressed in seconds of load at the offered rate.
+   */
   private static final int BEHIND_MAX_S = 5;
 
   /**
-   * How long before the counted phase the watch starts. Reading every thread's CPU time takes
-   * milliseconds, which must not affect the p99.
+   * How long before the measured phase the {@code LoadWatch} starts. It takes milliseconds to read every thread's CPU time, and that delay must not affect the p99.
    */
   private static final long WATCH_AHEAD_NS = 50_000_000;
 
@@ -112,7 +114,7 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Prepares loads with {@code group} appends per operation. Above 1, only a sample is read back.
+   * Prepares loads with {@code group} appends per operation. If {@code group} is above 1, only a sample of the records is read back.
    */
   public LoadTrial(
       Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed, int group)
@@ -137,12 +139,16 @@ public final class LoadTrial implements AutoCloseable {
             : WorkloadOperations.of(Loads.workload(shape).kind(), cluster, clients);
   }
 
-  /** Stores the slowest times if there are too few for a p99, so that repetitions can be pooled. */
+  /**
+   * Makes this trial store its highest latencies if it has too few operations for a p99. The p99 can then be computed across repetitions.
+   */
   public void keepSlowest() {
     keepsSlowest = true;
   }
 
-  /** Makes this trial store its rounds as slices of the given set of loads that take turns. */
+  /**
+   * Makes this trial store each round as one slice. {@code number} identifies the set of loads that are interleaved with this one.
+   */
   public void joinSet(int number) {
     slicing = new LoadFindings.Slicing(number, 1);
   }
@@ -195,8 +201,7 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Measures append latency before links are delayed. This is the implementation's overhead, which
-   * a prediction from the links alone lacks.
+   * Measures append latency before the links are delayed. The result is the implementation's overhead, which a prediction based only on link delays does not include.
    */
   public void measureOwnTime() throws InterruptedException {
     OpenLoopPlan plan = plan(shape.warmUp(), Loads.ownTime(shape));
@@ -212,8 +217,7 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Runs one round of the open loop, and repeats it within a limit if a replica drops out. Returns
-   * the operations of the attempt that counts.
+   * Runs one round of the open loop. If a replica drops out, the round is repeated a limited number of times. Returns the operations of the attempt that is kept.
    */
   public OperationLog latencyRound() throws TrialException, IOException, InterruptedException {
     for (int before = rounds.size(); rounds.size() == before; ) {
@@ -268,8 +272,7 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Starts the watch near the end of the lead-in, and returns the number of appends sent until
-   * then.
+   * Starts the {@code LoadWatch} shortly before the measured phase, and returns the number of appends sent until then.
    */
   private int watchBeforeCounting(OpenLoop loop, OpenLoopPlan plan)
       throws IOException, InterruptedException {
@@ -279,7 +282,9 @@ public final class LoadTrial implements AutoCloseable {
     return loop.operations().size();
   }
 
-  /** Runs one round at full speed, and repeats it within a limit if a replica drops out. */
+  /**
+   * Runs one round at full speed. If a replica drops out, the round is repeated a limited number of times.
+   */
   public void throughputRound() throws TrialException, InterruptedException {
     Duration length =
         Collections.max(
@@ -308,8 +313,7 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Reads the records of the latency rounds back, unless that has been done. Call it before further
-   * load lets retention delete them; otherwise {@link #finish} does it.
+   * Reads back the records of the latency rounds, at most once. Call it before any further load that could cause retention to delete them. If it is not called, {@link #finish} reads them back.
    */
   public LoadFinding.Audit readLatencyBack() throws InterruptedException {
     if (latencyFound == null) {

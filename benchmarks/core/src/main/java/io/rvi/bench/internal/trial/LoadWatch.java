@@ -77,7 +77,9 @@ final class LoadWatch {
     this.topic = topic;
   }
 
-  /** Notes the partitions' epochs and replicas. */
+  /**
+   * Records the partitions' epochs and replicas before the first round.
+   */
   void beforeFirstRound() {
     Optional<TopicDescription> description = describe();
     epochBefore = description.map(LoadWatch::epochs).orElse(null);
@@ -98,7 +100,9 @@ final class LoadWatch {
     }
   }
 
-  /** Called when the counted part of a round begins. */
+  /**
+   * Samples the counters. Call it when the measured part of a round begins.
+   */
   void start() throws IOException {
     for (NodeId node : pauseLogs.keySet()) {
       logOffsets.put(node, NodeHosts.of(cluster, node).size(PauseLog.of(cluster, node)));
@@ -121,7 +125,9 @@ final class LoadWatch {
       long collectorMs,
       Map<String, ThreadTimes> threads) {}
 
-  /** Called as soon as a round has ended, so that the checks that follow do not count. */
+  /**
+   * Samples the counters at the end of a round. Call it as soon as the round has ended, so that the checks that follow are not measured.
+   */
   End end() throws IOException {
     long atNs = System.nanoTime();
     long endCpuNs = processorNs();
@@ -164,7 +170,9 @@ final class LoadWatch {
         : null;
   }
 
-  /** Adds a round to the totals, with the appends that were sent since {@link #start}. */
+  /**
+   * Adds a round to the totals. {@code sent} is the number of appends sent since {@link #start}.
+   */
   void count(End end, long sent) throws IOException {
     appends += sent;
     nodesWorkNs += nodesWorkNs(end);
@@ -174,7 +182,8 @@ final class LoadWatch {
     ticks = ticks.plus(end.ticks().since(startTicks));
     cpuNs += roundCpuNs;
     collectorNs += (end.collectorMs() - startCollectorMs) * NS_PER_MS;
-    // The sender's thread has ended by now, so only the process's total includes its time.
+    // For the harness, also pass the CPU time of the whole process. The sender thread has ended by
+    // now, so the per-thread times omit it.
     for (String name : processes.keySet()) {
       addCpuTime(name, end.threads().get(name), name.equals(JvmPauses.HARNESS) ? roundCpuNs : 0);
     }
@@ -284,7 +293,9 @@ final class LoadWatch {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
   }
 
-  /** Where raw files of the load's step go. */
+  /**
+   * Locates the raw files of the step that runs the load.
+   */
   @FunctionalInterface
   public interface Place {
     /** Returns the path of a file, after creating its directory. */

@@ -66,12 +66,16 @@ public final class LoadedCluster implements AutoCloseable {
     return cluster;
   }
 
-  /** The running load, whose clock times all events. */
+  /**
+   * Returns the running load. All events are timed on its clock.
+   */
   public OpenLoop loop() {
     return load.loop();
   }
 
-  /** Whether the latest appends were acknowledged without a backlog; required before a fault. */
+  /**
+   * Whether the latest appends were acknowledged without a backlog. This must be true before a fault is injected.
+   */
   public boolean keepsUp() {
     return pace.isKept(loop().operations(), loop().elapsedNs());
   }
@@ -81,7 +85,9 @@ public final class LoadedCluster implements AutoCloseable {
     load.requireRunning("lower its rate");
   }
 
-  /** Must be called before each fault. Only records acknowledged until then count as at risk. */
+  /**
+   * Records the time of a fault, and must be called before each one. Only records that were acknowledged before the last call count as at risk.
+   */
   public void faultBegins() {
     load.faultBegins();
   }
@@ -157,7 +163,9 @@ public final class LoadedCluster implements AutoCloseable {
     load.close();
   }
 
-  /** The progress line of a cluster that went through several events. */
+  /**
+   * Formats the progress line for a cluster into which several events were injected.
+   */
   public static String progress(
       String events, long voids, @Nullable AckAudit audit, @Nullable String failure) {
     return String.format(

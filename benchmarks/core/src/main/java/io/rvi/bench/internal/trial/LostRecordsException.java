@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 public final class LostRecordsException extends IllegalStateException {
   private static final long serialVersionUID = 1;
 
-  /** The message gives the evidence. */
+  /**
+   * Creates the exception with a message that gives the evidence for the loss.
+   */
   public LostRecordsException(String message) {
     super(message);
   }

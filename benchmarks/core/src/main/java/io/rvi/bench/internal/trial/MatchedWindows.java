@@ -14,23 +14,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives all backends the same wide replication and client windows, so that a delayed follower costs
- * an append little more than the round trips that its protocol requires.
+ * Gives all backends the same large replication window and client in-flight limit. A delayed follower then adds little more to an append's latency than the round trips that the protocol requires.
  */
 public final class MatchedWindows {
-  /** The largest values that the two keys accept. */
+  /**
+   * The largest value that the replication window setting accepts. {@code IN_FLIGHT_MAX} is likewise the largest in-flight limit.
+   */
   private static final int REPLICATION_WINDOW = 8;
 
   private static final int IN_FLIGHT_MAX = 1_024;
 
-  /** An append can wait one round trip for room in the replication window, then take another. */
+  /**
+   * The round trips that one append can take: one to wait for room in the replication window, and one to replicate.
+   */
   private static final int ROUND_TRIPS = 2;
 
   private MatchedWindows() {}
 
   /**
-   * Returns a limit on requests in flight that is high enough that no append queues in the client,
-   * and at least as high as any cell's limit.
+   * Returns the limit on requests in flight to use for all cells. It is high enough to keep appends from queueing in the client, and never lower than any cell's existing limit.
    */
   public static int inFlight(List<Cell> cells, double ratePerSecond, double roundTripMs) {
     double needed = Math.ceil(ratePerSecond * ROUND_TRIPS * roundTripMs / 1_000);
@@ -58,7 +60,9 @@ public final class MatchedWindows {
         .allMatch(item -> Objects.equals(effective(one).get(item), effective(other).get(item)));
   }
 
-  /** The two settings that {@link #of} gave a cell. */
+  /**
+   * Returns the replication window and in-flight limit that {@link #of} set on a cell.
+   */
   public static Map<String, String> settingsOf(Cell matched) {
     Settings all = settings(matched);
     return Stream.of(CommonSettings.REPLICATION_WINDOW, CommonSettings.IN_FLIGHT)
@@ -69,15 +73,18 @@ public final class MatchedWindows {
     return Lab.backend(cell.backend()).effective(settings(cell), cell.replicas());
   }
 
-  /** A cell with matched windows, under the same name. */
+  /**
+   * Returns a copy of the cell with matched windows. The copy has the same name.
+   */
   public static Cell of(Cell cell, int inFlight) {
     Map<String, String> given =
         settings(cell)
             .with(CommonSettings.REPLICATION_WINDOW, REPLICATION_WINDOW)
             .with(CommonSettings.IN_FLIGHT, inFlight)
             .given();
-    // Remove the backend's own keys for the replication window, which would contradict the matched
-    // value. They are the keys whose derived values change with the window.
+    // Remove backend-specific keys for the replication window, because they would contradict the
+    // matched value. To find them, derive the settings for two window sizes and see which keys
+    // differ.
     Map<String, String> narrow = derived(cell, 1);
     Map<String, String> wide = derived(cell, REPLICATION_WINDOW);
     given.keySet().removeIf(key -> !Objects.equals(narrow.get(key), wide.get(key)));

@@ -20,10 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares acknowledged records with what a cluster serves.
- *
- * <p>A record is lost only on evidence: its offset holds other bytes, the log provably ends before
- * it, or it was deleted against the retention policy. Failed reads prove nothing, and neither does
- * an incomplete response from a stale leader.
+ * <p>A record counts as lost only if there is evidence: its offset contains different bytes, the log provably ends before it, or it was deleted in violation of the retention policy. Failed reads prove nothing, and neither does an incomplete response from a stale leader.
  */
 final class ReadBack {
   private static final int READ_BYTES = 1 << 20;
@@ -44,9 +41,9 @@ final class ReadBack {
   /**
    * Prepares one read-back.
    *
-   * @param records gives the payload that was appended with a stamp
+   * @param records returns the payload that was appended for a given stamp (a record's unique id)
    * @param beganNs a value of {@link System#nanoTime} from before the first record was sent
-   * @param patience how long reads may make no progress before the rest is left unread
+   * @param patience how long to retry without progress before leaving the remaining records unread
    */
   ReadBack(Cluster cluster, LongFunction<byte[]> records, long beganNs, Duration patience) {
     this.cluster = cluster;
@@ -56,7 +53,9 @@ final class ReadBack {
     this.giveUpNs = System.nanoTime() + patience.toNanos();
   }
 
-  /** Checks acknowledgements of one partition, which are sorted by offset. */
+  /**
+   * Checks the acknowledged records of one partition. {@code acks} must be sorted by offset.
+   */
   void check(ReplicatedLog log, List<Ack> acks) throws InterruptedException {
     int next = 0;
     while (next < acks.size() && System.nanoTime() - giveUpNs < 0) {
@@ -79,8 +78,7 @@ final class ReadBack {
   }
 
   /**
-   * Checks the first acknowledgements in the list, and returns how many were found to be either
-   * intact or lost.
+   * Checks the records at the start of the list, and returns how many were found to be intact, lost or expired.
    */
   private int settle(ReplicatedLog log, List<Ack> acks) throws InterruptedException {
     long offset = acks.get(0).offset();
@@ -100,14 +98,14 @@ final class ReadBack {
     try {
       return explainAbsence(log, acks);
     } catch (TrialException | LabException e) {
-      // No record was decided. Drop this exception, because the read's failure is more informative.
+      // No record could be classified. Drop this exception, because the failure of the read above
+      // is more informative.
       return 0;
     }
   }
 
   /**
-   * Returns a read size that covers only the first run of consecutive offsets, so that the gaps in
-   * a sample are not read.
+   * Returns a read size that covers only the first range of consecutive offsets, so that the gaps in a sample are not read.
    */
   private int bytesToRead(List<Ack> acks) {
     int each = Math.max(1, records.apply(acks.get(0).stamp()).length);
@@ -154,9 +152,7 @@ final class ReadBack {
   }
 
   /**
-   * Whether retention may have deleted records. The time since the load began bounds the age of
-   * every record. The log's size cannot be derived from the remaining records, because Raft also
-   * logs every resent batch.
+   * Whether retention may have deleted records. No record is older than the load, so the load's age is used for all of them. The log's size is treated as unbounded. It cannot be derived from the records, because Raft also logs every resent batch.
    */
   private boolean mayHaveExpired() {
     long ageNs = System.nanoTime() - beganNs;
@@ -166,8 +162,7 @@ final class ReadBack {
   }
 
   /**
-   * Whether the log provably ends before an offset. Without linearizable reads, this requires the
-   * log end of every replica.
+   * Whether the log provably ends before an offset. If the backend has no linearizable reads, the proof requires the log end offset of every replica.
    */
   private boolean endsBefore(ReplicatedLog log, long offset)
       throws TrialException, InterruptedException {

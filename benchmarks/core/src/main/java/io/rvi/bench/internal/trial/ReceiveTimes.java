@@ -5,9 +5,7 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
- * The times at which consumers received the records of one round. Each record carries its round and
- * index, because the producer may learn the offset only after the consumer has the record, or
- * never.
+ * The times at which consumers received the records of one round. Records are identified by the round and index in their payload. Offsets cannot be used, because the producer may learn an offset after the consumer has received the record, or never.
  */
 final class ReceiveTimes {
   /** The placeholder for loads that are not timed end to end. */

@@ -62,8 +62,8 @@ final class ReplicaWatch implements AutoCloseable {
     long stalledMs = 0;
     try {
       while (!over.await(TICK_MS, TimeUnit.MILLISECONDS)) {
-        // Evaluate this before updating stalledMs, so that one more poll follows the end of a
-        // stall.
+        // Evaluate this before updating stalledMs, so that the watch polls once more after a stall
+        // ends.
         boolean isUrgent = 2 * stalledMs >= detection.toMillis() || membership.awaitsResponse();
         stalledMs = isStalled.getAsBoolean() ? stalledMs + TICK_MS : 0;
         if (isUrgent || System.nanoTime() - lookedNs >= PERIOD_NS) {
@@ -80,7 +80,8 @@ final class ReplicaWatch implements AutoCloseable {
     try {
       topic.get().ifPresent(found -> membership.observe(found, System.nanoTime()));
     } catch (LabException | IllegalStateException e) {
-      // A cluster that does not respond, or was closed, says nothing about any one replica.
+      // Ignore the failure. An unresponsive or closed cluster is no evidence against any particular
+      // replica.
     }
   }
 

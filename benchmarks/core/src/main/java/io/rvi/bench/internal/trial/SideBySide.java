@@ -9,14 +9,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Works on several clusters at the same time, which saves the time that they spend waiting. */
+/**
+ * Runs tasks on several clusters concurrently, so that their waiting times overlap.
+ */
 public final class SideBySide {
   /** Two cores can run this many lightly loaded clusters in one JVM. */
   public static final int CLUSTERS_MAX = 8;
 
   private SideBySide() {}
 
-  /** Returns the results in order. Each task must turn its cluster's failures into a result. */
+  /**
+   * Runs the tasks concurrently and returns their results in task order. Each task must catch its cluster's failures and return them as a result.
+   */
   public static <T> List<T> run(List<Callable<T>> tasks) throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(CLUSTERS_MAX);
     try {
@@ -32,7 +36,8 @@ public final class SideBySide {
       throw new IllegalStateException(e.getCause());
     } finally {
       threads.shutdownNow();
-      // After an interrupt, the tasks still close their clusters and files.
+      // Wait even after an interrupt, because the tasks still have to close their clusters and
+      // files.
       var unused = threads.awaitTermination(1, TimeUnit.MINUTES);
     }
   }

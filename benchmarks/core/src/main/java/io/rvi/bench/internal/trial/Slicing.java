@@ -8,18 +8,24 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** How finely a load can be sliced. */
+/**
+ * Calculates the number and length of the slices (short measurement periods) into which a load is divided.
+ */
 public final class Slicing {
   private static final int SLICE_APPENDS_MIN = 10;
   private static final int MEDIAN_APPENDS = 15;
   private static final int ROUNDS_MIN = 3;
 
-  /** A slice starts with an empty pipeline, which must be full before appends count. */
+  /**
+   * The minimum unmeasured lead-in of a slice, in round trips. A slice starts with an empty pipeline, which must fill before appends are measured.
+   */
   private static final int LEAD_IN_ROUND_TRIPS = 3;
 
   private Slicing() {}
 
-  /** A load with the same rounds that is only as long as the median of each slice needs. */
+  /**
+   * Shortens a load so that each slice has just enough appends for a median. The number of rounds does not change.
+   */
   public static Shape forMedians(Shape shape) {
     double appends = (double) MEDIAN_APPENDS * Loads.rounds(shape);
     Duration needed = Duration.ofMillis((long) Math.ceil(1e3 * appends / shape.ratePerSecond()));
@@ -27,10 +33,9 @@ public final class Slicing {
   }
 
   /**
-   * Returns the largest number of rounds, up to {@code wanted}, that leaves each slice enough
-   * appends and lead-in.
+   * Returns the largest number of rounds, up to {@code wanted}, that leaves each slice enough appends and enough lead-in time. The result is never below {@code ROUNDS_MIN}.
    *
-   * @param leadIn the total lead-in of all slices
+   * @param leadIn the total unmeasured lead-in time of all slices
    */
   public static int rounds(int wanted, double appends, Duration leadIn, Optional<Delay> linkDelay) {
     double byLinks =

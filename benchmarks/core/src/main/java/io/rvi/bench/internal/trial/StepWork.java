@@ -23,8 +23,8 @@ public interface StepWork {
       work.run();
       return null;
     } catch (StartException | TrialException | IOException | LabException e) {
-      // Some exceptions, such as the one for a closed channel, have no message, and returning null
-      // would mean success.
+      // Fall back to toString() if the exception has no message, as for a closed channel. Returning
+      // null would mean success.
       return Fleet.redact(e.getMessage() == null ? e.toString() : e.getMessage());
     } catch (RuntimeException e) {
       // A bug in a backend or in the harness must not abort the other steps.

@@ -32,8 +32,7 @@ public final class TopicClients implements AutoCloseable {
   private final List<List<ReplicatedLog>> logs = new ArrayList<>();
 
   /**
-   * The round-robin counter. It continues across loads, so that even very short loads reach every
-   * partition in turn.
+   * The round-robin counter. It is not reset between loads, so that a series of very short loads still reaches every partition.
    */
   private final AtomicLong turn = new AtomicLong();
 
@@ -102,7 +101,7 @@ public final class TopicClients implements AutoCloseable {
   public CompletableFuture<Appended> append(long index) {
     long number = turn.getAndIncrement();
     int partition = (int) (number % layout.partitions());
-    // One producer is skipped after each cycle, so that each of them writes to every partition.
+    // Skip one producer after each cycle, so that every producer writes to every partition.
     int producer = (int) ((number + number / cycle) % layout.producers());
     return appendStamped(producer, partition, index, number);
   }
@@ -119,7 +118,8 @@ public final class TopicClients implements AutoCloseable {
   private CompletableFuture<Appended> appendStamped(
       int producer, int partition, long index, long number) {
     ReceiveTimes round = receipts;
-    // Indexes are unique only within a timed round, so other loads use the global append number.
+    // An index is unique only within a round that is timed end to end. Other loads therefore use
+    // the global append number.
     long stamp = round.stamp(round.equals(ReceiveTimes.NONE) ? number : index);
     CompletableFuture<Appended> append = append(producer, partition, stamped(stamp));
     AckedOffsets acks = tracked;
@@ -141,12 +141,16 @@ public final class TopicClients implements AutoCloseable {
     tracked = acks;
   }
 
-  /** The first producer's partitions. */
+  /**
+   * Returns the first producer's handle on each partition.
+   */
   public List<ReplicatedLog> partitions() {
     return logs.get(0);
   }
 
-  /** Appends a given record, and has its consumer read it. */
+  /**
+   * Appends the given record, and makes the partition's consumer read it.
+   */
   public CompletableFuture<Appended> append(int producer, int partition, byte[] record) {
     CompletableFuture<Appended> append = logs.get(producer).get(partition).append(record);
     return consumers == null ? append : consumers.expect(partition, append);
@@ -161,14 +165,18 @@ public final class TopicClients implements AutoCloseable {
     return layout;
   }
 
-  /** Evens out the leaders, if there are several partitions. */
+  /**
+   * Spreads the partition leaders evenly over the nodes, if the topic has several partitions.
+   */
   public void spreadLeaders() throws TrialException, InterruptedException {
     if (layout.partitions() > 1) {
       Topics.spreadLeaders(cluster, first, topic());
     }
   }
 
-  /** Records when consumers receive the appends that follow. */
+  /**
+   * Starts recording the times at which consumers receive newly appended records.
+   */
   void startTiming() {
     latest = latest.next();
     receipts = latest;
@@ -182,8 +190,7 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /**
-   * Gives the consumers time to catch up. Records that they have not received by then show up in
-   * their figures.
+   * Waits up to {@code patience} for the consumers to catch up. A timeout is not an error, because records that were not received show up in the consumers' results.
    */
   void awaitConsumers(Duration patience) throws InterruptedException {
     if (consumers != null) {

@@ -21,19 +21,20 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Creates topics on a cluster that has just started. Its nodes may still be discovering each other,
- * which on a busy machine takes longer than one request's deadline. Retrying is harmless.
+ * Creates topics on a cluster that has just started. Failed requests are retried, which is harmless. The nodes may still be discovering each other, and on a busy machine that takes longer than one request's deadline.
  */
 public final class Topics {
-  /** A cluster that takes longer than this is broken rather than slow. */
+  /**
+   * How long to retry a request. A cluster that needs longer is broken rather than slow.
+   */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private Topics() {}
 
   /**
-   * Creates a topic with one partition and returns when it has a leader.
+   * Creates a topic with one partition and waits until it has a leader.
    *
-   * @throws TrialException with the last failure, if that does not happen in time
+   * @throws TrialException with the last failure, if the topic is not ready in time
    */
   public static void create(LogClient client, String topic, int replicas)
       throws TrialException, InterruptedException {
@@ -50,8 +51,7 @@ public final class Topics {
   }
 
   /**
-   * Returns each partition to its preferred leader, which corrects the imbalance that elections on
-   * cold JVMs cause. A backend without reassignment keeps its leaders.
+   * Moves the leadership of each partition back to its preferred leader. This corrects the imbalance caused by elections on cold JVMs. Does nothing if the backend does not support reassignment.
    */
   public static void spreadLeaders(Cluster cluster, LogClient client, String topic)
       throws TrialException, InterruptedException {
@@ -70,14 +70,13 @@ public final class Topics {
   }
 
   /**
-   * Sets the automatic leader balancing interval of a backend that does not support reassignment,
-   * unless the user has set it. If a warm-up moves such a backend's leader, the harness cannot move
-   * it back, and the backend's own timer would do so in the middle of a measurement.
+   * Sets the interval of automatic leader balancing, unless the user has set it. This applies only to backends that do not support reassignment. If a leader of such a backend moves during the warm-up, the harness cannot move it back. The backend's balancing timer would then move it in the middle of a measurement.
    *
    * @param interval the balancing interval; zero disables balancing
    */
   public static ClusterSpec withOwnBalancing(ClusterSpec spec, Duration interval) {
-    // An unknown backend is reported when its cluster starts, which fails only that cell.
+    // Do not throw for an unknown backend here. It is reported when its cluster starts, so that
+    // only its cell fails.
     if (Lab.backends().stream()
         .noneMatch(one -> one.name().equals(spec.backend()) && balancesByItself(one))) {
       return spec;
@@ -94,8 +93,7 @@ public final class Topics {
   }
 
   /**
-   * Creates a topic on the first replicas of another and gives both the same leader, so that
-   * warming up either topic warms up both. A backend without reassignment keeps its own placement.
+   * Creates a topic on the first {@code replicas} nodes of the topic {@code other}, and gives both topics the same leader. Warming up either topic then warms up both. A backend that does not support reassignment chooses the placement itself.
    */
   public static void createBeside(
       Cluster cluster, LogClient client, String topic, int replicas, String other)
@@ -105,15 +103,16 @@ public final class Topics {
     spreadLeaders(cluster, client, other);
   }
 
-  /** Creates a topic on these nodes, led by the first, if the backend has reassignment. */
+  /**
+   * Creates a topic. If the backend supports reassignment, the topic is placed on the given nodes, with the first node as its leader.
+   */
   public static void createOn(Cluster cluster, LogClient client, String topic, List<NodeId> nodes)
       throws TrialException, InterruptedException {
     createOn(cluster, client, Map.of(topic, nodes));
   }
 
   /**
-   * Creates several topics, each on its own list of nodes and led by the first of them, if the
-   * backend has reassignment. Each step mostly waits, so it runs for all topics concurrently.
+   * Creates several topics. If the backend supports reassignment, each topic is placed on its listed nodes, with the first node as its leader. The topics are handled concurrently, because each step spends most of its time waiting.
    */
   public static void createOn(Cluster cluster, LogClient client, Map<String, List<NodeId>> topics)
       throws TrialException, InterruptedException {
@@ -141,7 +140,9 @@ public final class Topics {
         what + " topic " + String.join(", ", topics.keySet()));
   }
 
-  /** The replicas of a topic's first partition, the preferred leader first. */
+  /**
+   * Returns the replicas of a topic's first partition, starting with the preferred leader.
+   */
   public static List<NodeId> placement(LogClient client, String topic)
       throws TrialException, InterruptedException {
     return retry(() -> client.describe(topic), "describing topic " + topic)

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * What every trial is given.
+ * The services and settings that every trial receives.
  *
  * @param work an existing directory on the file system of the nodes' data
  * @param tuning applies the run's JVM and service settings to a cluster
@@ -31,17 +31,23 @@ public record TrialContext(
     long seed,
     FindingsLog found,
     Consumer<String> phases) {
-  /** The cluster to start for a cell. */
+  /**
+   * Returns the spec of the cluster to start for a cell.
+   */
   public ClusterSpec spec(Cell cell) {
     return tuning.apply(CellCluster.spec(cell));
   }
 
-  /** The cluster to start for a cell whose leaders must not move during the load. */
+  /**
+   * Returns the cluster spec for a cell whose leaders must not move during the load.
+   */
   public ClusterSpec steadySpec(Cell cell) {
     return Topics.withOwnBalancing(spec(cell), Duration.ZERO);
   }
 
-  /** Where a trial writes a raw file. */
+  /**
+   * Returns the path of one of a trial's raw files.
+   */
   public Path file(Plan.Extra trial, String name) {
     try {
       return raw.file(new Step.CellStep(trial.cell(), trial.fork()), name);

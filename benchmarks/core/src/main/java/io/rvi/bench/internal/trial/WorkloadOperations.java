@@ -38,7 +38,9 @@ record WorkloadOperations(Operation operation, Runnable end) implements Operatio
     };
   }
 
-  /** Each operation starts {@code size} appends at once, and completes when all of them have. */
+  /**
+   * Returns operations that each start {@code size} appends at once. An operation completes when all of its appends have completed.
+   */
   static WorkloadOperations groups(int size, TopicClients clients) {
     return new WorkloadOperations(
         index -> {
@@ -79,7 +81,8 @@ record WorkloadOperations(Operation operation, Runnable end) implements Operatio
     }
     long records = records(log);
     SplittableRandom random = new SplittableRandom(records);
-    // A one-byte limit returns exactly one record. Only the sending thread uses the generator.
+    // A read with a one-byte limit returns exactly one record. Only the sending thread uses the
+    // random number generator.
     return new WorkloadOperations(
         index -> log.read(random.nextLong(records), 1, Consistency.COMMITTED), () -> {});
   }

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The coverage of intervals from few repetitions. */
+/**
+ * Tests how often confidence intervals from few repetitions contain the true value.
+ */
 class FewRepetitionsTest {
   private static final int RUNS = 200;
   private static final long COVERED_MIN = 184;

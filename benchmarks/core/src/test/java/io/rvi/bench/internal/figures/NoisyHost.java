@@ -7,11 +7,12 @@ import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * Simulates slice medians on a shared host: its speed drifts, clusters differ, and some slices hit
- * a stall.
+ * Simulates the median latencies of slices on a shared host. The host's speed drifts, clusters differ from each other, and some slices hit a stall.
  */
 public final class NoisyHost {
-  /** Standard deviations of logarithms, about those of the published runs. */
+  /**
+   * The standard deviations of the log latency for the host, the cluster and the slice. They are close to the values in the published runs.
+   */
   private static final double HOST = 0.15;
 
   private static final double CLUSTER = 0.03;
@@ -22,7 +23,9 @@ public final class NoisyHost {
   private final Random random;
   private final double[] host;
 
-  /** The host during one repetition. */
+  /**
+   * Simulates the host's speed during one repetition.
+   */
   public NoisyHost(Random random, int rounds) {
     this.random = random;
     this.host = new double[rounds];

@@ -11,7 +11,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Coverage and power of paired ratios, on seeded series from a noisy host. */
+/**
+ * Tests the interval coverage and statistical power of paired ratios, using seeded series from a simulated noisy host.
+ */
 final class PairedRatioTest {
   private static final int RUNS = 500;
   private static final int ROUNDS = 30;

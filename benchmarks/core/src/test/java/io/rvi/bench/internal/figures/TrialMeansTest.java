@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The intervals of means of few trials. */
+/**
+ * Tests the intervals of means that are computed from few trials.
+ */
 class TrialMeansTest {
 
   private static final TrialMeans WIDENED = new TrialMeans(1, true);
@@ -25,7 +27,9 @@ class TrialMeansTest {
 
   private final Random random = new Random(1);
 
-  /** These are the coverage percentages in the manual. The bootstrap can only increase them. */
+  /**
+   * Checks the coverage percentages that the manual states. Combining these intervals with the bootstrap can only increase their coverage.
+   */
   @ParameterizedTest
   @CsvSource({
     "3 2, 0, 95",

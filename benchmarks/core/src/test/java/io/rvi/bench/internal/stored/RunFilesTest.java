@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/** The layout of a bundle's findings. */
+/**
+ * Tests the layout of a bundle's findings file.
+ */
 final class RunFilesTest {
   @Test
   void shouldStoreEachFindingWholeOnOneLine() throws IOException {

@@ -10,7 +10,9 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which response times count as keeping up. */
+/**
+ * Tests which response times count as keeping up with the load.
+ */
 class BacklogCheckTest {
   @ParameterizedTest
   @CsvSource({

@@ -41,7 +41,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Read-backs and repeated rounds, on in-memory backends. */
+/**
+ * Tests reading records back and repeating rounds, using in-memory backends.
+ */
 final class LoadAuditTest {
   private static final Duration BRIEF = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -182,7 +184,9 @@ final class LoadAuditTest {
     return new Cell(backend, 3, Flush.NONE, 64, Topology.EMBEDDED, Map.of(), false);
   }
 
-  /** A log whose first offset and reads are scripted. */
+  /**
+   * A log whose start offset and read results are supplied by the test.
+   */
   private record Reads(ReplicatedLog log, long start, LongFunction<CompletableFuture<Batch>> reads)
       implements ReplicatedLog {
     @Override

@@ -16,7 +16,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Which descriptions of a topic show that a replica dropped out. */
+/**
+ * Tests which descriptions of a topic show that a replica dropped out.
+ */
 final class ReplicaWatchTest {
   private static final NodeId LEADER = new NodeId(1);
   private static final NodeId FOLLOWER = new NodeId(2);

@@ -10,10 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Counts the trials that could have contradicted an "always" or "never" claim, and gives the
- * verdict by the rule in the description of this package. Trials of all cells of a protocol are
- * added up, because the claim covers each of them. Trials of one protocol are no evidence for the
- * other.
+ * Counts the trials that could have contradicted an "always" or "never" claim, and gives a verdict by the rule in this package's documentation. The trials of all cells of a protocol are added up, because the claim covers every such cell. Trials of one protocol are not evidence for the other protocol.
  */
 final class ClaimTally {
   /**
@@ -68,7 +65,9 @@ final class ClaimTally {
         : Status.INCONCLUSIVE;
   }
 
-  /** The counts, and the failure rate that they exclude. */
+  /**
+   * Describes the trial counts and the failure rates that they rule out.
+   */
   public String words() {
     if (against > 0) {
       return String.format(Locale.ROOT, "contradicted in %d of %s", against, trials(trials()));
@@ -85,7 +84,7 @@ final class ClaimTally {
   }
 
   /**
-   * Describes the failure rate that this many trials without a failure exclude.
+   * Describes the failure rates that are ruled out if this many trials all pass.
    *
    * @param trials 1 or more
    */

@@ -67,7 +67,9 @@ final class DurabilityClaims {
         .collect(Collectors.joining("; "));
   }
 
-  /** Builds a claim whose observation describes the rows, followed by {@code more}. */
+  /**
+   * Builds a claim. Its observation is a description of the rows in {@code seen}, followed by {@code more}.
+   */
   private static Claim claim(
       String id,
       String claim,
@@ -89,7 +91,9 @@ final class DurabilityClaims {
     return seen.stream().allMatch(row -> row.lost() == 0 && row.countedLost() == 0);
   }
 
-  /** A loss counts only if the checker and the independent count by payload agree on it. */
+  /**
+   * Whether the row shows lost records. A loss counts only if the checker and the independent payload comparison agree on it.
+   */
   private static boolean isLost(DurabilityTable.Row row) {
     return row.lost() > 0 && row.countsAgree();
   }
@@ -120,7 +124,8 @@ final class DurabilityClaims {
                             ? "nothing"
                             : row.nodesCountLost() + " to " + row.nodesCountCut() + " are lost"))
             .collect(Collectors.joining("; "));
-    // Theory predicts both effects deterministically, so every trial must show both.
+    // Theory predicts that writes always resume and that records are always lost, so every trial
+    // must show both.
     return claim(
         id,
         claim,

@@ -24,9 +24,7 @@ import java.util.Set;
 /**
  * Judges claims per backend, so that one implementation's trials never count for another.
  *
- * <p>Plain claim ids refer to the first backend of each protocol, where rvi's own backends come
- * before other products. Each further backend is then substituted for the first one, and the claims
- * that its data affects get ids like {@code C01@kafka}.
+ * <p>A claim id without a suffix refers to the first backend of each protocol. In that ordering, rvi's backends come before other products. The claims are then judged again with each additional backend in place of the first one. Claims that are affected by that backend's data get ids like {@code C01@kafka}.
  */
 public final class FrozenClaims implements ClaimJudge {
   @Override

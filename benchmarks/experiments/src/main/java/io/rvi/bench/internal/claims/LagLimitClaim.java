@@ -32,8 +32,8 @@ public final class LagLimitClaim {
         plan.extras().stream()
             .map(Plan.Extra::cell)
             .filter(cell -> cell.declaration().protocol() == ReplicationProtocol.IN_SYNC_SET)
-            // Skip backends with controllers, for which the sweep also changes the session timeout
-            // that removes a follower.
+            // Skip backends with controllers. For them, the sweep also changes the session timeout
+            // after which a follower is removed.
             .filter(cell -> !cell.has(Cell.Trait.CONTROLLERS))
             .map(Cell::name)
             .distinct()

@@ -35,7 +35,9 @@ record LinkClaims(Plan plan, Findings findings) {
   /** With fewer repetitions than this, a latency claim is inconclusive. */
   private static final int REPETITIONS_MIN = 3;
 
-  /** The largest relative deviation of a p99 from its prediction. */
+  /**
+   * The largest relative deviation of a p99 from its prediction that still counts as a match.
+   */
   private static final double TOLERANCE = 0.15;
 
   /** The largest relative difference between two latencies that count as equal. */
@@ -56,7 +58,9 @@ record LinkClaims(Plan plan, Findings findings) {
         .findFirst();
   }
 
-  /** The cell with this replica count, for each protocol that has one. */
+  /**
+   * Returns one cell with this replica count for each protocol that has such a cell.
+   */
   private List<Cell> cells(int replicas) {
     return Arrays.stream(Replication.values())
         .flatMap(replication -> cell(replication, replicas).stream())
@@ -70,7 +74,9 @@ record LinkClaims(Plan plan, Findings findings) {
         .findFirst();
   }
 
-  /** Why the run does not measure one append at a time over delayed links; empty if it does. */
+  /**
+   * Returns the reason why the run cannot be used for these claims, or empty if it can. The run must measure one append at a time over delayed links.
+   */
   private Optional<String> unfit() {
     if (Loads.delay(plan.shape()).isEmpty()) {
       return Optional.of("links were not delayed (linkDelay)");
@@ -137,8 +143,7 @@ record LinkClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * Whether the two cells' percentiles differ by no more than the band, for every pair of
-   * repetitions.
+   * Whether the two cells' percentiles differ by no more than {@code BAND}, for every pair of repetitions.
    */
   private static boolean areEqual(List<UndisturbedPercentile> two) {
     return two.get(0).least() / two.get(1).most() >= 1 - BAND

@@ -28,7 +28,7 @@ record OldLeaderClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * A cluster that had trials of the event type in question.
+   * A cluster that had trials of the event type that is being judged.
    *
    * @param trials the number of those trials
    * @param hasOthers whether other types of fault were injected too

@@ -74,8 +74,7 @@ public final class OutageClaims {
   }
 
   /**
-   * Returns the claim, or marks it as not run if the backends' failure detection times differ. Use
-   * it for claims that are stated as multiples of that time.
+   * Returns the claim, or marks it as not run if the backends' failure detection times differ. Use it for claims whose limits are multiples of the detection time.
    */
   private Claim ofDetection(Claim claim) {
     return !detectsUnequally
@@ -85,8 +84,7 @@ public final class OutageClaims {
   }
 
   /**
-   * Returns the matching cells, except those of backends whose detection time cannot be set,
-   * because their outages are not comparable.
+   * Returns the matching cells. Backends whose detection time cannot be set are left out, because their outages are not comparable.
    */
   private List<Cell> cells(Predicate<Cell> which) {
     return plan.outages() == null
@@ -103,7 +101,9 @@ public final class OutageClaims {
     return Replication.of(cell) == Replication.IN_SYNC_SET;
   }
 
-  /** A protocol's row for three replicas; null if there is none with enough trials. */
+  /**
+   * Returns a protocol's row for this event with three replicas, or null if no such row has enough trials.
+   */
   private OutageTable.@Nullable Row row(boolean inSync, OutageEvent event) {
     return cells(cell -> cell.replicas() == REPLICAS && isInSync(cell) == inSync).stream()
         .map(cell -> table.row(cell.name(), event))
@@ -212,8 +212,7 @@ public final class OutageClaims {
   }
 
   /**
-   * The outages after leader kills for one protocol with three replicas, in milliseconds, grouped
-   * by cluster. An outage that never ended counts as the time for which it was observed.
+   * The outages after leader kills for one protocol with three replicas, in milliseconds, grouped by cluster. If an outage never ended, the time for which it was observed is used.
    */
   private double[][] killsMs(boolean inSync, Predicate<OutageFinding.Trial> which) {
     List<String> names =

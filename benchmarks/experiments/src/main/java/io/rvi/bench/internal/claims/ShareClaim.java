@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Judges claim C40: within one data centre, replication does not dominate append latency. The claim
- * covers both a low rate and a rate near saturation. A run has only one rate, and the latency that
- * two more replicas add on the same host includes their contention for CPU. The measured share is
- * therefore reported, but the verdict is at best inconclusive.
+ * Judges claim C40, that replication does not dominate append latency within one data centre. The measured share of replication is reported, but the verdict is at best inconclusive, for two reasons. First, the claim covers both a low rate and a rate near saturation, whereas a run has only one rate. Second, on a single host, the latency that two more replicas add includes their contention for CPU.
  */
 record ShareClaim(Plan plan, Findings findings) {
   private static final String ID = "C40";
@@ -39,7 +36,8 @@ record ShareClaim(Plan plan, Findings findings) {
     }
     List<Added> added = added();
     List<Added> seen = added.stream().filter(Added::isSeen).toList();
-    // Short loads have too few appends for a p99, which is not worth listing as a disturbance.
+    // List only the disturbances of the p50. Short loads have too few appends for a p99, and that
+    // is not worth reporting.
     List<String> disturbed =
         added.stream()
             .filter(one -> one.three().metric().equals("p50"))
@@ -102,7 +100,9 @@ record ShareClaim(Plan plan, Findings findings) {
     return added;
   }
 
-  /** A percentile with one replica and with three. */
+  /**
+   * The same percentile, measured with one replica and with three replicas.
+   */
   private record Added(UndisturbedPercentile one, UndisturbedPercentile three) {
     boolean isSeen() {
       return one.isSeen() && three.isSeen();

@@ -30,41 +30,47 @@ import org.jspecify.annotations.Nullable;
 final class SlowClaims {
   private static final List<String> DATA = List.of("derived/slow.csv", "derived/slow-trials.csv");
 
-  /** With fewer clusters than this, a latency claim is inconclusive. */
+  /**
+   * The minimum number of repetitions for a verdict on a latency claim. With fewer, the claim is inconclusive.
+   */
   private static final int TRIALS_MIN = 3;
 
-  /** The fewest different delays that can show that latency depends on the delay. */
+  /**
+   * The minimum number of different delays needed to show that latency depends on the delay.
+   */
   private static final int DELAYS_MIN = 2;
 
   /**
-   * The expected growth of ISR's median, in added round trips: 1, or up to 1.5 if a record has to
-   * wait for a fetch in flight. Each bound has a tolerance of 0.1.
+   * The expected increase in ISR's median latency, as a multiple of the added round-trip time. The multiple is 1, or up to 1.5 if a record has to wait for a fetch in flight. Each bound has a tolerance of 0.1.
    */
   private static final Bounds WHOLE = new Bounds(0.9, 1.6);
 
-  /** The growth that shows that appends wait for the slow followers. */
+  /**
+   * An increase in median latency within these bounds shows that appends wait for the slow followers.
+   */
   private static final Bounds WAITS = new Bounds(0.5, Double.POSITIVE_INFINITY);
 
   /**
-   * The growth that shows that appends do not wait for the slow followers. Appends may still slow
-   * down a little, because a follower that used to be fast is now slow.
+   * An increase in median latency within these bounds shows that appends do not wait for the slow followers. Appends may still slow down a little, because a follower that used to be fast is now slow.
    */
   private static final Bounds PROCEEDS = new Bounds(Double.NEGATIVE_INFINITY, WAITS.low());
 
-  /** The growth up to which appends are not measurably slower. */
+  /**
+   * An increase in median latency within these bounds means that appends are not measurably slower.
+   */
   private static final Bounds HIDDEN = new Bounds(Double.NEGATIVE_INFINITY, 0.05);
 
   /**
-   * A delay is used only if its added round trip is at least this many times the median latency.
-   * The median of a steady load varies by a quarter, and a majority's median moves about as much
-   * when its faster follower is slowed. Below five medians, that noise exceeds {@link #HIDDEN}.
+   * A delay is used only if its added round-trip time is at least this many times the median latency. The median of a steady load varies by a quarter, and a majority protocol's median changes about as much when its faster follower is delayed. With a shorter delay, that noise would exceed {@link #HIDDEN}.
    */
   private static final int MEDIANS_MIN = 5;
 
   /** How long the trials must run without an eviction to confirm C20, in seconds. */
   private static final double NEVER_S = 600;
 
-  /** An added round trip of at least this share of the lag limit counts as near half the limit. */
+  /**
+   * C20 needs delays near half of the lag limit. A delay qualifies if its added round-trip time is at least this fraction of the limit.
+   */
   private static final double NEAR_HALF = 0.4;
 
   private static final double NS_PER_MS = 1e6;
@@ -85,7 +91,9 @@ final class SlowClaims {
     return List.of(slope(), neverEvicted(), twoSlowOfFive());
   }
 
-  /** The rows with a link delay, for the cells of one protocol and replica count. */
+  /**
+   * Returns the rows that have a link delay and match the predicate, for the cells of one protocol and replica count.
+   */
   private List<SlowTable.Row> delays(boolean inSync, int replicas, Predicate<SlowTable.Row> which) {
     List<String> names =
         slow == null
@@ -102,7 +110,9 @@ final class SlowClaims {
         .toList();
   }
 
-  /** Inclusive bounds on the growth of a median, as a share of the added round trip. */
+  /**
+   * Inclusive bounds on the increase in median latency, as a multiple of the added round-trip time.
+   */
   private record Bounds(double low, double high) {}
 
   /** Accepts rows with this many slow followers and a delay that stands out from the noise. */
@@ -115,7 +125,9 @@ final class SlowClaims {
     };
   }
 
-  /** The growth of the median in each repetition, as a share of the added round trip. */
+  /**
+   * Returns the increase in median latency in each repetition, as a multiple of the added round-trip time.
+   */
   private double[] added(SlowTable.Row row) {
     return findings.stream()
         .filter(found -> found.cell().equals(row.cell()))
@@ -127,8 +139,7 @@ final class SlowClaims {
   }
 
   /**
-   * Returns the growth of the median in milliseconds, or an empty stream if either median falls
-   * among the unacknowledged appends.
+   * Returns the increase in median latency in milliseconds. Returns an empty stream if the median before or during the delay is unknown because too many appends were not acknowledged.
    */
   private static DoubleStream addedMs(SlowFinding.Level level) {
     Long before = level.before().p50Ns();
@@ -138,7 +149,9 @@ final class SlowClaims {
         : DoubleStream.of((settled - before) / NS_PER_MS);
   }
 
-  /** The median over the repetitions, with its interval, or with their range if they are few. */
+  /**
+   * Returns the median over the repetitions, with its confidence interval. If there are too few repetitions for an interval, their range is used instead.
+   */
   private Figure median(double[] added) {
     Figure median = LoadFigures.medianOf(added, plan.seed(), "x");
     return median.value() == null || median.low() != null

@@ -78,7 +78,9 @@ record ToleranceClaims(Plan plan, Findings findings) {
    */
   private record Shown(String figure, boolean holds) {}
 
-  /** Checks a claim against one repetition; empty if the repetition could not contradict it. */
+  /**
+   * Checks a claim against one repetition. The result is empty if the repetition could not have contradicted the claim.
+   */
   private interface Reading {
     Optional<Shown> of(Cell cell, CellFinding found);
   }
@@ -117,8 +119,7 @@ record ToleranceClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * Returns the cells of these protocols that have several replicas. A single replica says nothing
-   * about any of these claims.
+   * Returns the cells that use one of these protocols and have more than one replica. A single replica says nothing about any of these claims.
    */
   private List<Cell> cellsOfSeveral(Replication... protocols) {
     return plan.cells().stream()
@@ -162,8 +163,8 @@ record ToleranceClaims(Plan plan, Findings findings) {
     if (loss == null) {
       return Optional.empty();
     }
-    // The survivors of (min ISR - 1) disk losses may have every record on disk and still fail to
-    // serve some.
+    // Also check what was served: after (min ISR - 1) disk losses, the remaining replicas may have
+    // every record on disk and still fail to serve some.
     LossFinding.Revival left = loss.revived();
     boolean isLost = left != null && left.lost() > 0;
     int survived = loss.permanentLoss();
@@ -184,7 +185,9 @@ record ToleranceClaims(Plan plan, Findings findings) {
                 "W " + crash.writesResume(), crash.writesResume() == (cell.replicas() - 1) / 2));
   }
 
-  /** The crashes survived (W) and disk losses survived (L) in a repetition that determined both. */
+  /**
+   * The numbers of crashes (W) and disk losses (L) that a cluster survived, in a repetition that determined both.
+   */
   private record Survived(int crashes, int losses) {
     static Optional<Survived> of(CellFinding found) {
       CrashFinding crash = found.crash();

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  *
  * @param metric such as {@code p50}
  * @param ms the value in each undisturbed repetition, in milliseconds
- * @param disturbed for each other repetition, its number and why it was left out
+ * @param disturbed the number of each disturbed repetition, and why it was left out
  */
 public record UndisturbedPercentile(
     Cell cell, String metric, List<Double> ms, List<String> disturbed) {
@@ -39,7 +39,7 @@ public record UndisturbedPercentile(
   /**
    * Collects a cell's percentile from the findings of a run.
    *
-   * @param plan its rules decide what counts as a disturbance
+   * @param plan the run's plan, whose rules decide what counts as a disturbance
    */
   public static UndisturbedPercentile of(
       Plan plan,
@@ -69,7 +69,9 @@ public record UndisturbedPercentile(
     return new UndisturbedPercentile(cell, metric, ms, disturbed);
   }
 
-  /** Why the repetition's percentile cannot be trusted; empty if it can. */
+  /**
+   * Returns why the repetition's percentile cannot be trusted, or an empty string if it can be trusted.
+   */
   private static String disturbance(Plan plan, LoadFinding load, Percentile percentile) {
     if (!percentile.carried()) {
       return percentile.samples() + " appends do not carry the percentile";

@@ -11,12 +11,16 @@ import java.util.Set;
 
 /** Builds and combines verdicts on claims. */
 final class Verdicts {
-  /** These claims state a magnitude, so the right direction alone does not confirm them. */
+  /**
+   * The claims that state the size of an effect. An effect in the right direction is not enough to confirm them.
+   */
   private static final Set<String> STATE_A_SIZE = Set.of("C16", "C34", "C36");
 
   private Verdicts() {}
 
-  /** A claim on which the run has no data. */
+  /**
+   * Returns the verdict for a claim on which the run has no data.
+   */
   public static Claim notRun(String id, String claim, String why) {
     return new Claim(id, claim, Status.NOT_RUN, "", why, 0, List.of());
   }
@@ -31,7 +35,9 @@ final class Verdicts {
         : Status.INCONCLUSIVE;
   }
 
-  /** Confirmed if an interval lies within the bounds, refuted if it lies outside them. */
+  /**
+   * Judges an interval against the given bounds. The result is confirmed if the interval lies within them, refuted if it lies outside them, and otherwise inconclusive.
+   */
   public static Status within(double low, double high, double min, double max) {
     return low >= min && high <= max
         ? Status.CONFIRMED
@@ -39,8 +45,7 @@ final class Verdicts {
   }
 
   /**
-   * Adds a verdict on the direction of the effect to a claim that was judged by the effect's size,
-   * unless the plan's rules version predates such verdicts.
+   * Adds a verdict on the effect's direction to a claim that has been judged by the effect's size. Returns the claim unchanged if the plan's rules version predates verdicts on direction.
    */
   public static Claim withDirection(Plan plan, Claim bySize, Status direction, String expected) {
     if (!Rules.of(plan).separatesDirectionAndSize()) {

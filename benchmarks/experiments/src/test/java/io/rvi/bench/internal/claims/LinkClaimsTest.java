@@ -32,7 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Findings over delayed links can both confirm and refute the latency claims. */
+/**
+ * Tests that the latency claims are confirmed or refuted according to the findings over delayed links.
+ */
 final class LinkClaimsTest {
   private static final String LOGNORMAL = "lognormal(10ms, 0.6)";
   private static final OutcomeCounts COUNTS = new OutcomeCounts(Map.of());
@@ -174,8 +176,8 @@ final class LinkClaimsTest {
             .sorted()
             .toArray();
 
-    // then the slower of two followers has its p99 at one follower's p99.5, and the faster of two
-    // at one follower's p90
+    // then the p99 of the slower of two followers equals the p99.5 of a single follower, and the
+    // p99 of the faster one equals the p90 of a single follower
     double nodesMs = 0.2; // One round trip between client and leader, and one between nodes.
     assertThat(predicted(plan, isr)).isCloseTo(trips[398_000] + nodesMs, withinPercentage(2));
     assertThat(predicted(plan, raft)).isCloseTo(trips[360_000] + nodesMs, withinPercentage(2));

@@ -54,7 +54,9 @@ final class ShareClaimTest {
     return new ShareClaim(plan, new Findings(cells, List.of(), List.of(), true)).judge();
   }
 
-  /** Three repetitions with one replica and with three. */
+  /**
+   * Returns the findings of three repetitions, each with a one-replica cell and a three-replica cell.
+   */
   private static List<CellFinding> found(double oneMs, double threeMs) {
     List<CellFinding> cells = new ArrayList<>();
     for (int fork = 0; fork < 3; fork++) {

@@ -13,13 +13,17 @@ import java.util.Optional;
  * refer to that machine.
  */
 public interface Host extends Remote {
-  /** Returns a free port on the host's data address, reserved while the host is in use. */
+  /**
+   * Returns a free port on the host's data address. The port stays reserved while the host is in use.
+   */
   Endpoint takePort() throws StartException;
 
   /** Creates a set of link proxies. The seed determines their random delays. */
   Relays relays(long seed);
 
-  /** Runs a JDK-only class of the harness in a new JVM, which never outlives the harness. */
+  /**
+   * Runs a harness class that depends only on the JDK in a new JVM. That JVM never outlives the harness.
+   */
   Child startJvm(List<String> flags, String mainClass, List<String> arguments) throws IOException;
 
   /** Describes the host's kernel. */
@@ -31,7 +35,9 @@ public interface Host extends Remote {
   /** Whether the kernel shows a process as stopped. */
   boolean isStopped(long pid);
 
-  /** Returns a process's thread times, or empty if it has exited or the kernel lacks them. */
+  /**
+   * Returns the thread times of a process, or empty if the process has exited or the kernel does not report them.
+   */
   Optional<ThreadTimes> threadTimes(long pid);
 
   /** Creates a directory and its parents. */

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * A directory on a host.
  *
- * @param address the host's data address, which servers bind
+ * @param address the network address that servers on this host bind to
  */
 public record Place(Host host, String address, Path directory) {
   /** Returns a subdirectory without creating it. */

@@ -4,7 +4,9 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.LabException;
 import java.util.Optional;
 
-/** A jump of one node's wall clock. It is never available, since nodes share the host's clock. */
+/**
+ * A jump of one node's wall clock. This fault is never available, because the nodes share the host's clock.
+ */
 record ClockStepFault() implements Fault {
   private static final String REASON =
       "nodes share this host's wall clock, which time namespaces do not separate; a step needs"

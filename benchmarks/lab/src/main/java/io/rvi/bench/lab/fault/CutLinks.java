@@ -9,8 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A set of links that have been cut. The cut is verified if no byte has passed since, and healing
- * delivers the bytes that were held back.
+ * A set of links that have been cut. The cut counts as effective if no byte has passed since it was made. Healing delivers the bytes that were held back.
  */
 final class CutLinks implements Injected {
   private final String what;
@@ -22,7 +21,9 @@ final class CutLinks implements Injected {
     this.links = links;
   }
 
-  /** Cuts the given directions, skipping those without a link. A reset cuts both directions. */
+  /**
+   * Cuts the given directions, and skips any direction that has no link. If the style resets connections, the opposite directions are cut too.
+   */
   static CutLinks of(String what, Connections links, Set<OneWay> ways, CutStyle style) {
     CutLinks cuts = new CutLinks(what, links);
     Set<OneWay> joined = new LinkedHashSet<>(ways);

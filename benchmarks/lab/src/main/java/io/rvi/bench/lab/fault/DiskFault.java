@@ -176,7 +176,9 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
       }
     }
 
-    /** Waits for a node to recover from a stall by itself, which a restart would hide. */
+    /**
+     * Waits for a node to recover from a stall by itself. An immediate restart would hide whether it can.
+     */
     private void awaitRecovery(NodeId node) {
       long deadline = System.nanoTime() + RECOVERY_MAX.toNanos();
       while (cluster.status(node).state() == NodeStatus.State.FAILED
@@ -185,7 +187,9 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
       }
     }
 
-    /** A node may legitimately take itself out of service, and an operator would restart it. */
+    /**
+     * Restarts a node that has failed, as an operator would. A node may legitimately take itself out of service after a disk fault.
+     */
     private void restartIfFailed(NodeId node) throws StartException {
       if (cluster.status(node).state() == NodeStatus.State.FAILED) {
         cluster.kill(node);

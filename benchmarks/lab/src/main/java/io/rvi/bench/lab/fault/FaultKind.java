@@ -66,7 +66,9 @@ public enum FaultKind {
   ZOOKEEPER_QUORUM_LOSS("zookeeper-quorum-loss", Set.of(), p -> new ZooKeeperFault(true)),
   /** Lets a node's ZooKeeper session expire. */
   SESSION_EXPIRY("session-expiry", Set.of(Names.AIM), p -> new SessionExpiryFault(aim(p))),
-  /** Makes a node's wall clock jump, which no topology supports. */
+  /**
+   * Makes a node's wall clock jump. No topology supports this fault.
+   */
   CLOCK_STEP("clock-step", Set.of(), p -> new ClockStepFault());
 
   private final String text;
@@ -100,7 +102,7 @@ public enum FaultKind {
   /**
    * Creates a fault. Omitted parameters take their defaults.
    *
-   * @throws IllegalArgumentException with the bad text and what is expected
+   * @throws IllegalArgumentException if a parameter is invalid; the message quotes it and says what is expected
    */
   Fault make(Map<String, String> parameters) {
     return maker.apply(parameters);
@@ -111,7 +113,9 @@ public enum FaultKind {
     return Arrays.stream(values()).filter(kind -> kind.text.equals(text)).findFirst();
   }
 
-  /** All names. */
+  /**
+   * Returns the names of all fault kinds, as used in configuration files.
+   */
   static List<String> texts() {
     return Arrays.stream(values()).map(FaultKind::text).toList();
   }
@@ -128,8 +132,7 @@ public enum FaultKind {
   }
 
   /**
-   * Returns an error that names the offending key if the cluster does not support the fault
-   * configured at {@code key}, and otherwise empty.
+   * Checks whether the cluster supports the fault that is configured at {@code key}. Returns empty if it does, and otherwise an error that names the offending key.
    */
   static Optional<SettingException> unavailable(String key, FaultSpec spec, ClusterSpec cluster) {
     Optional<SettingException> fault =

@@ -14,20 +14,24 @@ public final class FaultRunner {
   private static final String WHOLE = "whole";
   private static final String NOT_LOOKED_AT = "not looked at: too close to another fault";
 
-  /** A health check can take this long, because faulty nodes may not answer. */
+  /**
+   * How long before a fault the health check starts. A check can take this long, because faulty nodes may not answer.
+   */
   private static final long LOOK_AHEAD_NS = 1_000_000_000;
 
   private final Cluster cluster;
   private final String topic;
   private final Duration patience;
 
-  /** Once true, this never becomes false again. */
+  /**
+   * Whether the last fault was healed or the schedule was abandoned. It never reverts to false.
+   */
   private volatile boolean over;
 
   /**
    * Creates a runner.
    *
-   * @param topic the topic under load; roles are those of its partition 0
+   * @param topic the topic under load; its partition 0 determines which nodes are the leader and the followers
    * @param patience how long to wait for a healthy cluster before and after the faults
    */
   public FaultRunner(Cluster cluster, String topic, Duration patience) {
@@ -36,7 +40,9 @@ public final class FaultRunner {
     this.patience = patience;
   }
 
-  /** Why this cluster cannot run a schedule; empty if it can. Call it before the load starts. */
+  /**
+   * Returns the reason why this cluster cannot run the schedule, or empty if it can. Call this before the load starts.
+   */
   public Optional<String> unavailable(FaultSchedule schedule) {
     return schedule.unavailable(cluster.spec()).map(Throwable::getMessage);
   }
@@ -56,8 +62,7 @@ public final class FaultRunner {
   }
 
   /**
-   * Whether the last fault has been healed or the schedule was abandoned. This becomes true while
-   * {@link #run} still waits for the cluster. A load that runs until then has seen every fault.
+   * Whether the last fault has been healed or the schedule was abandoned. This becomes true while {@link #run} is still waiting for the cluster to recover. A load that runs until this is true covers every fault.
    */
   public boolean isOver() {
     return over;

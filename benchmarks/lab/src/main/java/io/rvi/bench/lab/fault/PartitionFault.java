@@ -22,15 +22,25 @@ import java.util.Set;
 record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements Fault {
   /** Which links are cut. */
   enum Shape {
-    /** All links between the targets and the other side. */
+    /**
+     * Cuts all links between the targets and the other side.
+     */
     CUT,
-    /** Only the direction from the targets to the other side. */
+    /**
+     * Cuts only the traffic from the targets to the other side.
+     */
     CUT_ONE_WAY,
-    /** All links from the targets to other nodes, ZooKeeper and clients, in both directions. */
+    /**
+     * Cuts the targets off from the other nodes, ZooKeeper and clients, in both directions.
+     */
     ISOLATE,
-    /** All links except those between neighbours in a ring, so each node reaches only two. */
+    /**
+     * Cuts all links except those between neighbours in a ring, so each node reaches only two others.
+     */
     RING,
-    /** The links between two halves of the nodes. One further node still reaches both. */
+    /**
+     * Splits the nodes into two halves that cannot reach each other, and one bridge node that reaches both halves.
+     */
     BRIDGE
   }
 
@@ -54,7 +64,9 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
     return unavailable(name(), least, spec);
   }
 
-  /** Why a cluster does not support a link fault; empty if it does. */
+  /**
+   * Returns the reason why a cluster does not support a link fault, or empty if it does.
+   */
   static Optional<String> unavailable(String name, int nodesMin, ClusterSpec spec) {
     if (spec.wiring() == Wiring.DIRECT) {
       return Optional.of("the cluster is wired directly; start it with links");

@@ -4,7 +4,9 @@ import io.rvi.bench.lab.internal.fleet.Fleet;
 
 /** Whether a fault took effect, and the evidence for that. */
 public record Proof(boolean landed, String evidence) {
-  /** Evidence goes into bundles, so it must not name a host's address or directory. */
+  /**
+   * Removes host addresses and directories from the evidence, because it is written to result bundles.
+   */
   public Proof {
     evidence = Fleet.redact(evidence);
   }

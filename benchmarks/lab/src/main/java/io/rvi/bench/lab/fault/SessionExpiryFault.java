@@ -74,8 +74,7 @@ record SessionExpiryFault(Aim aim) implements Fault {
   }
 
   /**
-   * Waits for the node's session, because the node may still be registering again after an earlier
-   * fault.
+   * Waits until the node has a ZooKeeper session. The node may still be re-registering after an earlier fault.
    */
   private static OptionalLong awaitSession(ZooKeeperEnsemble ensemble, NodeId node) {
     long deadline = System.nanoTime() + REGISTRATION_WAIT_MS * 1_000_000;

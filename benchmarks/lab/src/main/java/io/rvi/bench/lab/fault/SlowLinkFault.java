@@ -69,7 +69,8 @@ record SlowLinkFault(Aim aim, LinkShape shape) implements Fault {
             unheard.remove(way.from());
           }
         }
-        // Followers do not talk to each other, but every node sends and receives something.
+        // Require delayed traffic to and from each slowed node, rather than on every link, because
+        // followers do not talk to each other.
         boolean isEach = untouched.isEmpty() && unheard.isEmpty();
         return new Proof(
             isEach,

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** Stopped nodes. The fault is verified if their processes are gone, and healed by a restart. */
+/**
+ * A fault that has stopped some nodes. It took effect if their processes are gone, and it is healed by restarting them.
+ */
 final class StoppedNodes implements Injected {
   private final String what;
   private final Cluster cluster;

@@ -22,7 +22,9 @@ record ZooKeeperFault(boolean quorum) implements Fault {
     return unavailableEnsemble(spec);
   }
 
-  /** Why the lab runs no ZooKeeper ensemble for a cluster; empty if it does. */
+  /**
+   * Returns the reason why the lab runs no ZooKeeper ensemble for a cluster, or empty if it runs one.
+   */
   static Optional<String> unavailableEnsemble(ClusterSpec spec) {
     if (!Lab.backend(spec.backend()).services().contains(Service.ZOOKEEPER)) {
       return Optional.of("backend " + spec.backend() + " uses no ZooKeeper");

@@ -13,13 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Which host runs each server of a cluster. Node i is on host i. Coordinators go on the remaining
- * hosts. If there are too few, placement wraps around to the first host.
+ * Assigns each server of a cluster to a host. Node i runs on host i, and coordinators run on the remaining hosts. If there are too few hosts for the coordinators, the assignment wraps around to the first host.
  *
  * @param places the cluster's directory on each host
  */
 public record Placement(List<Place> places, int nodes, Testbed testbed) {
-  /** The hosts of a cluster whose directory is {@code local} on this machine. */
+  /**
+   * Returns the placement for a cluster. {@code local} is the cluster's directory on this machine.
+   */
   public static Placement of(ClusterSpec spec, Place local, Testbed testbed) throws StartException {
     if (!spec.topology().isRemote()) {
       return new Placement(List.of(local), spec.nodes(), testbed);
@@ -58,7 +59,9 @@ public record Placement(List<Place> places, int nodes, Testbed testbed) {
     return of(Party.node(node));
   }
 
-  /** A file or directory of the cluster on a server's host. */
+  /**
+   * Returns the path of a file or directory inside the cluster's directory on a server's host.
+   */
   public Path path(Party server, String name) {
     return of(server).directory().resolve(name);
   }

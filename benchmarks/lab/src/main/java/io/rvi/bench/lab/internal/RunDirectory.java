@@ -76,7 +76,9 @@ public final class RunDirectory implements AutoCloseable {
 
   /** Identifies a process by its pid and start time, because pids are reused. */
   public record ProcessRecord(long pid, Instant start) {
-    /** The kernel stores start times as ticks since boot, so a clock step shifts them a little. */
+    /**
+     * The tolerance for comparing start times. The kernel stores them as ticks since boot, so adjusting the system clock shifts them a little.
+     */
     private static final long TOLERANCE_MS = 2_000;
 
     public static ProcessRecord of(ProcessHandle process) {

@@ -7,8 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection through a link. It consists of the channel from the dialer and, once that is
- * established, the link's own channel to the target.
+ * One connection through a link. It consists of two channels: one from the dialer (the side that opened the connection) to the link, and one from the link to the target. The second channel is opened after the first.
  */
 // Futures can be ignored: a failed write closes its channel, a close cannot fail, and timers are
 // never canceled.
@@ -119,7 +118,9 @@ final class Connection {
     }
   }
 
-  /** The handler for the target's channel. It counts reads as responses, to trigger a cut. */
+  /**
+   * The handler for the channel to the target. It counts each read as a response, so that the link can be cut at a chosen response.
+   */
   private final class BackwardEnd extends End {
     BackwardEnd(Flow out, Flow in) {
       super(out, in);

@@ -67,8 +67,7 @@ public sealed interface Delay {
    */
   record Lognormal(long medianNs, double sigma) implements Delay {
     /**
-     * The maximum sigma. With a larger one, the mean is thousands of times the median and no
-     * experiment would finish.
+     * The maximum sigma. With a larger sigma, the mean would be thousands of times the median, and no experiment would finish.
      */
     static final double SIGMA_MAX = 4;
 
@@ -174,7 +173,8 @@ public sealed interface Delay {
         return new Lognormal(nanos(first), Double.parseDouble(second));
       }
     } catch (IllegalArgumentException e) {
-      // The exception for a malformed duration only repeats the input, so omit it.
+      // Omit the exception's message if it only repeats the input, as it does for a malformed
+      // duration.
       String detail = text.strip().equals(e.getMessage()) ? "" : " (" + e.getMessage() + ")";
       throw new IllegalArgumentException(complaint(text) + detail, e);
     }

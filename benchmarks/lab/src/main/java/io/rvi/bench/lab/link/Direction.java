@@ -1,6 +1,8 @@
 package io.rvi.bench.lab.link;
 
-/** A direction of a link, from the dialer's point of view. */
+/**
+ * A direction of a link, as seen by the dialer, which is the side that opens connections.
+ */
 public enum Direction {
   /** From the dialer to the target: requests. */
   FORWARD,

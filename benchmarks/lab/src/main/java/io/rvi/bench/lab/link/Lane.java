@@ -38,7 +38,7 @@ final class Lane {
   }
 
   /**
-   * Returns when a burst that arrives now is due, ignoring earlier bursts on its connection.
+   * Returns the time at which to forward a burst of bytes that arrives now. Earlier bursts on the same connection are not taken into account.
    *
    * @param delay the current delay of the burst's connection
    */

@@ -19,8 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * All links of a cluster. Their delays derive from one seed, so the same links, created in the same
- * order, draw the same delays.
+ * All links of a cluster. Their delays derive from one seed, so creating the same links in the same order gives the same delays.
  */
 public final class Network implements AutoCloseable {
   /**

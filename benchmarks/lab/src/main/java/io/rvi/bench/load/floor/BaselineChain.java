@@ -79,7 +79,9 @@ final class BaselineChain implements AutoCloseable {
     return new BaselineChain(spec, places, disk, FloorMain.LEADER, route);
   }
 
-  /** Like {@link #start}, but with {@link PipelinedLeader}, which blocks on a slow follower. */
+  /**
+   * Like {@link #start}, but with {@link PipelinedLeader}, a leader that blocks when a follower is slow.
+   */
   static BaselineChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
     if (spec.acks() != spec.replicas() - 1 || spec.syncs()) {
       throw new IllegalArgumentException(
@@ -133,8 +135,7 @@ final class BaselineChain implements AutoCloseable {
   }
 
   /**
-   * Waits, up to a limit, until no node uses CPU time. Without load, only JIT compilation uses CPU
-   * time.
+   * Waits, for a limited time, until no node is using CPU time. Without load, only JIT compilation uses CPU time, so idle nodes have finished compiling.
    */
   void awaitIdle() throws InterruptedException {
     for (int poll = 0; poll < IDLE_POLLS_MAX; poll++) {
@@ -170,7 +171,9 @@ final class BaselineChain implements AutoCloseable {
     answered++;
   }
 
-  /** Kills a baseline that hangs, unless the caller completes the returned future in time. */
+  /**
+   * Guards against a hang by killing the baseline after the given time, unless the caller completes the returned future first.
+   */
   CompletableFuture<Void> killAfter(Duration longest) {
     CompletableFuture<Void> watchdog = new CompletableFuture<>();
     var unused =
@@ -209,7 +212,9 @@ final class BaselineChain implements AutoCloseable {
     }
   }
 
-  /** From now on, makes the leader wait for this many fewer followers than its spec requires. */
+  /**
+   * Reduces the number of followers that the leader waits for. From now on, it is the number in the spec minus {@code followers}.
+   */
   void spare(int followers) {
     spared = (byte) followers;
   }

@@ -10,13 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Receives records, forwards them to its followers, writes them, and acknowledges each once enough
- * followers have acknowledged it. The required number of followers is the only difference between
- * the two acknowledgement rules. The node never blocks on a socket, so neither a round trip nor a
- * stalled follower holds up the next record.
+ * A baseline node that receives records, forwards them to its followers and writes them. It acknowledges each record once enough followers have acknowledged it. The required number of followers is the only difference between waiting for a majority and waiting for all replicas. The node never blocks on a socket, so neither a round trip nor a stalled follower delays the next record.
  */
 final class BaselineNode {
-  /** Bounds a group commit, so that a continuous stream of records is still acknowledged. */
+  /**
+   * The maximum number of records in a group commit. Without a limit, a continuous stream of records would never be acknowledged.
+   */
   private static final int GROUP_MAX = 1_024;
 
   /** Masks out a message's first byte, which is not part of its sequence number. */
@@ -117,7 +116,9 @@ final class BaselineNode {
     private long sent;
     private long received;
 
-    /** By how much the sender's latest message lowers the number of required acknowledgements. */
+    /**
+     * The number of follower acknowledgements to subtract from the required number. It comes from the first byte of this peer's latest message.
+     */
     private int spared;
 
     Peer(SelectionKey key, ByteBuffer in, ByteBuffer body) {

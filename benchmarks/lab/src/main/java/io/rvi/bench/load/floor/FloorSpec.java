@@ -4,12 +4,12 @@ import io.rvi.api.Flush;
 import java.util.Locale;
 
 /**
- * A baseline to measure.
+ * The configuration of a baseline to measure.
  *
- * @param replicas the leader and its followers, at least 1
- * @param acks the followers that the leader waits for, from 0 to {@code replicas - 1}
- * @param flush with {@code GROUP}, records that arrive during an fsync share the next one
- * @param recordBytes from 8 B to 16 MiB
+ * @param replicas the number of nodes including the leader, at least 1
+ * @param acks the number of followers that the leader waits for, from 0 to {@code replicas - 1}
+ * @param flush the fsync policy; with {@code GROUP}, records that arrive during an fsync share the next one
+ * @param recordBytes the record size, from 8 B to 16 MiB
  */
 public record FloorSpec(int replicas, int acks, Flush flush, int recordBytes) {
   private static final int RECORD_BYTES_MAX = 16 << 20;

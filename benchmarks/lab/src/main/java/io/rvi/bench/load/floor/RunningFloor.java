@@ -64,7 +64,9 @@ public final class RunningFloor implements AutoCloseable {
     this(spec, places, SimulatedDisk.NONE, route);
   }
 
-  /** Starts the processes on a testbed, or at {@code local} if it has no remote hosts. */
+  /**
+   * Starts the processes on the testbed's remote hosts, or at {@code local} if the testbed has none.
+   */
   public RunningFloor(FloorSpec spec, Testbed testbed, Place local, Route route)
       throws IOException {
     this(spec, testbed.fleet().placesOr(local), testbed.disk(), route);
@@ -79,7 +81,9 @@ public final class RunningFloor implements AutoCloseable {
 
   /** Chooses the address at which a node is dialed. */
   public interface Route {
-    /** The node's own endpoint, or that of a proxy in front of it. */
+    /**
+     * Returns either the node's endpoint or the endpoint of a proxy in front of the node.
+     */
     Endpoint to(Host host, Endpoint node);
   }
 
@@ -89,7 +93,9 @@ public final class RunningFloor implements AutoCloseable {
     void run() throws InterruptedException;
   }
 
-  /** The followers' processes, in the order in which they were routed. */
+  /**
+   * Returns the followers' processes, in the order in which the {@code Route} was called for them.
+   */
   public List<Child> followers() {
     return chain.followers();
   }
@@ -113,7 +119,9 @@ public final class RunningFloor implements AutoCloseable {
     chain.awaitIdle();
   }
 
-  /** Returns a closed loop's latencies in nanoseconds, after warming the open-loop path too. */
+  /**
+   * Runs a closed loop and returns its latencies in nanoseconds. Before returning, it also warms up the code that open loops use.
+   */
   public Histogram closed(Duration length) throws IOException, InterruptedException {
     Histogram latencies = backToBack(length);
     receiver.start();

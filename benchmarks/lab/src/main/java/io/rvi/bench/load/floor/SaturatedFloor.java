@@ -17,7 +17,7 @@ public final class SaturatedFloor {
   /**
    * Returns the payloads acknowledged per second. No process is left running, even after a failure.
    *
-   * @param spec must wait for all followers, without fsync
+   * @param spec the baseline, which must wait for all followers and must not fsync
    * @param underWay the number of payloads in flight, at least 1
    * @param base an existing directory on the same file system as the cells' data
    */

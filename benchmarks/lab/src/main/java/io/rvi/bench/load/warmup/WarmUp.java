@@ -23,18 +23,18 @@ public final class WarmUp {
   private static final long FIRST_LOAD_OPERATIONS = 60_000;
 
   /**
-   * The number of operations that warm JVMs must run after their nodes were replaced. Code paths
-   * that only the new settings reach must still pass C2's highest threshold.
+   * The number of operations that warm JVMs must run after their nodes were replaced. Some code may run only with the new nodes' settings, and it still has to reach C2's highest threshold.
    */
   private static final long RENEWED_NODES_OPERATIONS = 15_000;
 
   /**
-   * The minimum number of windows per load if the warm-up ends by operation count. A new load shape
-   * deoptimizes some code, which takes this long to be recompiled.
+   * The minimum number of windows per load if the warm-up ends by operation count. A new load shape deoptimizes some code, and recompiling it takes this many windows.
    */
   private static final int COUNTED_WINDOWS_MIN = 3;
 
-  /** The fraction of a fixed-length warm-up that is spent on priming. */
+  /**
+   * The fraction of a fixed-length warm-up that is spent on priming, which is the initial closed loop on cold JVMs.
+   */
   private static final double PRIMING_SHARE = 0.75;
 
   private final WarmUpLimits limits;
@@ -47,7 +47,8 @@ public final class WarmUp {
   private int emptyWindows;
   private boolean countsOnly;
 
-  // Set if priming did not reach a steady state. Later loads may then look steady while cold.
+  // Whether priming failed to reach a steady state. Later loads may then look steady even though
+  // the JVMs are still cold.
   private boolean cold;
 
   /**
@@ -73,8 +74,7 @@ public final class WarmUp {
   }
 
   /**
-   * Applies an already steady load at another rate, until JIT compilation is quiet. That takes one
-   * window if the rate reaches no new code.
+   * Applies a load that has already reached a steady state at a different rate, until JIT compilation has subsided. This takes one window if the new rate runs no new code.
    */
   public WarmUpCurve applyWhileCompiling(WarmUpLoad load) throws InterruptedException {
     boolean quiet =
@@ -82,7 +82,9 @@ public final class WarmUp {
     return new WarmUpCurve(windows, quiet && !cold);
   }
 
-  /** Primes cold JVMs with a closed loop, for a load that is applied next. */
+  /**
+   * Runs a closed loop on cold JVMs, to prepare them for the load that is applied next.
+   */
   public void prime(WarmUpLoad load, WarmUpLoad closedLoop) throws InterruptedException {
     double share = limits.min().equals(limits.max()) ? PRIMING_SHARE : 1;
     cold = !run(load.primedBy(closedLoop), Math.round(share * limits.max().toMillis()));
@@ -128,8 +130,7 @@ public final class WarmUp {
   }
 
   /**
-   * Credits the operations of an earlier warm-up that ran in the same JVMs and roles, but on nodes
-   * that have since been replaced. All stages and conditions still apply. Call it before any load.
+   * Reduces the required number of operations to account for an earlier warm-up. That warm-up must have run in the same JVMs with the same roles, on nodes that have since been replaced. All stages and conditions of this warm-up still apply. Call this before any load.
    */
   public void continueFrom(WarmUp earlier) {
     operationsNeeded =
@@ -167,7 +168,8 @@ public final class WarmUp {
     long startNs = clock.nowNs();
     Duration length = Duration.ofMillis(Math.min(WINDOW_MS, limits.max().toMillis()));
     WarmUpLoad.Sample sample = load.driver().run(length);
-    // An open loop returns with its last operation, which may be early in the window.
+    // Wait for the end of the window, because an open loop returns as soon as its last operation
+    // ends, which may be earlier.
     clock.parkUntil(startNs + length.toNanos());
     long compiledMs = compilationMs.getAsLong();
     long lengthMs = (clock.nowNs() - startNs) / 1_000_000;

@@ -20,7 +20,9 @@ public record WarmUpCurve(List<Window> windows, boolean steady) {
     return windows.stream().mapToLong(Window::lengthMs).sum() / 1e3;
   }
 
-  /** Merges the windows of each stage into one, with the stage's totals and its last median. */
+  /**
+   * Returns a curve with one window per stage, where a stage is all windows of one load shape. Each merged window has the stage's totals and the median of the stage's last window.
+   */
   public WarmUpCurve byStage() {
     Map<String, Window> stages = new LinkedHashMap<>();
     windows.forEach(window -> stages.merge(window.load(), window, Window::followedBy));

@@ -10,8 +10,7 @@ import java.time.Duration;
  */
 public record WarmUpLimits(Duration min, Duration max) {
   /**
-   * The maximum warm-up for another load shape on warm JVMs. Such a shape needs little compilation,
-   * and a fast one would fill the disk.
+   * The maximum length of the warm-up for an additional load shape on warm JVMs. Such a shape needs little compilation, and a high-throughput shape would fill the disk in a longer warm-up.
    */
   private static final Duration FURTHER_SHAPE_MAX = Duration.ofSeconds(75);
 

@@ -15,12 +15,11 @@ import org.HdrHistogram.Histogram;
 /**
  * A load shape that a warm-up applies one window at a time.
  *
- * @param name labels its windows in the curve
+ * @param name the label of this load's windows in the warm-up curve
  */
 public record WarmUpLoad(String name, Driver driver) {
   /**
-   * Each priming window spends 1/n of its time on the load shape that will be measured, where n is
-   * this value.
+   * The load that will be measured runs for 1/n of each priming window, where n is this value. Priming is the first phase of a warm-up on cold JVMs.
    */
   private static final int MEASURED_SHAPE_PART = 10;
 
@@ -30,7 +29,9 @@ public record WarmUpLoad(String name, Driver driver) {
   /** Runs one window of a load. */
   @FunctionalInterface
   public interface Driver {
-    /** Applies the load for about this long and waits for its last operations. */
+    /**
+     * Applies the load for about the given length of time, and waits for its last operations to complete.
+     */
     Sample run(Duration length) throws InterruptedException;
   }
 
@@ -53,13 +54,14 @@ public record WarmUpLoad(String name, Driver driver) {
 
   /** Returns a load that starts operations on a schedule. */
   public static WarmUpLoad openLoop(Operation operation, Arrivals arrivals, Duration deadline) {
-    // At a low rate the window stretches to hold at least one operation.
+    // At a low rate, extend the window so that it contains at least one operation.
     long shortestNs = 1 + arrivals.schedule().nextNs();
     return new WarmUpLoad(
         "open loop",
         length -> {
           Duration window = Duration.ofNanos(Math.max(length.toNanos(), shortestNs));
-          // The window's length already bounds the operations in flight.
+          // The operations in flight need no limit, because the window's length already bounds
+          // their number.
           OpenLoopPlan plan =
               new OpenLoopPlan(arrivals, Duration.ZERO, window, Integer.MAX_VALUE, deadline);
           try (RunningLoad running = RunningLoad.start(plan, operation)) {
@@ -89,12 +91,16 @@ public record WarmUpLoad(String name, Driver driver) {
         });
   }
 
-  /** This load with windows of at least the given length. */
+  /**
+   * Returns a copy of this load whose windows last at least {@code min}.
+   */
   public WarmUpLoad lasting(Duration min) {
     return new WarmUpLoad(name, length -> driver.run(length.compareTo(min) < 0 ? min : length));
   }
 
-  /** Splits each window among loads of one shape, and reports the mean of their medians. */
+  /**
+   * Returns a load that divides each window equally among the given loads, which have the same shape. It reports the mean of their median latencies.
+   */
   public static WarmUpLoad inTurn(List<WarmUpLoad> loads) {
     return new WarmUpLoad(
         loads.get(0).name(),
@@ -111,10 +117,9 @@ public record WarmUpLoad(String name, Driver driver) {
   }
 
   /**
-   * Returns the load to apply before this one on cold JVMs. A paced or batched load makes too few
-   * requests to reach C2's thresholds, so its JVMs look quiet while they are still cold. The closed
-   * loop supplies enough requests. Each window also runs this load briefly, which keeps its
-   * branches in the JIT profile, so that switching to it does not deoptimize the code.
+   * Returns the priming load, which runs before this load on cold JVMs. A paced or batched load makes too few requests to reach the thresholds of the C2 compiler, so the JVMs would seem to have finished compiling while they are still cold. The closed loop supplies enough requests.
+   *
+   * <p>Each priming window also runs this load briefly. That keeps this load's branches in the JIT profile, so that the later switch to this load does not deoptimize the code.
    */
   WarmUpLoad primedBy(WarmUpLoad closedLoop) {
     return new WarmUpLoad(

@@ -12,7 +12,7 @@ public final class AppendLatency {
   private AppendLatency() {}
 
   /**
-   * The latency that a client sees.
+   * Computes the append latency that a client sees.
    *
    * @param followers the acknowledgements that a commit needs besides the leader's own write
    * @param isPolled whether a record has to wait for a fetch that is already in flight

@@ -10,13 +10,19 @@ import java.util.function.DoubleBinaryOperator;
  * the exact ones.
  */
 final class DiscreteDistribution {
-  /** The table size: 125 steps for each factor of e in the tail probability. */
+  /**
+   * The table size. It gives 125 steps each time the tail probability falls by a factor of e.
+   */
   private static final int STEPS = 1_500;
 
-  /** The table size for each operand of a sum. It is smaller because all pairs are sorted. */
+  /**
+   * The table size for each operand of a sum. It is smaller than {@code STEPS}, because a sum must sort all pairs of points.
+   */
   private static final int SUMMAND_STEPS = 400;
 
-  /** The table reaches a tail probability of exp(-DEPTH), and its last step covers the rest. */
+  /**
+   * The table extends to a tail probability of exp(-DEPTH). Its last step covers the remaining tail.
+   */
   private static final double DEPTH = 12;
 
   /** The number of points that approximate a uniformly distributed residual time. */
@@ -27,7 +33,9 @@ final class DiscreteDistribution {
   private final double[] values;
   private final double[] cumulated;
 
-  /** Takes unsorted values and their probabilities, overwrites both, and merges equal values. */
+  /**
+   * Builds the table from unsorted values and their probabilities, and merges equal values. Both arrays are overwritten.
+   */
   private DiscreteDistribution(double[] points, double[] shares) {
     sort(points, shares, 0, points.length);
     int count = 0;
@@ -93,10 +101,7 @@ final class DiscreteDistribution {
   }
 
   /**
-   * Adds the wait for an operation that is already in flight. This models a server that runs one
-   * operation at a time with this duration, and batches all requests that arrive meanwhile into the
-   * next one. A request that finds the server busy first waits for the remaining time, which is
-   * uniformly distributed.
+   * Adds the wait for an operation that is already in flight. This models a server that runs one operation at a time, with durations from this distribution. The server batches all requests that arrive during an operation into the next operation. A request that finds the server busy first waits for the remaining time, which is uniformly distributed.
    *
    * @param rate the arrival rate of requests
    */

@@ -12,17 +12,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A continuously written log whose machines fail and are repaired independently, as a Markov chain.
- * Elections and ISR changes take no time here; {@link Forecast} adds failovers and common-cause
- * failures.
- *
- * <p>It is enough to track which replicas have the newest acknowledged record: replicas hold
- * prefixes of the log, so that record is the first to be lost. Under ISR, the replicas that have it
- * are the ones that can be elected.
+ * A Markov chain that models a continuously written log whose machines fail and are repaired independently. Elections and ISR changes take no time here; {@link Forecast} adds failovers and common-cause failures.
+ * <p>It is enough to track which replicas have the newest acknowledged record: replicas hold prefixes of the log, so that record is the first to be lost. Under ISR, the replicas that have it are the ones that can be elected.
  *
  * @param machines all machines, in their healthy state
- * @param write the number of running replicas needed to write: the write quorum, or {@code
- *     min.insync.replicas}
+ * @param write the number of running replicas needed to write: the write quorum, or {@code min.insync.replicas}
  * @param election the number of running replicas needed to elect a leader; 1 under ISR
  */
 record FailureChain(List<Machine> machines, int write, int election) {
@@ -56,7 +50,9 @@ record FailureChain(List<Machine> machines, int write, int election) {
 
   private record Transition(State to, double rate) {}
 
-  /** The event rates per machine. A restart is a crash with immediate recovery. */
+  /**
+   * The rate of each kind of event, per machine. A restart is a crash with immediate recovery.
+   */
   private record Rates(
       double failure, double repair, double restart, double diskLoss, double rebuild) {}
 
@@ -71,9 +67,7 @@ record FailureChain(List<Machine> machines, int write, int election) {
   }
 
   /**
-   * Models ISR with replicas on the first machines and ZooKeeper servers on the last ones, so that
-   * they share machines only if there are too few. A server count of zero models a ZooKeeper that
-   * never fails.
+   * Models ISR. The replicas run on the first machines and the ZooKeeper servers on the last ones, so they share machines only if there are too few machines to separate them. A server count of zero models a ZooKeeper that never fails.
    */
   static FailureChain ofIsr(int machines, int replicas, int minInSync, int servers) {
     return new FailureChain(
@@ -114,7 +108,9 @@ record FailureChain(List<Machine> machines, int write, int election) {
         1 / failures.diskRepair());
   }
 
-  /** Returns a value's long-run mean. A cluster that loses records restarts as healthy. */
+  /**
+   * Returns the long-run mean of a function of the state. After a loss of records, the chain restarts from the healthy state.
+   */
   private double mean(Rates rates, ToDoubleFunction<State> value) {
     List<State> states = new ArrayList<>(List.of(new State(machines, true)));
     Map<State, Integer> indexes = new HashMap<>(Map.of(states.get(0), 0));
@@ -145,7 +141,7 @@ record FailureChain(List<Machine> machines, int write, int election) {
   /** Lists the possible next events, before the protocol reacts to them. */
   private static List<Transition> transitions(State state, Rates rates) {
     List<Transition> out = new ArrayList<>();
-    // A new disk is filled from a running full replica.
+    // A replaced disk can be rebuilt only while a full replica is running to copy from.
     double rebuild = state.count(Machine::canLead) > 0 ? rates.rebuild() : 0;
     for (Machine machine : state.machines()) {
       if (machine.condition() == Condition.REBUILDING) {
@@ -179,7 +175,8 @@ record FailureChain(List<Machine> machines, int write, int election) {
     State led = new State(machines, state.hasLeader());
     double stopsLeader = 0;
     if (machine.isInSync() && machine.canLead()) {
-      // Without ZooKeeper, a dead follower cannot be evicted and is as bad as a dead leader.
+      // Without ZooKeeper, a dead follower cannot be removed from the ISR, so it stops writes just
+      // as a dead leader does.
       stopsLeader = led.lacksZooKeeper() ? 1 : 1.0 / state.count(Machine::canLead);
     }
     out.add(new Transition(led, rate * (1 - stopsLeader)));
@@ -187,8 +184,7 @@ record FailureChain(List<Machine> machines, int write, int election) {
   }
 
   /**
-   * Applies the protocol's reaction: A leader is elected and running replicas catch up. If writes
-   * continue, the replicas that are down fall behind..
+   * Applies the protocol's reaction to an event: a leader is elected, and the running replicas catch up. If writes continue, the replicas that are down fall behind.
    */
   private State settle(State state) {
     if (state.lacksZooKeeper() || state.count(Machine::isInSync) == 0) {

@@ -17,7 +17,9 @@ record Machine(Role role, boolean runsZooKeeper, Condition condition, boolean ha
     NONE
   }
 
-  /** The machine's health. {@code REBUILDING} is a full replica that has lost its disk. */
+  /**
+   * The machine's health. {@code REBUILDING} means that the machine is a full replica that has lost its disk.
+   */
   enum Condition {
     UP,
     DOWN,
@@ -48,7 +50,9 @@ record Machine(Role role, boolean runsZooKeeper, Condition condition, boolean ha
     return new Machine(role, runsZooKeeper, next, hasNewestRecord);
   }
 
-  /** Applies a disk loss. Only a full replica must rebuild; others need an ordinary repair. */
+  /**
+   * Returns this machine after the loss of its disk. A full replica must rebuild its copy, whereas any other machine needs only an ordinary repair.
+   */
   Machine withoutDisk() {
     return with(role == Role.FULL ? Condition.REBUILDING : Condition.DOWN).withNewestRecord(false);
   }

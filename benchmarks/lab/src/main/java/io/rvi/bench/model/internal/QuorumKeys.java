@@ -27,10 +27,9 @@ public final class QuorumKeys {
   private QuorumKeys() {}
 
   /**
-   * The quorums at a replica count; empty if all three keys have their defaults. A size of {@code
-   * auto} is the smallest that intersects the other one, or a majority if both are {@code auto}.
+   * Returns the quorums for a replica count, or empty if all three keys have their default values. A quorum size of {@code auto} means the smallest quorum that always intersects the other quorum. If both sizes are {@code auto}, both quorums are majorities.
    *
-   * @param texts values by key
+   * @param texts the configured values, by key
    * @throws SettingException if no safe protocol has these sizes
    */
   public static Optional<Quorums> resolve(Map<String, String> texts, int replicas) {

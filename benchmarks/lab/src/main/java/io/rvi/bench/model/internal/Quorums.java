@@ -3,13 +3,12 @@ package io.rvi.bench.model.internal;
 import io.rvi.bench.model.Tolerance;
 
 /**
- * A leader-based quorum protocol. As in Flexible Paxos, only election quorums must intersect write
- * quorums. As in Spanner, a witness votes in both but cannot lead and keeps no full copy.
+ * A leader-based quorum protocol. As in Flexible Paxos, the only requirement is that every election quorum intersects every write quorum. As in Spanner, a witness votes in both kinds of quorum, but cannot lead and keeps no full copy.
  *
- * @param replicas all voters, witnesses included
- * @param witnesses fewer than {@code replicas}
- * @param write acknowledgements that commit a record, the leader's included
- * @param election votes that elect a leader, its own included
+ * @param replicas the number of voters, including witnesses
+ * @param witnesses the number of witnesses, less than {@code replicas}
+ * @param write the number of acknowledgements that commit a record, including the leader's
+ * @param election the number of votes that elect a leader, including the candidate's own
  */
 public record Quorums(int replicas, int witnesses, int write, int election) {
   static Quorums majority(int replicas) {
@@ -21,17 +20,14 @@ public record Quorums(int replicas, int witnesses, int write, int election) {
   }
 
   /**
-   * Returns how many power losses cannot destroy an acknowledged record if replicas do not fsync.
-   * Unlike a replica that lost its disk, a replica that lost power still votes. Every election
-   * quorum must therefore include a replica that has the record and did not lose power.
+   * Returns how many replicas may lose power without the loss of an acknowledged record, if replicas do not fsync. Unlike a replica that lost its disk, a replica that lost power still votes. Every election quorum must therefore include a replica that has the record and did not lose power.
    */
   int unsyncedPowerLosses() {
     return Math.min(write + election - replicas, fullReplicas()) - 1;
   }
 
   /**
-   * Returns the number of failures that these quorums tolerate. The crashes may include the leader,
-   * and only full replicas hold old records.
+   * Returns the number of failures that these quorums tolerate. The result allows for the leader being among the crashed nodes, and for witnesses not keeping old records.
    */
   Tolerance tolerance() {
     int spareCopies = fullReplicas() - 1;

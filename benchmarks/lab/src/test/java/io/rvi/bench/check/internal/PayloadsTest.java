@@ -12,13 +12,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that load records are reproducible for audits, and incompressible. */
 final class PayloadsTest {
-  /** Stands in for a codec whose window spans the largest batch, 16 MiB. */
+  /**
+   * Looks for a repeated 8-byte word in the largest batch, 16 MiB. This stands in for a compression codec whose window spans the whole batch.
+   */
   @Test
   void shouldRepeatNoWordWithinTheLargestBatchOfOnePartition() {
     Payloads payloads = new Payloads(1_024, 1);
     LongBuffer words = LongBuffer.allocate((16 << 20) / Long.BYTES);
 
-    // One of 48 partitions gets every 48th record.
+    // With 48 partitions, each partition gets every 48th record.
     for (long stamp = 0; words.hasRemaining(); stamp += 48) {
       words.put(ByteBuffer.wrap(payloads.stamped(stamp)).asLongBuffer());
     }

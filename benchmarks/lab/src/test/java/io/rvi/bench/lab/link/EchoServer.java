@@ -62,11 +62,13 @@ final class EchoServer implements AutoCloseable {
         socket.getOutputStream().write(buffer, 0, n);
       }
     } catch (IOException closed) {
-      // The dialer has disconnected.
+      // The client has disconnected.
     }
   }
 
-  /** Waits for the acceptor thread, because a pending accept could still take a connection. */
+  /**
+   * Closes the listener and waits for the acceptor thread, because a pending accept could otherwise still take a connection.
+   */
   @Override
   public void close() throws IOException {
     listener.close();

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 class LinkTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** How long a test waits to detect bytes that leak through a cut. */
+  /**
+   * How long a test waits to check that no bytes pass through a link that is cut.
+   */
   private static final int SILENCE_MS = 200;
 
   private EchoServer echo;
@@ -180,7 +182,7 @@ class LinkTest {
   void shouldResetADialerWhoseTargetDoesNotListen() throws Exception {
     echo.close();
 
-    // The reset may arrive while the dialer is still setting up its socket.
+    // The reset may arrive while the client is still setting up its socket.
     assertThatThrownBy(
             () -> {
               try (Socket socket = dial()) {
@@ -227,7 +229,8 @@ class LinkTest {
 
     assertThatEchoIsWhole(100_000);
 
-    // Assert only a lower bound: the transfer takes half a second however busy the host is.
+    // Assert only a lower bound, which holds however busy the host is: the transfer takes at least
+    // half a second.
     assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isGreaterThan(Duration.ofMillis(490));
   }
 

@@ -42,7 +42,9 @@ final class RunningFloorTest {
     return List.of(local.place(base));
   }
 
-  /** Sent one at a time, these appends would take 80 s, far beyond the load's deadline. */
+  /**
+   * Delays the link to the follower. If the appends were sent one at a time, they would take 80 s, far beyond the load's deadline.
+   */
   @Test
   void shouldKeepManyAppendsInFlight() throws Exception {
     try (BaselineFaults faults = new BaselineFaults(1);
@@ -54,7 +56,9 @@ final class RunningFloorTest {
     }
   }
 
-  /** The records fill the socket buffer of the follower that never reads. */
+  /**
+   * One follower never reads, and the records are large enough to fill its socket buffer.
+   */
   @Test
   void shouldCommitByMajorityWhileAFollowerIsStalled() throws Exception {
     AtomicInteger routed = new AtomicInteger();

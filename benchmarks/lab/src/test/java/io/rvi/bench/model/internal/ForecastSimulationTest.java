@@ -94,7 +94,9 @@ final class ForecastSimulationTest {
             withPercentage(3));
   }
 
-  /** The loss model assumes that dedicated servers never fail, and so does this simulation. */
+  /**
+   * The loss model assumes that dedicated ZooKeeper servers never fail, and so does this simulation.
+   */
   @ParameterizedTest
   @CsvSource({"1, 1", "2, 1", "3, 1", "3, 2", "3, 3", "4, 2"})
   void shouldMatchTheLossRateOfIsr(int n, int m) {
@@ -208,8 +210,7 @@ final class ForecastSimulationTest {
   }
 
   /**
-   * Draws a failure, repair, restart, disk loss or rebuild by its rate. An event that does not
-   * apply to the machine does nothing.
+   * Applies a random event to a machine: a failure, repair, restart, disk loss or rebuild, chosen in proportion to its rate. An event that is impossible in the machine's current state has no effect.
    */
   private void step(SimulatedCluster cluster, int machine, double[] rates) {
     double draw = random.nextDouble(rates[0] + rates[1] + rates[2] + rates[3] + rates[4]);

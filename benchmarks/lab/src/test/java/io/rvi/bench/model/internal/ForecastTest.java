@@ -78,7 +78,7 @@ final class ForecastTest {
     double x = new Availability(0.99e-3, 1).nodeDown();
     double crashesPerRepair = 3 * (0.99e-3 + 1 / 720.0 - 1e-3);
     // An outage of two ZooKeeper servers lasts half a repair time on average. If a replica crashes
-    // during it, the mean remaining time is the same.
+    // during that outage, the outage lasts another half a repair time on average.
     double stalled = 3 * x * x * crashesPerRepair / 2;
     // Once all replicas are down, the log is offline until the replica that failed last returns.
     double offline = 3 * x * x * x;
@@ -252,9 +252,7 @@ final class ForecastTest {
   }
 
   /**
-   * Returns one less than the size of the smallest fault set that breaks a cluster. Faults are
-   * injected from the last machine to the first, which is the worst order: ZooKeeper fails first
-   * and the leader last.
+   * Returns the number of faults that a cluster tolerates, which is one less than the size of the smallest set of faults that breaks it. Faults are injected from the last machine to the first. This is the worst order, because ZooKeeper fails first and the leader last.
    */
   private static int tolerated(
       Supplier<SimulatedCluster> start,

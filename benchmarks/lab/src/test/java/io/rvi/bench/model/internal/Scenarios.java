@@ -17,7 +17,9 @@ final class Scenarios {
 
   private Scenarios() {}
 
-  /** The defaults of a scenario file. */
+  /**
+   * Returns the failure and repair times that a scenario file has by default.
+   */
   static Failures usual(int servers) {
     return new Failures(
         1_000 * HOUR, HOUR, 0.01, HOUR, 720 * HOUR, 0.6, 0.1, servers, 50 * YEAR, 6 * HOUR, 30);

@@ -119,8 +119,9 @@ final class SimulatedCluster {
       }
       accepted = leader != NOBODY && (isr & unregistered) == 0 && bitCount(isr) >= write;
     }
-    // Without a quorum, the leader of a majority protocol steps down. A leader whose write quorum
-    // is smaller than its election quorum does not.
+    // The leader of a majority protocol steps down when it loses its quorum. A leader whose write
+    // quorum is smaller than its election quorum stays in place, so the running replicas can still
+    // catch up.
     if (isCoordinated
         && leader != NOBODY
         && bitCount(running) >= (write < election ? 0 : election)) {

@@ -26,8 +26,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the work directory. The space needed is a lower bound, because what warm-ups and
- * full-speed loads write depends on the machine's speed.
+ * Checks that the work directory is writable and has enough free space. The estimate of the required space is a lower bound, because warm-ups and full-speed loads write more on a faster machine.
  */
 final class DiskCheck {
   /** The space reserved for logs, metadata and unpacked native libraries. */
@@ -68,7 +67,8 @@ final class DiskCheck {
 
   private long needed(ToIntFunction<Cell> copies) {
     Plan plan = PlanDraft.plan(config).plan();
-    // Each step's cluster is deleted before the next starts.
+    // Only the largest step counts, because each step's cluster is deleted before the next step
+    // starts.
     double largest =
         plan.steps().stream().mapToDouble(step -> bytes(plan, step, copies)).max().orElse(0);
     return (long) (RESERVE_BYTES + largest);

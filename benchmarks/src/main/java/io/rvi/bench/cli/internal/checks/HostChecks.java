@@ -127,7 +127,9 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
             .collect(Collectors.joining("; ")));
   }
 
-  /** The properties of a host's environment that would distort the figures. */
+  /**
+   * Returns the properties of a host's environment that would distort the figures.
+   */
   static List<String> flaws(JsonNode found, List<Flush> flushes, @Nullable Pod pod) {
     List<String> flaws = new ArrayList<>();
     if (flushes.stream().anyMatch(flush -> flush != Flush.NONE)

@@ -20,12 +20,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Calibrates the machine before a run: fsync time, loopback round trip and scheduling hiccups. */
 public final class MachineCheck {
-  /** The length of each of the three measurements. With the harness's overhead, they take 2 s. */
+  /**
+   * The maximum length of each of the three measurements, except in the {@code standard} and {@code full} presets. Including the harness's overhead, the three take 2 s in total.
+   */
   private static final Duration SHORT = Duration.ofMillis(300);
 
   private static final Duration LONG = Duration.ofSeconds(3);
 
-  /** A short measurement takes at most a cell's measured time divided by this. */
+  /**
+   * Limits a short calibration: each measurement lasts at most the configured load duration divided by this value.
+   */
   private static final int CELL_SHARE = 10;
 
   private final RunConfig config;
@@ -48,7 +52,9 @@ public final class MachineCheck {
     }
   }
 
-  /** Measures the remote hosts; null if the topology has none. */
+  /**
+   * Measures the remote hosts and returns the results, or null if the topology has no remote hosts.
+   */
   public @Nullable FleetRecord survey() throws IOException {
     List<RemoteHost> hosts = testbed.fleet().hosts();
     return hosts.isEmpty() ? null : FleetRecord.measure(hosts, config.load().recordBytes(), each());

@@ -59,7 +59,9 @@ public final class PreflightChecks {
   private final Context context;
   private final Fleet fleet;
 
-  /** {@code fleet} holds the hosts to check, and is empty unless the topology is remote. */
+  /**
+   * Creates the checks. {@code fleet} contains the hosts to check, and is empty unless the topology is remote.
+   */
   public PreflightChecks(RunConfig config, Context context, Fleet fleet) {
     this.fleet = fleet;
     this.config = config;
@@ -69,7 +71,8 @@ public final class PreflightChecks {
   /** Runs the checks that apply to the configured topology. */
   public List<Result> results() {
     try {
-      // Several checks write probe files to the work directory.
+      // Check the location of the work directory first, because several checks write probe files to
+      // it.
       Places.requireOutsideClosedBundles(config.work());
     } catch (BundleException e) {
       return List.of(new Result("work", Grade.UNFIT, String.valueOf(e.getMessage())));

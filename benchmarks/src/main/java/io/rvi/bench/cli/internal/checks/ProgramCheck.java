@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that the programs which a run's backends need are installed, and downloads missing ones
- * where rvi can.
+ * Checks that the external programs for a run's backends are installed, and downloads missing ones if possible.
  */
 final class ProgramCheck {
   private static final String NAME = "programs";

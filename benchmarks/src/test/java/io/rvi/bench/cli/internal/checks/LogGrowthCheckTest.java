@@ -24,7 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LogGrowthCheckTest {
   private static final long GIB = 1L << 30;
 
-  /** With the preset's warm-up of 1 s, this is a million appends of 1 KiB. */
+  /**
+   * Settings for a run that makes a million appends of 1 KiB, including the preset's warm-up of 1 s.
+   */
   private static final String MILLION =
       "preset=smoke backend=raft experiment=latency replicas=3 ratePerSecond=500 duration=1999s";
 

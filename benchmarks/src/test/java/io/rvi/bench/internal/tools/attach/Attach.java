@@ -156,7 +156,9 @@ final class Attach {
     return all.toString();
   }
 
-  /** Ends what is still running, and checks that no command has revealed a password. */
+  /**
+   * Kills the processes that are still running, and checks that no command has revealed a password.
+   */
   void finish() throws Exception {
     for (Process process : started) {
       process.descendants().filter(Attach::isShell).forEach(ProcessHandle::destroyForcibly);

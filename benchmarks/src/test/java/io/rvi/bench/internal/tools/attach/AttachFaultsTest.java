@@ -170,7 +170,7 @@ final class AttachFaultsTest {
         LoadedTopic topic = LoadedTopic.create(site, journal);
         DisturbedLoad load = new DisturbedLoad(topic, line -> {})) {
       assertThat(load.awaitControl()).isEmpty();
-      timeouts.set(50); // At four placement requests a second, these timeouts outlast the failover.
+      timeouts.set(50); // At four placement requests a second, 50 timeouts outlast the failover.
 
       Disturbance.Commands outcome =
           load.inject(Objects.requireNonNull(target.commands()), journal, step -> {});
@@ -180,7 +180,9 @@ final class AttachFaultsTest {
     }
   }
 
-  /** The real cluster, except that the next {@code timeouts} requests for a placement fail. */
+  /**
+   * Wraps the real cluster so that its next {@code timeouts} placement requests fail.
+   */
   private static ExistingCluster withPlacementTimeouts(
       ExistingCluster real, AtomicInteger timeouts) {
     InvocationHandler handler =

@@ -37,8 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init") // JUnit's static set-up assigns the clusters.
 final class AttachSecuredTest {
   /**
-   * A topic that this run did not create. Its name has rvi's prefix, so the ACL does not protect it
-   * from rvi.
+   * A topic that this run did not create. Its name has rvi's prefix, so the ACL would allow rvi to change it.
    */
   private static final String FOREIGN = "rvi-0123456789abcdef0123-old-1";
 
@@ -98,8 +97,9 @@ final class AttachSecuredTest {
           new: {driver: driver.yaml, protocol: raft}
         """);
 
-    // The comparison needs both clusters to sustain the rate. In the preset's two seconds, a cold
-    // broker or one short stall of a shared machine is enough to miss the rate.
+    // Lengthen the run, because the comparison needs both clusters to sustain the rate. In the
+    // preset's two seconds, a cold broker or one short stall of a shared machine is enough to miss
+    // it.
     String output = rvi.smoke(ExitCode.FINE, "-P producers=2 -P warmup=5s -P duration=20s");
 
     assertThat(output)
@@ -167,7 +167,8 @@ final class AttachSecuredTest {
   void shouldNameAQuotaThatBlocksTheFirstCheck(String client, String kind, double value)
       throws Exception {
     limit(client, kind, value);
-    // With one record in each request, a throttled producer leaves some partitions unwritten.
+    // Limit each request to one record, so that a throttled producer leaves some partitions
+    // unwritten.
     rvi.write(
         "driver.yaml",
         "%1$sConfig: client.id=%1$s\ncommonConfig: |\n".formatted(client)
@@ -353,7 +354,8 @@ final class AttachSecuredTest {
   void shouldGiveOneClearError(String complaint, int exitCode, String properties) throws Exception {
     rvi.write("old.properties", properties);
 
-    // Only the missing read permission needs --yes, because rvi must create a topic to detect it.
+    // Only the case without read permission needs --yes, because rvi must create a topic to detect
+    // that mistake.
     String consent = properties.equals(first.login("writer")) ? " --yes" : "";
     assertThat(rvi.run(exitCode, "attach ../in/targets.yaml --preset smoke --verbose" + consent))
         .containsOnlyOnce("error: ")

@@ -41,9 +41,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Real Kafka servers on loopback, started as a user would and not through rvi's lab. Their
- * directory contains the scripts {@code start.sh} and {@code stop.sh}. Each server ends with this
- * JVM.
+ * Real Kafka servers on the loopback interface. They are started as a user would start them, not through rvi's lab. Their directory contains the scripts {@code start.sh} and {@code stop.sh}. Each server exits when this JVM does.
  */
 final class Brokers {
   static final String PASSWORD = "planted-Pw-7391";
@@ -286,7 +284,9 @@ final class Brokers {
     assertThat(process.exitValue()).as("%s: %s", List.of(command), Files.readString(log)).isZero();
   }
 
-  /** A superuser's client. */
+  /**
+   * Returns an admin client with superuser rights.
+   */
   Admin admin() {
     if (admin == null) {
       admin =
@@ -313,7 +313,9 @@ final class Brokers {
     return ports.take().toString();
   }
 
-  /** The client properties of a user of a secured broker. */
+  /**
+   * Returns the client properties with which a user logs in to a secured broker.
+   */
   String login(String user) {
     return """
         bootstrap.servers=%s
@@ -330,7 +332,9 @@ final class Brokers {
     await(count + " brokers", () -> admin().describeCluster().nodes().get().size() == count);
   }
 
-  /** Waits for a condition on a cluster that may fail to answer meanwhile. */
+  /**
+   * Waits for a condition, and tolerates a cluster that fails to respond in the meantime.
+   */
   static void await(String what, Waits.Condition condition) throws Exception {
     Waits.until(
         what,

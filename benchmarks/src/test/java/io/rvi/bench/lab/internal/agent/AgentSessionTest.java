@@ -17,8 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs the agent's script in a local shell, preceded by commands that imitate ssh or a login.
- * {@code .ci/hosts} tests with a real sshd.
+ * Runs the agent's script in a local shell, preceded by commands that imitate ssh or a login. The tests with a real sshd are in {@code .ci/hosts}.
  */
 @EnabledOnOs(OS.LINUX)
 final class AgentSessionTest {
@@ -124,7 +123,8 @@ final class AgentSessionTest {
 
   @Test
   void shouldEndAJumpHostsProxyWithSsh() throws Exception {
-    // Like ssh -W to a silent host, this child keeps running after its parent has exited.
+    // This child keeps running after its parent has exited, as ssh -W does when its host does not
+    // respond.
     String proxy = "mkfifo pipe; timeout 60 cat pipe >/dev/null 2>&1 & echo $! >pid";
     try (AgentSession session = session(at("~", JAVA_HOME + "/bin/java"), proxy)) {
       var unused = session.cache(List.of());

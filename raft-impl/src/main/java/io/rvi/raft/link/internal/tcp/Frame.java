@@ -38,17 +38,20 @@ public record Frame(Kind kind, long id, MessageLite body) {
   public static final String BODY_BYTES_MAX_KEY = "raft.tcp.frame.size.max";
 
   /**
-   * The first byte of every frame. It differs from the first byte that either side sends in HTTP/2,
-   * and therefore in gRPC.
+   * The first byte of every frame. It differs from the first byte that an HTTP/2 client or server sends, so a gRPC peer can be recognized.
    */
   static final byte MAGIC = 'r';
 
   static final byte VERSION = 1;
   static final int HEADER_BYTES = 3 + Long.BYTES + Integer.BYTES;
 
-  /** What a frame carries. Its code is part of the format. */
+  /**
+   * The type of message in a frame. The numeric code of each kind is part of the wire format.
+   */
   public enum Kind {
-    /** Answers any request that the receiver could not handle, with the cause as text. */
+    /**
+     * The reply to any request that the receiver could not handle. Its body is the cause, as text.
+     */
     FAILURE(0, null, StringValue.parser()),
     PING_REPLY(1, null, Empty.parser()),
     PING(2, PING_REPLY, Empty.parser()),

@@ -45,7 +45,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
     }
   }
 
-  /** The next frame; null if it is incomplete. The length is checked before the body arrives. */
+  /**
+   * Decodes the next frame, or returns null if it is incomplete. The frame's length is checked without waiting for the body.
+   */
   private @Nullable Frame next(ChannelHandlerContext context, ByteBuf in) throws IOException {
     int start = in.readerIndex();
     int first = in.getInt(start);

@@ -3,17 +3,9 @@ package io.rvi.raft.transport.internal.tcp;
 import java.util.function.IntToLongFunction;
 
 /**
- * What a leader knows of the messages in flight to one follower, and what it may send next. Not
- * thread-safe.
- *
- * <p>While it is <i>streaming</i>, the leader sends entries without waiting for replies, up to the
- * window. A refusal or a failure ends that. The leader then waits until no entries are in flight,
- * and <i>probes</i> with heartbeats until the follower confirms the entry before the next index. So
- * no entries are wasted on a follower that is down or has diverged.
- *
- * <p>No timer resends anything: a connection delivers in order or fails, and the follower answers
- * every request. Each refusal or failure begins a new <i>generation</i>. The replies to older
- * messages still acknowledge entries, but their refusals describe a state that has been dealt with.
+ * What a leader knows of the messages in flight to one follower, and what it may send next. Not thread-safe.
+ * <p>While it is <i>streaming</i>, the leader sends entries without waiting for replies, up to the window. A refusal or a failure ends that. The leader then waits until no entries are in flight, and <i>probes</i> with heartbeats until the follower confirms the entry before the next index. So no entries are wasted on a follower that is down or has diverged.
+ * <p>No timer resends anything: a connection delivers in order or fails, and the follower answers every request. Each refusal or failure begins a new <i>generation</i>. A reply to a message of an older generation still acknowledges entries. A refusal of such a message is ignored, because its cause has already been handled.
  */
 final class Pipeline {
   /**
@@ -26,7 +18,7 @@ final class Pipeline {
    * A message in flight.
    *
    * @param firstIndex the follower's next index when the message was built
-   * @param entries how many it carries; 0 for a heartbeat
+   * @param entries the number of entries in the message; 0 for a heartbeat
    * @param verifies whether it asks the follower to confirm the entry before {@code firstIndex}
    */
   record Sent(long generation, long firstIndex, int entries, boolean verifies) {}
@@ -43,15 +35,14 @@ final class Pipeline {
   private boolean probing;
 
   /**
-   * The number of messages with entries in flight, of any generation. Invariant: {@code 0 <=
-   * batchesInFlight <= window}.
+   * The number of in-flight messages that contain entries, across all generations. Invariant: {@code 0 <= batchesInFlight <= window}.
    */
   private int batchesInFlight;
 
   private int heartbeatsInFlight;
 
   /**
-   * The number of failures and refusals without progress since the follower last accepted entries.
+   * How many messages have failed, or have been refused without moving the next index, since the follower last accepted entries.
    */
   private int failures;
 
@@ -114,8 +105,7 @@ final class Pipeline {
   }
 
   /**
-   * Stops streaming, and counts a snapshot as a batch, so that no probe precedes its reply. That
-   * reply is passed to {@link #refused} if it moves the next index, and else to {@link #failed}.
+   * Records that a snapshot is being sent, and stops streaming. The snapshot counts as a batch, so that no probe is sent before its reply arrives. The caller passes that reply to {@link #refused} if it moves the next index, and otherwise to {@link #failed}.
    */
   Sent sendSnapshot(long firstIndex, long nowNanos) {
     restart(nowNanos);

@@ -24,7 +24,7 @@ final class ReplyWriter {
   private final SocketChannel socket;
   private final int bodyBytesMax;
 
-  // Guarded by this.
+  // The buffer for small replies. Guarded by this.
   private final ByteBuffer small = ByteBuffer.allocate(SMALL_BYTES_MAX);
 
   /**

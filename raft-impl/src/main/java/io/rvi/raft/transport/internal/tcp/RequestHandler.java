@@ -58,7 +58,9 @@ final class RequestHandler {
     this.routine = new RoutineAppends(server.getProperties());
   }
 
-  /** The id of the group that a request is for; empty if it is for none. */
+  /**
+   * Returns the id of the group that a request is addressed to. The id is empty if the request is not addressed to a group.
+   */
   static ByteString group(MessageLite request) {
     return header(request).getRaftGroupId().getId();
   }

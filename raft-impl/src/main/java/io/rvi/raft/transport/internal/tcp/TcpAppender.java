@@ -40,17 +40,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a leader's log to one follower, as its {@link Pipeline} allows. Ratis decides what the
- * acknowledgements commit.
+ * Sends a leader's log to one follower, as its {@link Pipeline} allows. Ratis still decides which entries are committed.
  *
- * <p>It has no thread. Its state belongs to the node's network thread, which usually has just
- * appended the client's entry and so sends it without a handoff. Only the newest entry is sure to
- * be in memory, so a pool reads any backlog. A follower whose backlog has been deleted gets the
- * snapshot.
+ * <p>The appender has no thread of its own, and only the node's network thread accesses its state. That thread has usually just appended the client's entry, so it can send the entry without a thread handoff. Only the newest entry is sure to be in memory, so a thread pool reads any backlog. A follower whose backlog has been deleted gets the snapshot.
  *
- * <p>Ratis follows each commit with a message that announces it. Here the announced index advances
- * once per tick, so that followers apply entries in batches. The next entries carry it, or a
- * heartbeat if a whole tick passes without any.
+ * <p>Ratis sends a message after each commit to announce it. This appender advances the announced commit index only once per timer tick, so that followers apply entries in batches. The index is sent with the next entries, or with a heartbeat if no entries are sent for a whole tick.
  */
 final class TcpAppender extends LogAppenderBase {
   private static final Logger LOG = LoggerFactory.getLogger(TcpAppender.class);
@@ -68,7 +62,7 @@ final class TcpAppender extends LogAppenderBase {
   private final AtomicBoolean heartbeatRequested = new AtomicBoolean();
   private volatile boolean started;
 
-  // The remaining fields belong to the network thread.
+  // The remaining fields are accessed only on the network thread.
   private final Pipeline pipeline;
   private OptionalLong readingSinceNanos = OptionalLong.empty();
   private long commitAtTick = RaftLog.INVALID_LOG_INDEX;
@@ -185,8 +179,8 @@ final class TcpAppender extends LogAppenderBase {
 
   void tick() {
     FollowerInfo follower = getFollower();
-    // Report the follower's commit index once per tick and not per reply. No append waits for it,
-    // and it costs as much as the rest of handling a reply.
+    // Report the follower's commit index once per tick and not per reply. No append waits for this
+    // report, and it would double the cost of handling a reply.
     getLeaderState().onFollowerCommitIndex(follower, followerCommit);
     commitAtTick = getRaftLog().getLastCommittedIndex();
     boolean announcesCommit = !sentSinceTick && pipeline.isIdle() && commitSent < commitAtTick;
@@ -306,7 +300,7 @@ final class TcpAppender extends LogAppenderBase {
                 }
                 wake();
               } else {
-                if (failure != null) { // If it was refused, the next probe reveals any later term.
+                if (failure != null) { // After a refusal, the next probe reveals any later term.
                   lifecycle.snapshotFailed(failure);
                 }
                 var unused = pipeline.failed(sent, System.nanoTime());
@@ -364,7 +358,7 @@ final class TcpAppender extends LogAppenderBase {
     if (reply instanceof AppendEntriesReplyProto answer) {
       try {
         answered(sent, answer);
-      } catch (IllegalStateException e) { // Must not close the shared connection.
+      } catch (IllegalStateException e) { // If uncaught, this would close the shared connection.
         failed(e);
       }
       if (!pipeline.isStreaming() || heartbeatRequested.get() || hasUnsentEntries()) {

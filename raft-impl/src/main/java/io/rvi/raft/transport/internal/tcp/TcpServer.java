@@ -34,9 +34,13 @@ import org.apache.ratis.util.CodeInjectionForTesting;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's port, its connections to its peers, and the one timer of all its appenders. */
+/**
+ * Manages a node's listening port, its connections to its peers, and the timer that all its appenders share.
+ */
 public final class TcpServer implements RaftServerRpc {
-  /** The hook that Ratis's transports offer to tests before each request to a peer. */
+  /**
+   * The name of the test hook that runs before each request to a peer, as in Ratis's transports.
+   */
   public static final String ON_SEND = "TcpServer.sendRequest";
 
   private static final Logger LOG = LoggerFactory.getLogger(TcpServer.class);

@@ -25,7 +25,7 @@ public final class TcpTransport implements RpcType {
   /**
    * Makes a server with these properties use this transport.
    *
-   * @param window how many messages with entries may be in flight to each follower of a group
+   * @param window the maximum number of in-flight batches of entries for each follower of a group
    */
   public static void select(RaftProperties properties, Endpoint listen, int window) {
     RaftConfigKeys.Rpc.setType(properties, new TcpTransport());

@@ -25,7 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Properties of the frames, over seeded random messages, splits and damage. */
+/**
+ * Tests properties of the frame encoding with seeded random messages, split points and corruption.
+ */
 final class FrameTest {
   private static final int BODY_BYTES_MAX = 8_192;
   private static final List<Frame.Kind> KINDS = List.of(Frame.Kind.values());
@@ -124,8 +126,7 @@ final class FrameTest {
   }
 
   /**
-   * Creates random frames. Protobuf preserves unknown fields, so an unknown field holds each
-   * message's random content.
+   * Creates random frames. Each message's random content is stored in an unknown field, which Protobuf preserves.
    */
   private static List<Frame> randomFrames(Random random) throws IOException {
     List<Frame> made = new ArrayList<>();

@@ -44,7 +44,9 @@ import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.util.TimeDuration;
 
-/** The log API on {@link RaftClient}, which finds the leader, orders writes and retries them. */
+/**
+ * Implements the log API on top of {@link RaftClient}. RaftClient finds the leader, orders writes and retries them.
+ */
 final class Client implements LogClient {
   static final String CLOSED = "the client is closed";
 
@@ -54,7 +56,9 @@ final class Client implements LogClient {
    */
   private static final int RETRY_MS = 20;
 
-  /** The number of attempts of a query between checks of its deadline. */
+  /**
+   * How many times RaftClient attempts a query before this class checks the query's deadline again.
+   */
   private static final int QUERY_ATTEMPTS = 10;
 
   /** How long a description waits for each node. */
@@ -70,7 +74,9 @@ final class Client implements LogClient {
    */
   final ScheduledExecutorService sender;
 
-  /** A separate client, so that a failed status request cannot reset the appends' connections. */
+  /**
+   * The client for status requests. It is separate so that a failed status request cannot reset the connections that appends use.
+   */
   private final RaftClient observer;
 
   private final OneGroup group;
@@ -110,7 +116,8 @@ final class Client implements LogClient {
 
   private static RaftClient connect(RaftGroup group, RetryPolicy retries) {
     RaftProperties properties = new RaftProperties();
-    // Lift RaftClient's own limit, because the inFlight setting limits the requests.
+    // Remove RaftClient's own limit on outstanding requests, because the inFlight setting already
+    // limits them.
     RaftClientConfigKeys.Async.setOutstandingRequestsMax(properties, Integer.MAX_VALUE);
     return RaftClient.newBuilder()
         .setRaftGroup(group)
@@ -120,7 +127,7 @@ final class Client implements LogClient {
   }
 
   /**
-   * Creates an executor that discards tasks after shutdown; {@link #close} fails their requests.
+   * Creates a single-thread executor that discards tasks after shutdown. The requests of discarded tasks are failed by {@link #close}.
    */
   private static ScheduledExecutorService thread(String name) {
     return new ScheduledThreadPoolExecutor(
@@ -190,7 +197,7 @@ final class Client implements LogClient {
   }
 
   /**
-   * Repeats an idempotent request until the leader gives a current reply or the deadline passes.
+   * Repeats an idempotent request until the leader gives a reply that is not stale, or the deadline passes.
    */
   @SuppressWarnings("CollectionUndefinedEquality") // A future is equal only to itself.
   CompletableFuture<Reply> ask(String what, Request request, Predicate<Reply> isCurrent) {

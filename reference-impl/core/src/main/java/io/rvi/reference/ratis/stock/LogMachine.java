@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * queries on others.
  */
 final class LogMachine extends BaseStateMachine {
-  /** With these limits, a reply stays below gRPC's largest message. */
+  /**
+   * The byte limit of one read. Together with the record limit below, it keeps a reply under gRPC's maximum message size.
+   */
   private static final int READ_BYTES_MAX = 8 << 20;
 
   private static final int READ_RECORDS_MAX = 1 << 16;
@@ -59,9 +61,7 @@ final class LogMachine extends BaseStateMachine {
   }
 
   /**
-   * Ratis's retry cache deduplicates retries, but its entries expire, and a later request can
-   * overtake a rejected one. The sequence number keeps such a batch from being stored twice or out
-   * of order.
+   * Applies an append, unless its sequence number shows that it is a duplicate or out of order. Ratis's retry cache is not enough for this: its entries expire, and a later request can overtake a rejected one.
    */
   private Reply append(Request request, LogEntryProto entry) {
     Partition partition = find(request);
@@ -109,7 +109,9 @@ final class LogMachine extends BaseStateMachine {
     return new Reply(null, self.getCurrentTerm(), self.isLeaderReady(), ends, List.of());
   }
 
-  /** Returns no records for an offset outside the partition, or for a limit of 0 bytes. */
+  /**
+   * Reads records from a partition. The reply has no records if the offset is outside the partition, or if the byte limit is 0.
+   */
   private Reply read(Request request, RaftLog log) throws IOException {
     Partition partition = find(request);
     if (partition == null) {
@@ -146,7 +148,9 @@ final class LogMachine extends BaseStateMachine {
 
   /** One partition's offset index and producer state. */
   private static final class Partition {
-    /** The log index of each batch, by its first offset. Covers every offset below the end. */
+    /**
+     * Maps the first offset of each batch to the batch's Raft log index. The map covers every offset below {@code end}.
+     */
     final NavigableMap<Long, Long> indexes = new ConcurrentSkipListMap<>();
 
     /** The sequence number of each client's last batch. */

@@ -36,11 +36,12 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Calls etcd through jetcd's gRPC stubs, with one connection per server. The {@code Client} of
- * jetcd does not fit: it has no deadlines, and opens a connection for each status request.
+ * Calls etcd through jetcd's gRPC stubs, with one connection per server. The {@code Client} class of jetcd is unsuitable, because it has no deadlines and opens a connection for each status request.
  */
 public final class EtcdStore implements Store {
-  /** Held here, because the JDK forgets the level of a logger that nobody references. */
+  /**
+   * A strong reference to gRPC's logger. The JDK forgets the level of a logger that nothing references.
+   */
   private static final Logger GRPC_LOG = Logger.getLogger("io.grpc");
 
   private final Map<NodeId, ManagedChannel> channels = new HashMap<>();
@@ -149,7 +150,8 @@ public final class EtcdStore implements Store {
 
           @Override
           public void onError(Throwable failure) {
-            // Otherwise gRPC waits up to two minutes before it reconnects to a restarted server.
+            // Reset the backoff, because gRPC would wait up to two minutes before reconnecting to a
+            // restarted server.
             channel.resetConnectBackoff();
             response.completeExceptionally(classified(failure));
           }

@@ -23,8 +23,7 @@ import org.apache.kafka.server.config.AbstractKafkaConfig;
 /** The entry point into Kafka's class loader. */
 public final class Adapter implements KafkaAdapter {
   /**
-   * Keys that name classes but have a string type, so that Kafka loads the classes only at startup.
-   * Remote storage keys are excluded, because their classes have separate class paths.
+   * Matches the keys whose values are class names but are declared as strings. Kafka loads these classes only at startup. Remote storage keys are excluded, because their classes have separate class paths.
    */
   private static final String NAMES_CLASSES =
       ".*metrics?\\.reporters|interceptor\\.classes|(?!remote\\.).*\\.class(\\.name)?";
@@ -82,7 +81,9 @@ public final class Adapter implements KafkaAdapter {
     }
   }
 
-  /** Reads Kafka's table of config synonyms by reflection, as it is only a run-time dependency. */
+  /**
+   * Reads Kafka's table of config synonyms. It uses reflection, because the table's class is only a run-time dependency.
+   */
   private static Map<String, String> brokerKeysByTopicKey() {
     try {
       Class<?> synonyms = Class.forName("org.apache.kafka.server.config.ServerTopicConfigSynonyms");

@@ -35,8 +35,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's appends, through Kafka's producer. Once the producer has a partition's metadata, an
- * append calls {@code send} directly, which copies the payload into a batch and cannot block.
+ * Sends a client's appends through Kafka's producer. Once the producer has a partition's metadata, an append calls {@code send} directly. That call copies the payload into a batch and cannot block.
  */
 final class Appends implements AutoCloseable {
   private final Map<String, Object> config;
@@ -76,8 +75,7 @@ final class Appends implements AutoCloseable {
   }
 
   /**
-   * The outcome of a failed append. Once the producer has accepted a record, no error proves that
-   * it is absent: an earlier attempt may have stored it.
+   * Converts the failure of an append into the exception for the caller. Once the producer has accepted a record, the outcome is always unknown, because an earlier attempt may have stored the record.
    */
   static LogException outcome(Exception failure, boolean wasAccepted, boolean isClosed) {
     ErrorCode code = isClosed ? ErrorCode.CLOSED : code(failure);
@@ -194,7 +192,8 @@ final class Appends implements AutoCloseable {
         isPreparing = false;
         boolean timedOut = why.code() == ErrorCode.DEADLINE_EXCEEDED;
         if (timedOut) {
-          // The remaining appends may expire before the next metadata lookup returns.
+          // Give each waiting append a timer, because it may expire before the next metadata lookup
+          // returns.
           waiting.forEach(one -> one.atDeadline(() -> failWaiting(why, true)));
         }
         failWaiting(why, timedOut);
@@ -204,7 +203,8 @@ final class Appends implements AutoCloseable {
       for (Waiting one = waiting.poll(); one != null; one = waiting.poll()) {
         Pending append = one.append;
         append.send(prepared, one.payload);
-        // The producer's own deadline does not include the time spent waiting here.
+        // Enforce the deadline here, because the producer's delivery timeout excludes the time that
+        // the append spent in this queue.
         one.atDeadline(append::expire);
       }
       ready = prepared;
@@ -233,12 +233,16 @@ final class Appends implements AutoCloseable {
     }
   }
 
-  /** One append, which is its own callback to save an allocation. */
+  /**
+   * The future of one append. It also serves as the producer's callback, which saves an allocation.
+   */
   private final class Pending extends CompletableFuture<Appended> implements Callback {
     private final Lane lane;
     private final int bytes;
 
-    /** The thread inside {@code send}. A callback on that thread means the record was rejected. */
+    /**
+     * The thread that is currently in {@code send}, or null. A callback on that thread means that the producer rejected the record.
+     */
     private @Nullable Thread sender;
 
     Pending(Lane lane, int bytes) {

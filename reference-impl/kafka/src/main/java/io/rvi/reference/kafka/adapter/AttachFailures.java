@@ -26,16 +26,16 @@ import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * Explains a failure of Kafka's clients from the exception types alone. The messages quote
- * settings, and after a quoting mistake they can contain password fragments that no filter would
- * catch.
+ * Explains a failure of Kafka's clients, using only the exception types. The exception messages are not shown, because they quote settings. If the user has misquoted a value, a message can contain fragments of a password that no filter would catch.
  */
 final class AttachFailures {
   private static final int CAUSES_MAX = 10;
 
   private record Known(Class<? extends Throwable> type, Kind kind, String text) {}
 
-  /** The first entry that matches any cause wins, so subtypes come first. */
+  /**
+   * The recognized exception types and their explanations. The first entry that matches any cause is used, so subtypes are listed first.
+   */
   private static final List<Known> KNOWN =
       List.of(
           setting(
@@ -117,7 +117,8 @@ final class AttachFailures {
     try {
       return call.run();
     } catch (InterruptException e) {
-      // Kafka sets the interrupt flag again, but it must be clear for an InterruptedException.
+      // Kafka has set the interrupt flag again. Clear it, as is usual before throwing
+      // InterruptedException.
       var unused = Thread.interrupted();
       throw new InterruptedException();
     } catch (ExecutionException | RuntimeException | LinkageError e) {

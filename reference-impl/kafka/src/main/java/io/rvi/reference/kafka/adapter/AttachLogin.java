@@ -16,8 +16,7 @@ final class AttachLogin {
   private static final String FILES = "org.apache.kafka.sasl.oauthbearer.allowed.files";
 
   /**
-   * The allow-lists that the user has not set. This class never changes a list that the user has
-   * set.
+   * The OAuth allow-list system properties that the user has not set. This class changes only these lists.
    */
   private static final List<String> UNSET =
       Stream.of(URLS, FILES).filter(list -> System.getProperty(list) == null).toList();
@@ -46,7 +45,7 @@ final class AttachLogin {
       allow(URLS, settings.getString("sasl.oauthbearer.token.endpoint.url"));
       for (String key : List.of("file", "private.key.file", "template.file")) {
         String file = settings.getString("sasl.oauthbearer.assertion." + key);
-        // Kafka looks the absolute path up in the list.
+        // Add the absolute path, because that is what Kafka looks for in the allow-list.
         allow(FILES, file == null ? null : new File(file).getAbsolutePath());
       }
     }
@@ -63,7 +62,9 @@ final class AttachLogin {
     }
   }
 
-  /** A store is either a file, or PEM text under the key {@code inline}. */
+  /**
+   * Checks the settings of a key store or trust store. The store must be either a file or PEM text. {@code inline} names the setting that holds the PEM text.
+   */
   private static void checkStore(ProducerConfig settings, String store, String inline)
       throws StartException {
     if (isSet(settings, inline) && !isPem(settings, store)) {
@@ -100,7 +101,7 @@ final class AttachLogin {
           "sasl.jaas.config, or the JAAS file in KAFKA_OPTS, is missing or malformed; put each"
               + " option's value in double quotes, and end the entry with a semicolon");
     }
-    // None of Kafka's own login modules is for Kerberos.
+    // GSSAPI means Kerberos, which none of Kafka's own login modules supports.
     if (settings.getString("sasl.mechanism").equals("GSSAPI")
         && modules.stream()
             .allMatch(one -> one.getLoginModuleName().startsWith("org.apache.kafka."))) {
@@ -110,8 +111,7 @@ final class AttachLogin {
   }
 
   /**
-   * Adds an entry to an allow-list. The lists guard against untrusted settings, but these settings
-   * come from the user.
+   * Adds an entry to an allow-list, unless the user has set that list. This is safe because the lists guard against untrusted settings, whereas these settings come from the user.
    */
   private static void allow(String list, @Nullable String entry) {
     if (entry != null && UNSET.contains(list)) {

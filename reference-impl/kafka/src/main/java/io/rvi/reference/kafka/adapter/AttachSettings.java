@@ -41,8 +41,7 @@ final class AttachSettings {
   private static final int HEADER_BYTES = 88;
 
   /**
-   * The producer's defaults. Kafka's default linger of 5 ms would hide most differences between
-   * clusters.
+   * The producer settings that rvi uses by default. Lingering is off, because Kafka's default of 5 ms would hide most differences between clusters.
    */
   private static final Map<String, Object> PRODUCER_DEFAULTS = Map.of("linger.ms", "0");
 
@@ -101,7 +100,9 @@ final class AttachSettings {
 
   private final ProducerConfig effective;
 
-  /** The thread's context class loader must be the plug-ins' loader. */
+  /**
+   * Derives the configurations. The caller must have set the thread's context class loader to the loader of the plug-ins.
+   */
   AttachSettings(ClientConfig given) throws StartException {
     admin = merged(Map.of(), given.common(), Map.of(), Map.of());
     producer = merged(PRODUCER_DEFAULTS, given.common(), given.producer(), PRODUCER_FIXED);
@@ -143,8 +144,7 @@ final class AttachSettings {
   }
 
   /**
-   * Keeps only one client's interceptors. The producer and consumer share one file, and each would
-   * reject the interceptors of the other.
+   * Keeps only the interceptors of the given type. The producer and the consumer are configured from the same file, and each would reject the other's interceptors.
    */
   private static void selectInterceptors(Map<String, Object> settings, Class<?> kept)
       throws StartException {
@@ -193,7 +193,7 @@ final class AttachSettings {
   private static void checkValues(ConfigDef known, Map<String, Object> settings)
       throws StartException {
     for (ConfigDef.ConfigKey key : known.configKeys().values()) {
-      // A configuration provider fills in ${...} later.
+      // Skip values that contain ${...}, because a configuration provider resolves them later.
       if (settings.get(key.name) instanceof String text && !text.contains("${")) {
         try {
           Object value = ConfigDef.parseType(key.name, text, key.type);

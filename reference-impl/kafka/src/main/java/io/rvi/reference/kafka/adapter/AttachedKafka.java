@@ -67,7 +67,7 @@ final class AttachedKafka implements ExistingCluster {
   private static final int TIMED_REQUESTS = 21;
 
   /**
-   * Errors whose messages are safe to show: a broker writes them, and never sees client settings.
+   * The errors whose messages are safe to show. A broker writes these messages, and a broker never sees the client's settings.
    */
   private static final Set<Class<?>> REFUSALS =
       Set.of(
@@ -132,7 +132,7 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Builds a client. That involves no broker, so a failure is reported as an error in the settings.
+   * Builds a Kafka client. Construction contacts no broker, so any failure is reported as an error in the settings.
    */
   private static <T> T build(ClassLoader loader, String action, AttachFailures.Call<T> constructor)
       throws StartException, InterruptedException {
@@ -162,8 +162,7 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Returns the cluster's feature level, or null if it is unknown. No request returns a broker's
-   * release, but KRaft clusters report their feature level.
+   * Returns the cluster's feature level, or null if it is unknown. The feature level stands in for the Kafka version, which no request returns. KRaft clusters report it.
    */
   private static @Nullable String version(Admin admin) throws InterruptedException {
     try {
@@ -338,9 +337,7 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Derives a topic's guarantees from its configuration. Redpanda waits for fsync unless {@code
-   * write.caching} is on. It ignores Kafka's keys for the minimum ISR and for flushing, even if it
-   * reports them.
+   * Derives a topic's guarantees from its configuration. Redpanda is a special case: it waits for fsync unless {@code write.caching} is on. Redpanda also ignores Kafka's keys for the minimum ISR and for flushing, even if it reports them.
    */
   static Guarantees guarantees(@Nullable Config config) {
     Boolean unclean =
@@ -440,7 +437,9 @@ final class AttachedKafka implements ExistingCluster {
         () -> new AttachedReader(new KafkaConsumer<>(settings.consumer), topic, partitions));
   }
 
-  /** Returns a live check of whether one of a client's metrics is above zero. */
+  /**
+   * Returns a supplier that tells whether the named client metric is currently above zero.
+   */
   static BooleanSupplier isPositive(Map<MetricName, ? extends Metric> metrics, String name) {
     Metric metric =
         metrics.values().stream()

@@ -142,7 +142,7 @@ final class Broker implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException ignored) {
-      // The descriptor is released regardless.
+      // The file descriptor is released even if closing fails.
     }
   }
 

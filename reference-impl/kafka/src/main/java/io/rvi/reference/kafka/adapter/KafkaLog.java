@@ -23,8 +23,7 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * The log of one partition. Reads go to its leader and carry the leader epoch that the client last
- * saw.
+ * The log of one partition. Reads are sent to the partition's leader, with the leader epoch that the client last saw.
  */
 final class KafkaLog implements ReplicatedLog {
   private static final int FETCH_BYTES_MAX = 8 << 20;
@@ -119,8 +118,8 @@ final class KafkaLog implements ReplicatedLog {
             .setPartitionMaxBytes(Math.min(maxBytes, FETCH_BYTES_MAX));
     PartitionData data = leader.fetch(topic, List.of(wanted)).get(0);
     if (from < 0 || from > data.highWatermark() || data.errorCode() != Errors.NONE.code()) {
-      // A new leader's high watermark may lag. Unlike a fetch, a ListOffsets request fails until
-      // the high watermark has caught up.
+      // Use ListOffsets here, because a new leader's high watermark may lag. Unlike a fetch, a
+      // ListOffsets request fails until the high watermark has caught up.
       long end = end(leader, epoch);
       long start = offset(leader, epoch, ListOffsetsRequest.EARLIEST_TIMESTAMP);
       if (from < start || from > end) {

@@ -17,7 +17,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a client's blocking requests, and retries each until its deadline. Appends bypass it. */
+/**
+ * Runs a client's blocking requests, and retries each until its deadline. Appends do not go through this class.
+ */
 final class Operations implements AutoCloseable {
   private static final int THREADS = 32;
   private static final int QUEUED_MAX = 100_000;
@@ -45,7 +47,9 @@ final class Operations implements AutoCloseable {
     pool.allowCoreThreadTimeOut(true);
   }
 
-  /** Kafka and its logger find classes and resources through the thread's class loader. */
+  /**
+   * Returns a factory for threads that have Kafka's class loader as their context class loader. Kafka and its logger find classes and resources through that loader.
+   */
   static ThreadFactory threads(String clientId) {
     return task -> {
       Thread thread = new Thread(task, "kafka-client-" + clientId);
@@ -109,7 +113,8 @@ final class Operations implements AutoCloseable {
     if (failure instanceof LogException known) {
       return known;
     }
-    // Kafka wraps the reason, as in "Failed to construct kafka producer".
+    // Include the cause, because Kafka wraps it in a vague message such as "Failed to construct
+    // kafka producer".
     String cause = failure.getCause() == null ? "" : ": " + failure.getCause();
     return new RequestFailedException(
         ErrorCode.INTERNAL, what + " failed: " + failure + cause, failure);

@@ -59,9 +59,7 @@ final class StoredPartition implements OfflineLog {
   }
 
   /**
-   * Always returns 0. Kafka fsyncs its checkpoint but not its log. After a power loss the
-   * checkpoint can lie beyond the log end, so it does not prove that records later written there
-   * are committed.
+   * Always returns 0, because Kafka's high watermark checkpoint cannot be trusted. Kafka fsyncs the checkpoint but not the log, so after a power loss the checkpoint can lie beyond the log end. Records that are later written at those offsets are not necessarily committed.
    */
   @Override
   public long highWatermark() {
@@ -78,7 +76,9 @@ final class StoredPartition implements OfflineLog {
     return Optional.of(entries.remove());
   }
 
-  /** Returns false at the end of the segment's intact batches. */
+  /**
+   * Reads the next batch into {@code entries}. Returns false if the segment has no more intact batches.
+   */
   private boolean readBatch() throws IOException {
     try {
       if (!batches.hasNext()) {
@@ -99,7 +99,8 @@ final class StoredPartition implements OfflineLog {
       position += batch.sizeInBytes();
       return true;
     } catch (CorruptRecordException noHeader) {
-      // As in Kafka's own recovery, the log ends here. Preallocated space looks the same.
+      // An invalid header marks the end of the log, as in Kafka's own recovery. Preallocated space
+      // also reads as an invalid header.
       batches = Collections.emptyIterator();
       return false;
     } catch (KafkaException e) {
@@ -130,7 +131,7 @@ final class StoredPartition implements OfflineLog {
   @Override
   public void close() throws IOException {
     if (segment != null) {
-      // FileRecords.close would sync and trim the file.
+      // Close only the channel, because FileRecords.close would sync and trim the file.
       segment.channel().close();
     }
   }

@@ -26,8 +26,7 @@ final class GroupAdministrator {
   private static final Duration POLL = Duration.ofMillis(250);
 
   /**
-   * The timeout of a statement. Leaving a group that has lost its majority waits for MySQL's own
-   * timeouts.
+   * The timeout of a statement. It is long because a server that leaves a group without a majority must wait for MySQL's own timeouts.
    */
   private static final Duration STATEMENT_MAX = Duration.ofMinutes(2);
 
@@ -39,8 +38,7 @@ final class GroupAdministrator {
       FROM performance_schema.replication_group_members""";
 
   /**
-   * Queries a server's transactions. The result includes those that it has only received, because a
-   * server applies them when it bootstraps a group.
+   * Queries the GTID set of a server's transactions. The set includes transactions that the server has received but not yet applied, because the server applies them when it bootstraps a group.
    */
   private static final String TRANSACTIONS =
       """
@@ -48,8 +46,8 @@ final class GroupAdministrator {
       FROM performance_schema.replication_connection_status
       WHERE channel_name = 'group_replication_applier'""";
 
-  // The instance of each cluster. The class's lock guards this map and each instance's number of
-  // clients.
+  // The administrator of each cluster, by cluster name. The class's lock guards this map and the
+  // clients field of every instance.
   private static final Map<String, GroupAdministrator> BY_CLUSTER = new HashMap<>();
 
   private final String cluster;
@@ -58,8 +56,7 @@ final class GroupAdministrator {
   private int clients;
 
   /**
-   * The servers that have joined the group. If one of them goes offline by itself, it is shutting
-   * down, and a rejoin would delay its exit.
+   * The servers that have joined the group. If one of them goes offline by itself, it is shutting down. Such a server is not rejoined, because that would delay its exit.
    */
   private final Set<Server> joined = new HashSet<>();
 
@@ -165,7 +162,8 @@ final class GroupAdministrator {
 
   private void join(List<View> group, List<View> views) throws SQLException {
     if (group.stream().noneMatch(view -> "ONLINE".equals(view.members().get(view.id())))) {
-      // The first member is still applying its backlog, and a joiner would find no donor.
+      // The first member is still applying its backlog, so a joining server would find no donor to
+      // recover from.
       return;
     }
     for (View view : views) {

@@ -14,8 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Audits histories. Every acknowledged record is checked, but only those acknowledged before the
- * last fault are evidence: otherwise a longer outage, with its larger backlog, would look safer.
+ * Audits the histories of trials. Every acknowledged record is checked, but only the records acknowledged before the last fault count as evidence of safety. Otherwise a longer outage would look safer, because its larger backlog adds more records.
  */
 public final class Audits {
   /**

@@ -16,9 +16,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a backend cannot do, and why. A plan skips unsupported work, whereas JMH rejects it. */
+/**
+ * Describes what a backend cannot do, and why. A plan skips unsupported work, whereas a JMH benchmark rejects it.
+ */
 public record BackendSupport(LogBackend backend) {
-  /** The support of a backend on the class path. */
+  /**
+   * Looks up a backend on the class path by name, and describes what it supports.
+   */
   public static BackendSupport of(String backend) {
     return new BackendSupport(Lab.backend(backend));
   }
@@ -55,8 +59,7 @@ public record BackendSupport(LogBackend backend) {
   }
 
   /**
-   * Returns why the backend cannot use a flush class and which classes it supports, or empty if it
-   * can.
+   * Returns empty if the backend can use a flush class. Otherwise returns the reason and the classes that it supports.
    */
   public Optional<String> lacks(Flush flush) {
     String others =
@@ -68,7 +71,9 @@ public record BackendSupport(LogBackend backend) {
         .map(why -> why.contains("; use ") ? why : why + "; use flush " + others);
   }
 
-  /** Returns why the backend cannot run in a topology and which one to use, or empty if it can. */
+  /**
+   * Returns empty if the backend can run in a topology. Otherwise returns the reason and the topology to use instead.
+   */
   public Optional<String> lacks(Topology topology) {
     if (topology.isRemote()) {
       return lacks(Feature.REMOTE_HOSTS).map(why -> why + "; use topology=processes");
@@ -93,21 +98,23 @@ public record BackendSupport(LogBackend backend) {
         : Optional.of("rvi cannot read the log of a stopped node");
   }
 
-  /** Returns the given flush classes that the backend supports. */
+  /**
+   * Filters the given flush classes down to those that the backend supports.
+   */
   public List<Flush> among(Collection<Flush> flushes) {
     return flushes.stream().filter(flush -> lacks(flush).isEmpty()).toList();
   }
 
   /**
-   * Returns why the backend's fsyncs cannot be delayed in a topology and what to do, or empty if
-   * they can.
+   * Returns empty if the backend's fsyncs can be delayed in a topology. Otherwise returns the reason and a remedy.
    */
   public Optional<String> lacksFsyncDelay(Topology topology) {
     if (topology != Topology.PROCESSES) {
       return Optional.of(
           "needs a local JVM for each node; set topology=processes or remove the key");
     }
-    // A third-party backend may sync in a way that the agent that delays fsyncs does not intercept.
+    // An agent delays fsyncs by intercepting them, and it may miss the way in which a third-party
+    // backend syncs.
     boolean isBuiltIn =
         Objects.equals(backend.getClass().getClassLoader(), LogBackend.class.getClassLoader());
     return isBuiltIn && !has(Trait.NATIVE)

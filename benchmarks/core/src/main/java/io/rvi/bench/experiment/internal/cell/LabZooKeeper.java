@@ -12,10 +12,13 @@ public final class LabZooKeeper {
 
   private LabZooKeeper() {}
 
-  /** The lab's ZooKeeper, with the tick from which a backend derives its session timeout. */
+  /**
+   * Returns the spec of the lab's ZooKeeper. It uses the same tick time from which the backend derives its session timeout.
+   */
   public static ServiceSpec services(Map<String, String> settings) {
     String tick = settings.get(TICK);
-    // Only an external ensemble, which the lab does not start, has a tick outside the range.
+    // A tick outside the lab's range occurs only with an external ensemble, which the lab does not
+    // start.
     long ms = tick == null ? 0 : SettingType.DURATION.parse(tick).toMillis();
     return isLabTick(ms) ? new ServiceSpec(1, (int) ms, Optional.empty()) : ServiceSpec.DEFAULT;
   }

@@ -46,7 +46,9 @@ public final class AuditMarks {
     return warnings;
   }
 
-  /** The marks on the audited load's figures. A violated guarantee marks the whole cell instead. */
+  /**
+   * Returns the marks for the audited load's figures. It omits the mark for a violated guarantee, which applies to the whole cell instead.
+   */
   public static List<Mark> ofFigures(LoadFinding.@Nullable Audit audit) {
     return warnings(audit, "").stream()
         .map(Warning::mark)
@@ -54,7 +56,9 @@ public final class AuditMarks {
         .toList();
   }
 
-  /** Whether an acknowledged record of either load is missing or different. */
+  /**
+   * Whether an acknowledged record of the latency load or the throughput load is missing or altered.
+   */
   public static boolean hasLoss(LoadFinding load) {
     return warnings(load).stream().anyMatch(warning -> warning.mark() == Mark.PROMISE_BROKEN);
   }

@@ -17,9 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Explains the marks of a group of loads: one warning per mark, with a count and an example. */
+/**
+ * Derives marks from the conditions under which loads ran. For a group of loads, it gives one warning per mark, with a count and an example.
+ */
 public final class ConditionMarks {
-  /** If steal time exceeds this share of all CPU time, it affects a median. */
+  /**
+   * The limit on steal time as a share of all CPU time. Above it, steal time affects the median latency.
+   */
   public static final double STOLEN_MAX = 0.05;
 
   /**
@@ -28,7 +32,9 @@ public final class ConditionMarks {
    */
   private static final double STOLEN_OF_BUSY_MAX = 0.20;
 
-  /** The kernel counts in ticks of 10 ms, so fewer ticks than this are too coarse to judge. */
+  /**
+   * The fewest stolen ticks that can cause a warning. The kernel counts in ticks of 10 ms, so a smaller count is too imprecise.
+   */
   private static final long STOLEN_TICKS_MIN = 5;
 
   private static final long TICK_NS = 10_000_000;
@@ -39,12 +45,13 @@ public final class ConditionMarks {
   private static final double UTILIZATION_MAX = 0.75;
 
   /**
-   * The limit on the mean number of runnable threads waiting per CPU. It also detects CPUs that
-   * other programs use.
+   * The limit on the mean number of runnable threads waiting per CPU. This limit also detects when other programs occupy the CPUs.
    */
   private static final double WAITING_MAX = 1;
 
-  /** Pauses below this share of the time affect only the tail. */
+  /**
+   * The share of the time above which JVM pauses affect the median. Below it, they affect only tail latency.
+   */
   private static final double MEDIAN_PAUSES_MAX = 0.10;
 
   private static final double NS_PER_MS = 1e6;
@@ -60,10 +67,10 @@ public final class ConditionMarks {
   }
 
   /**
-   * The warnings of some loads.
+   * Returns the warnings for a group of loads.
    *
    * @param what a plural noun for the loads, such as "repetitions"
-   * @param marksFigures {@code Plan.marksFigures}; if false, the caller reports drift
+   * @param marksFigures the value of {@code Plan.marksFigures}. If it is false, the caller must report latency drift itself
    */
   public static List<Warning> of(List<LoadFinding> loads, String what, boolean marksFigures) {
     return of(loads, what, marksFigures, true);
@@ -157,7 +164,9 @@ public final class ConditionMarks {
     return List.of(new Warning(Mark.SENDER_LATE, load.conditions() == null ? "" : detail));
   }
 
-  /** The conditions that exceeded their limits. */
+  /**
+   * Returns a warning for each condition that exceeded its limit.
+   */
   public static List<Warning> warnings(LoadConditions seen) {
     List<Warning> warnings = new ArrayList<>();
     starvation(seen, true).or(() -> steal(seen.steal())).ifPresent(warnings::add);
@@ -198,8 +207,7 @@ public final class ConditionMarks {
   }
 
   /**
-   * The warning for CPU time that a hypervisor, a quota or other programs withheld: a shortage that
-   * the load's own CPU time does not explain.
+   * Returns a warning if a hypervisor, a quota or other programs withheld CPU time. A shortage that the load's own CPU use explains causes no warning.
    *
    * @param judgesSteal false if the load may cause steal time itself
    */
@@ -218,9 +226,7 @@ public final class ConditionMarks {
   }
 
   /**
-   * Whether the kernel's counters show that everything else on the machine took little CPU time.
-   * The load's threads then waited for each other: one append wakes many of them at once, so they
-   * queue long before the CPUs are full. The counters do not cover other hosts.
+   * Whether the kernel's counters show that other programs on the machine used little CPU time. In that case, the load's threads waited only for each other. One append wakes many threads at once, so they queue long before the CPUs are fully used. The result is false for a load on other hosts, which the counters do not cover.
    */
   private static boolean ranAlone(LoadConditions seen) {
     LoadConditions.Steal steal = seen.steal();

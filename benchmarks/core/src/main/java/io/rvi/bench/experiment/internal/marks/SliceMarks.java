@@ -19,7 +19,9 @@ import org.apache.commons.math3.stat.StatUtils;
 
 /** Summarizes the slices of a load, and finds the marks that follow from them. */
 public final class SliceMarks {
-  /** A trend needs three repetitions, because two agree in sign by chance half of the time. */
+  /**
+   * The fewest repetitions that can show a trend. Two are not enough, because they drift in the same direction by chance half of the time.
+   */
   public static final int TREND_REPETITIONS_MIN = 3;
 
   /**
@@ -31,19 +33,19 @@ public final class SliceMarks {
   private static final double SAME_SIGN_SHARE = 0.8;
 
   /**
-   * The smallest ratio between the first and last slice that counts as a trend. Comparisons treat a
-   * smaller difference as equal.
+   * The smallest ratio between the latencies of the first and last slice that counts as a trend. Comparisons treat latencies with a smaller ratio as equal.
    */
   private static final double TREND_FACTOR = 1.1;
 
   private static final int FEW = 2;
 
-  /** With fewer slices than this, two slices are too large a share to count as outliers. */
+  /**
+   * The fewest slices needed to look for outliers. With fewer, the two worst slices are too large a share of the load to count as outliers.
+   */
   private static final int SLICES_MIN = 6;
 
   /**
-   * The factor by which a percentile must fall without its worst slices for those slices to count
-   * as determining it.
+   * The worst slices determine a percentile only if removing them lowers it by at least this factor.
    */
   private static final double TAIL_FACTOR = 1.5;
 
@@ -61,7 +63,9 @@ public final class SliceMarks {
         sorted.length, sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2], slowest);
   }
 
-  /** Summarizes the counted part of one round as consecutive slices of equal size. */
+  /**
+   * Splits the measured part of one round into consecutive slices of equal size, and summarizes each slice.
+   */
   public static List<Slice> parts(LoadResult round, int count) {
     OperationLog log = round.operations();
     long[] all =
@@ -156,7 +160,9 @@ public final class SliceMarks {
     return slices.stream().mapToLong(slice -> reaching(slice, timeNs)).sum();
   }
 
-  /** The operations that took at least this long, as far as the stored ranks show. */
+  /**
+   * Counts the operations that took at least this long. The count is approximate, because a slice stores only the times at certain ranks.
+   */
   private static long reaching(Slice slice, long timeNs) {
     long count = 0;
     for (long slowNs : slice.slowestNs()) {

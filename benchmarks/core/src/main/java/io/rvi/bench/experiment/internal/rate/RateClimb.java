@@ -11,15 +11,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the rates to offer to one cluster. It first climbs the ladder of planned rates until one
- * is missed. It then bisects for a limited number of steps, offering the geometric mean of the
- * highest rate that held and the next higher rate that was tried. The choice depends only on the
- * verdicts so far.
+ * Chooses the rates to offer to one cluster. It first offers the planned rates (the ladder) in ascending order until the cluster misses one. It then bisects for a limited number of steps. Each step offers the geometric mean of the highest sustained rate and the next higher rate that was tried. The choice depends only on the verdicts so far.
  */
 public final class RateClimb {
   private final List<Integer> ladder;
   private final int steps;
-  // Entries are never removed. Rates that are not on the ladder are the bisection steps so far.
+  // The verdict on each rate offered so far. Entries are never removed. Any rate that is not on the
+  // ladder is a bisection step.
   private final NavigableMap<Integer, RungVerdict> tried = new TreeMap<>();
 
   /** Creates a search that has not offered any rate yet. */
@@ -63,10 +61,9 @@ public final class RateClimb {
   }
 
   /**
-   * The highest rate that held, regardless of lower ones. A lower rate that did not hold is treated
-   * as noise, because the cluster also sustained a higher one.
+   * Returns the highest sustained rate, even if a lower rate was not sustained. Such a failure is treated as noise, because the cluster also sustained a higher rate.
    *
-   * @return null if no rate held
+   * @return null if no rate was sustained
    */
   public static @Nullable Integer highestHeld(NavigableMap<Integer, RungVerdict> verdicts) {
     return verdicts.descendingMap().entrySet().stream()
@@ -76,7 +73,9 @@ public final class RateClimb {
         .orElse(null);
   }
 
-  /** Whether each rate was sustained. */
+  /**
+   * Returns the verdict on each offered rate.
+   */
   public static NavigableMap<Integer, RungVerdict> verdicts(RateFinding found, RatePlan plan) {
     NavigableMap<Integer, RungVerdict> verdicts = new TreeMap<>();
     found.rungs().forEach(rung -> verdicts.put(rung.rate(), RungVerdict.of(rung.load(), plan)));
@@ -84,9 +83,7 @@ public final class RateClimb {
   }
 
   /**
-   * Whether the recorded rates are exactly those that this search would have offered, given their
-   * verdicts. Unless the trial failed, the search must also be complete. An omitted rate could make
-   * a higher one look sustained.
+   * Whether the recorded rates are exactly those that this search would have offered, given their verdicts. Unless the trial failed, the search must also be complete. This check is needed because an omitted rate could make a higher one look sustained.
    */
   public static boolean isClimb(RateFinding found, RatePlan plan) {
     RateClimb climb = new RateClimb(plan.ladder(), plan.steps());

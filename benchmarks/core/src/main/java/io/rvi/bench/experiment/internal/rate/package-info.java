@@ -1,6 +1,5 @@
 /**
- * Implements the search for the highest sustained rate, on which the public {@code RateFinding}
- * depends.
+ * Implements the search for the highest sustained rate. The public {@code RateFinding} depends on this package.
  */
 @NullMarked
 package io.rvi.bench.experiment.internal.rate;

@@ -34,13 +34,17 @@ final class Assets {
     }
   }
 
-  /** A colour of the light scheme, which the style sheet defines first. */
+  /**
+   * Returns the named colour from the light colour scheme, which is the first scheme in the style sheet.
+   */
   static String lightColour(String name) {
     int start = PAGE_STYLE.indexOf('#', PAGE_STYLE.indexOf("--" + name + ":"));
     return PAGE_STYLE.substring(start, PAGE_STYLE.indexOf(';', start));
   }
 
-  /** Style rules that give a chart with literal light colours the dark ones on a dark screen. */
+  /**
+   * Returns CSS rules that replace a chart's hard-coded light colours with dark ones when the viewer prefers a dark colour scheme.
+   */
   static String darkChartStyle() {
     StringBuilder rules = new StringBuilder("@media screen and (prefers-color-scheme: dark) {");
     int dark = PAGE_STYLE.indexOf("prefers-color-scheme: dark");

@@ -12,7 +12,9 @@ public final class BarPlot extends Plot {
   private static final int GAP = 10;
   private static final int TICK_WIDTH = 45;
 
-  /** Up to this many bars get extra spacing. */
+  /**
+   * The largest number of bars for which a plot uses extra spacing.
+   */
   private static final int FEW = 8;
 
   private final String axis;
@@ -21,8 +23,7 @@ public final class BarPlot extends Plot {
   /**
    * One bar.
    *
-   * @param figures the figures that the length and the text show; the first gives the id and the
-   *     interval
+   * @param figures the figures shown by the bar's length and text. The first figure provides the bar's id and interval
    */
   public record Bar(
       String group,

@@ -45,7 +45,9 @@ public sealed interface Block
     }
   }
 
-  /** Blocks that a page lays out together, by a class of its style sheet. */
+  /**
+   * Blocks that an HTML page lays out together. {@code layout} is the CSS class that arranges them.
+   */
   record Group(String layout, List<Block> blocks) implements Block {
     /** A group of the given blocks. */
     public static Group of(String layout, Block... blocks) {
@@ -53,9 +55,13 @@ public sealed interface Block
     }
   }
 
-  /** A chart under the question that heads it, with a caveat that may be empty. */
+  /**
+   * A chart with a question as its heading, and a caveat that may be empty.
+   */
   record Answer(String caveat, Chart chart) implements Block {
-    /** Its heading. */
+    /**
+     * Returns the question, which is the chart's heading.
+     */
     public String question() {
       return chart.finding().text();
     }

@@ -12,12 +12,11 @@ import org.jsoup.parser.Parser;
 /**
  * A plot with everything needed to read it on its own.
  *
- * @param id the target of links to it, and the name of its files
- * @param finding what the chart shows. It is the heading of the SVG file, whereas a page prints it
- *     beside the chart
- * @param title what is plotted; empty if the labels say so
- * @param warning what restricts its use; may be empty
- * @param footer paragraphs with its sample size, conditions and id
+ * @param id the anchor for links to the chart, and the name of its files
+ * @param finding what the chart shows. An SVG file has it as its heading, whereas an HTML page prints it beside the chart
+ * @param title what is plotted; empty if the labels already say that
+ * @param warning a caveat that restricts the use of the chart; may be empty
+ * @param footer paragraphs with the chart's sample size, conditions and id
  */
 public record Chart(
     String id, Sentence finding, String title, String warning, List<String> footer, Plot plot)
@@ -37,8 +36,7 @@ public record Chart(
   }
 
   /**
-   * The chart as a standalone SVG file that adapts to a dark colour scheme, in which a Markdown
-   * document may be shown.
+   * Returns the chart as a standalone SVG file that adapts to a dark colour scheme, because a Markdown viewer may use one.
    */
   public String adaptiveSvg() {
     Element svg = standalone();

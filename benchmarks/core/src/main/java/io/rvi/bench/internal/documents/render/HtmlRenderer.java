@@ -257,7 +257,9 @@ public final class HtmlRenderer extends Renderer {
     }
   }
 
-  /** A region that scrolls sideways when its content is too wide, also by keyboard. */
+  /**
+   * Adds a region that scrolls sideways when its content is too wide. It can also be scrolled with the keyboard.
+   */
   private static Element scrolling(Element to, String label) {
     return line(to, "div")
         .addClass("scroll")

@@ -34,7 +34,9 @@ public final class LinePlot extends Plot {
   /** An axis. The title of the vertical one is its unit, or empty for a count. */
   public record Axis(String title, boolean isLog) {}
 
-  /** Curves of one series share its colour and differ in their dashes, by variant. */
+  /**
+   * One curve. Curves of the same series share a colour, and {@code variant} selects the dash pattern that tells them apart.
+   */
   record Curve(String panel, String series, String name, int variant, List<Point> points) {}
 
   /** An empty plot. Panels appear in the order in which they are first named. */
@@ -64,7 +66,9 @@ public final class LinePlot extends Plot {
     ownAxes.put(panel, own);
   }
 
-  /** Keeps more curves in one panel than usual. */
+  /**
+   * Raises the number of curves that one panel may contain.
+   */
   public void allowCurves(int count) {
     curvesMax = count;
   }

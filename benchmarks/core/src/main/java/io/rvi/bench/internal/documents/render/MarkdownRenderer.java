@@ -18,11 +18,15 @@ import java.util.stream.IntStream;
 
 /** Renders a document as GitHub-flavoured Markdown. Ids follow the text or table that uses them. */
 public final class MarkdownRenderer extends Renderer {
-  /** Inline markup, and what starts a heading, list or rule. */
+  /**
+   * Matches the characters that must be escaped: inline markup, and characters that start a heading, a list or a horizontal rule.
+   */
   private static final Pattern SPECIAL =
       Pattern.compile("[\\\\`*_{}\\[\\]|~]|^[#+=-]|(?<=^\\d{1,9})[.)](?= )");
 
-  /** A column with more forms of id than this gets an example instead of a list. */
+  /**
+   * The maximum number of id patterns listed for a column. A column with more patterns shows one example id instead.
+   */
   private static final int ID_FORMS_MAX = 2;
 
   private static final Set<Style> STRONG = Set.of(Style.HEADLINE, Style.CAUTION, Style.WARNING);
@@ -52,7 +56,9 @@ public final class MarkdownRenderer extends Renderer {
     return renderer.text.toString();
   }
 
-  /** Blocks for pasting into another document, without a title or ids. */
+  /**
+   * Renders blocks without a title or ids, for pasting into another document.
+   */
   public static String fragment(List<Block> blocks) {
     MarkdownRenderer renderer =
         new MarkdownRenderer(new Document("", List.of(), blocks, List.of(), Set.of()));
@@ -115,8 +121,7 @@ public final class MarkdownRenderer extends Renderer {
   }
 
   /**
-   * Adds the result ids of a row or paragraph to the numbered citations, and returns the reference
-   * to them. A plain number survives pasting and printing.
+   * Adds the result ids of a row or paragraph to the numbered citations, and returns the reference to them. The reference is a plain number, so that it survives pasting and printing.
    */
   private String reference(List<Sentence> sentences) {
     List<String> ids =
@@ -135,7 +140,8 @@ public final class MarkdownRenderer extends Renderer {
   @Override
   void table(Table table) {
     paragraph(new Paragraph(table.caption()));
-    // Without links, a reader needs each row's cell name to complete the ids below the table.
+    // The ids below the table have a placeholder for the cell name. Add a column with that name
+    // unless the rows already show it.
     boolean addsCell =
         table.rows().stream().noneMatch(row -> cellName(row).isEmpty())
             && table.rows().stream()
@@ -158,8 +164,7 @@ public final class MarkdownRenderer extends Renderer {
   }
 
   /**
-   * Returns the name of the cell that a row's figures belong to. It is empty if the row compares
-   * several cells or has no citable ids.
+   * Returns the name of the benchmark cell (not the table cell) that a row's figures belong to. It is empty if the row compares several benchmark cells or has no citable ids.
    */
   private String cellName(Table.Row row) {
     List<String> names =

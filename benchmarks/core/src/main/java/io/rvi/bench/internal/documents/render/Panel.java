@@ -18,7 +18,9 @@ import java.util.function.Predicate;
  * other.
  */
 final class Panel {
-  /** Keeps the outermost points, and their labels, away from the edges. */
+  /**
+   * The margin in pixels that keeps the outermost points and their labels away from the edges.
+   */
   private static final int INSET = 24;
 
   /** A label must be this many pixels closer to its own curve than to any other curve. */
@@ -89,7 +91,8 @@ final class Panel {
       }
     }
 
-    // Marks must be visible, so labels with marks are placed first.
+    // Place the labels of figures that have marks (warnings) first, because those marks must be
+    // visible.
     labels.sort(Comparator.comparing(label -> label.figure().marks().isEmpty()));
     labels.forEach(this::place);
   }

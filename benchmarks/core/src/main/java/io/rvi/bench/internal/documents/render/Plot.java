@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 public abstract sealed class Plot permits LinePlot, BarPlot {
   final List<String> series;
 
-  /** Up to six series get a colour and a symbol of their own, by their position in this list. */
+  /**
+   * The names of the series in colour order. Up to six series get a distinct colour and symbol, chosen by their position in this list.
+   */
   List<String> palette;
 
   Plot(List<String> series) {
@@ -43,7 +45,9 @@ public abstract sealed class Plot permits LinePlot, BarPlot {
 
   abstract void draw(Canvas canvas);
 
-  /** Whether a figure is drawn hollow. */
+  /**
+   * Whether a figure is a lower bound or has marks. Such a figure is drawn hollow.
+   */
   static boolean isQualified(CitedFigure figure) {
     return figure.atLeast() || !figure.marks().isEmpty();
   }

@@ -20,7 +20,9 @@ import java.util.stream.IntStream;
 record Scale(double low, double high, boolean isLog, List<Tick> ticks) {
   /** A labelled value on the axis. */
   record Tick(double value, String label) {
-    /** Large numbers are shortened to fit beside a vertical axis. */
+    /**
+     * Creates a tick for a value. Large numbers are abbreviated so that they fit beside a vertical axis.
+     */
     static Tick of(double value) {
       int dropped = value >= 1e6 ? 6 : value >= 1e4 ? 3 : 0;
       BigDecimal number = new BigDecimal(value, MathContext.DECIMAL32).movePointLeft(dropped);

@@ -11,7 +11,9 @@ import org.jsoup.nodes.Element;
  * same data gives the same bytes everywhere.
  */
 record Shapes(Element group, String paint, String paper, int symbol) {
-  /** One outline per series, which tells them apart without colour. */
+  /**
+   * The SVG paths of the point symbols. Each series gets its own symbol, so that series can be told apart without colour.
+   */
   static final List<String> SYMBOLS =
       List.of(
           "m-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0z",

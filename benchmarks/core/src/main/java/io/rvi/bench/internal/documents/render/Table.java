@@ -13,7 +13,7 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
   /**
    * One row.
    *
-   * @param anchor the id of the figure that it describes, which links lead to; may be empty
+   * @param anchor the id of the figure that the row describes, which is the target of links to the row; may be empty
    */
   public record Row(String anchor, List<Cell> cells) {}
 
@@ -21,7 +21,7 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
    * One cell.
    *
    * @param ids the figure ids of the numbers in the text, in their order
-   * @param detail a second line, which narrow terminals omit, such as an interval; may be empty
+   * @param detail a second line, such as an interval; may be empty. Narrow terminals omit it
    */
   public record Cell(String text, List<FigureId> ids, String detail) {
     /** The text and the detail on one line. */

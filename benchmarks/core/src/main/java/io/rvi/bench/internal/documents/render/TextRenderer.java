@@ -11,7 +11,9 @@ import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Renders blocks as terminal lines, without control characters. A chart shows as its title. */
+/**
+ * Renders blocks as terminal lines, without control characters. For a chart, only the title is printed.
+ */
 public final class TextRenderer extends Renderer {
   private static final int SETTING_WIDTH = 10;
   private static final int FIRST_COLUMN_MIN = 22;

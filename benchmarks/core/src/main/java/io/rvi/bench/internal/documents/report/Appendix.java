@@ -124,7 +124,9 @@ record Appendix(ReportData data, Summary summary) {
     return new Section("limits", "Method, limits and marks", Items.of(lines));
   }
 
-  /** Whether the decision table has rows. It has none in a bundle of existing clusters. */
+  /**
+   * Whether the decision table has rows. It has none if the run measured existing clusters.
+   */
   private boolean hasCells() {
     return !data.table().rows().isEmpty();
   }

@@ -106,7 +106,8 @@ record Charts(ReportData data, Readings run) {
         new LinePlot(
             series(), across.axis(), new LinePlot.Axis(first.metric().unit, isLogarithmic(first)));
     List<Design> designs = readings.stream().map(Reading::design).toList();
-    // Designs share a panel, unless that would give one backend several curves in it.
+    // Designs share a panel, unless one backend has designs with different flush classes or record
+    // sizes.
     boolean splitsPanels =
         Groups.by(designs, Design::backend).stream()
             .anyMatch(own -> !own.get(0).storage(own).isEmpty());

@@ -12,7 +12,9 @@ import io.rvi.bench.report.Conditions;
 import java.util.List;
 import java.util.Set;
 
-/** A draft decision record under the headings of MADR 4, with the figures filled in. */
+/**
+ * A draft decision record with the figures filled in. It uses the headings of MADR 4 (Markdown Architectural Decision Records).
+ */
 final class DecisionRecord {
 
   private static final String FRONT_MATTER =

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The sentences that keep a table's rows from being misread. They follow from its rows alone. */
+/**
+ * Builds the sentences that explain the rows of a summary table, so that they are not misread. The sentences depend only on which rows the table has.
+ */
 record Definitions(Summary summary) {
   String text() {
     Stream<String> fixed = summary.readings().stream().map(one -> one.metric().definition);
@@ -48,8 +50,7 @@ record Definitions(Summary summary) {
   }
 
   /**
-   * Says which replicas the baseline waits for when it is shown beside these backends, such as
-   * {@code for all beside isr and kafka}.
+   * Says which replicas the baseline waits for when it is shown beside these backends. For example, {@code for all beside isr and kafka} means that the baseline shown beside isr and kafka waits for all replicas.
    */
   private static String rule(List<Reading> alike) {
     Reading first = alike.get(0);

@@ -96,7 +96,9 @@ record Design(
             + ")";
   }
 
-  /** A name that distinguishes this design from the others, apart from its replica count. */
+  /**
+   * Returns a name that distinguishes this design from the others. The name omits the replica count.
+   */
   String name(List<Design> all) {
     return ConditionsText.join(backend, minIsr(all), storage(all));
   }

@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 
 /** Arranges a bundle's summary, status and conditions for a page, a terminal or a quotation. */
 public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summary summary) {
-  /** The first screen with the usual replica counts. */
+  /**
+   * Creates a first screen with the default summary, which shows most metrics for only two replica counts.
+   */
   public FirstScreen(List<ExperimentReport> reports, ReportData data) {
     this(reports, data, Summary.of(data));
   }
@@ -36,8 +38,7 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   /**
-   * The first screen for a terminal. A terminal keeps its last lines in view, so the losses come
-   * after the table.
+   * Returns the first screen for a terminal. The last lines of a terminal stay in view, so the warnings about lost records come after the table.
    */
   public List<Block> terminal() {
     List<Block> blocks = new ArrayList<>(results());
@@ -47,21 +48,24 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
     return blocks;
   }
 
-  /** The validity and every problem. */
+  /**
+   * Returns the blocks that state the run's validity and list its problems.
+   */
   public List<Block> status() {
     Caveats caveats = new Caveats(data);
     return List.of(
         caveats.status(), new Block.Group("problems", List.of(Items.of(caveats.problems()))));
   }
 
-  /** The table in Markdown, any losses and problems, its notes, and its conditions and source. */
+  /**
+   * Returns the summary as Markdown for quoting elsewhere. It contains the table, any losses and problems, the notes, the conditions and the source.
+   */
   public String quotation(String source) {
     return MarkdownRenderer.fragment(quoted(notes(), source));
   }
 
   /**
-   * The quotation's blocks for a decision record. They omit the definitions of the rows, which the
-   * report gives.
+   * Returns the blocks of a quotation for use in a decision record. They omit the definitions of the rows, because the report already has them.
    */
   List<Block> options() {
     return quoted(conditions().differences(), "");

@@ -34,7 +34,9 @@ final class Metric {
     LATENCY,
     /** A latency at which requests can queue: over slow links, or at a high rate. */
     QUEUED_LATENCY,
-    /** A latency of the baseline under its design's acknowledgement rule. */
+    /**
+     * A latency of the baseline that uses the same acknowledgement rule as the design.
+     */
     BASELINE,
     STALL,
     /** The longest gap between acknowledgements without a failure. */
@@ -42,8 +44,7 @@ final class Metric {
   }
 
   /**
-   * Matches the suffix of a JMH figure's id, which holds the parameters and the mode that the
-   * command varied, or their digest.
+   * Matches the suffix of a JMH figure's id. The suffix contains the parameters and the mode that the JMH command varied, or a digest of them.
    */
   private static final String VARIANT =
       "(?<variant>\\.(?:\\w+=.*|(?:[0-9a-f]{6,}\\.?)?(?:thrpt|avgt|sample|ss)?))?";
@@ -72,10 +73,8 @@ final class Metric {
   /**
    * Creates a metric. It is not shown anywhere until a builder method says where.
    *
-   * @param name the display name, which may contain {@code #} for the level
-   * @param ids patterns of figure ids, in the form {@code experiment/metric}. One {@code #} may
-   *     stand for a number, or one {@code *} for a word; that is the figure's level. For each
-   *     design, the first id with a value counts.
+   * @param name the display name, in which {@code #} is replaced by the value that the wildcard in {@code ids} matched
+   * @param ids patterns of figure ids, in the form {@code experiment/metric}. A pattern may have one wildcard: {@code #} for a number or {@code *} for a word. The matched value is called the figure's level. Each design uses the first id for which it has a value.
    */
   Metric(String name, String... ids) {
     this.name = name;
@@ -115,15 +114,16 @@ final class Metric {
     return onlyIf(condition);
   }
 
-  /** Makes the warning name only the designs, without their values. */
+  /**
+   * Makes this warning list only the names of the designs, without their values.
+   */
   Metric withoutValues() {
     showsValues = false;
     return this;
   }
 
   /**
-   * Makes this metric a warning about lost records. It also determines whether a run can say that
-   * nothing was lost.
+   * Makes this metric a warning about lost records. Such metrics also determine whether a report can say that nothing was lost.
    */
   Metric lostRecords() {
     countsLostRecords = true;
@@ -131,20 +131,24 @@ final class Metric {
   }
 
   /**
-   * Declares that this warning is about unread records, so it is unknown whether they were lost.
+   * Declares that this warning is about records that could not be read back. It is unknown whether such records were lost.
    */
   Metric unreadRecords() {
     countsUnreadRecords = true;
     return this;
   }
 
-  /** Shows all replica counts, instead of the usual ones. */
+  /**
+   * Shows this metric for every replica count. By default, it is shown for only the most common counts.
+   */
   Metric everySize() {
     showsEverySize = true;
     return essentialIf(true);
   }
 
-  /** If the condition holds, keeps this metric even in a decision record, which is short. */
+  /**
+   * If the condition is true, keeps this metric in a decision record, which omits other metrics to stay short.
+   */
   Metric essentialIf(boolean condition) {
     isEssential = condition;
     return this;
@@ -167,8 +171,7 @@ final class Metric {
   }
 
   /**
-   * Sets a caveat that is also shown in a terminal and in a quotation, because the metric's name
-   * alone would mislead.
+   * Sets a caveat for a metric whose name alone would mislead. Unlike other caveats, it is also shown in a terminal and in a quotation.
    */
   Metric definition(String sentence) {
     definition = sentence;

@@ -16,8 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Every figure that a summary, warning or chart shows, in their order. To show another one, add a
- * row. A caveat must be true for any measured result, so no row names a cause.
+ * The table of all metrics that a summary, warning or chart shows, in display order. To show another metric, add a row. A caveat must be true whatever the measured result is, so no caveat may name the cause of a result.
  */
 public final class Metrics {
   /** The definition of a stall in the experiment {@code deployment}. */
@@ -260,7 +259,8 @@ public final class Metrics {
         .absentIf(row -> row.load().achievedPerSecond().value() != null, "rate missed")
         .caveat(
             "Each backend is one implementation, so a difference in latency reflects its code as well as its protocol.");
-    // The ratio exists only where the baseline ran over the same links as a measured design.
+    // Show the baseline only if it ran over the same links as a measured design. The ratio to the
+    // baseline exists only in that case.
     Predicate<Reading> isComparable =
         one ->
             one.figure().id().experiment().equals("jmh")
@@ -424,8 +424,7 @@ public final class Metrics {
   }
 
   /**
-   * Whether the reading's rate is below every rate that its design missed. Figures at higher rates
-   * would reflect only the better clusters.
+   * Whether the reading's rate is below every rate that its design missed. Figures at higher rates would be biased, because they would come only from the clusters that performed better.
    */
   private static boolean isBelowMissedRates(Reading at) {
     return at.run().all(new Metric("", "rate/#.missed")).stream()

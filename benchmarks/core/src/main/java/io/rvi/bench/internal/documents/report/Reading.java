@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /**
  * A metric's value for one design.
  *
- * @param level what the wildcard of the metric's id stood for; may be empty
- * @param variant the end of the id that names varied JMH parameters; may be empty
+ * @param level the text that the wildcard in the metric's id matched; may be empty
+ * @param variant the suffix of the figure's id, which names the JMH parameters that were varied; may be empty
  */
 record Reading(
     Readings run, Metric metric, Design design, CitedFigure figure, String level, String variant) {
@@ -37,12 +37,16 @@ record Reading(
     return companion().filter(other -> Figures.value(other) != value()).isPresent();
   }
 
-  /** The figures whose values appear in its text. */
+  /**
+   * Returns the figures whose values appear in the text of this reading.
+   */
   List<CitedFigure> figures() {
     return Stream.concat(Stream.of(figure), companion().stream()).toList();
   }
 
-  /** What was measured, in words that need no legend. */
+  /**
+   * Describes what was measured, in words that need no legend.
+   */
   String name() {
     return name(level);
   }

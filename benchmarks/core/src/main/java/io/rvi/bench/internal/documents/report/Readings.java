@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Matches a run's figures with the rows of {@link Metrics}. */
 final class Readings {
   /**
-   * Orders replica counts by how common they are. Three comes first, as the fewest with which a
-   * majority survives a crash, and five comes next.
+   * Orders replica counts by how common they are. Three comes first, because it is the smallest count at which a majority survives a crash. Five comes next.
    */
   private static final Comparator<Integer> USUAL_FIRST =
       Comparator.comparingInt(replicas -> replicas == 5 ? 1 : 2 * Math.abs(replicas - 3));
@@ -43,8 +42,7 @@ final class Readings {
   private final Map<String, Map<Design, CitedFigure>> measured = new LinkedHashMap<>();
 
   /**
-   * Creates readings of figures that are not in a bundle. {@code reasons} says why a figure must
-   * not be cited.
+   * Creates readings of figures that are not in a bundle. {@code reasons} returns the reasons why a figure must not be cited.
    */
   Readings(
       List<Design> designs, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
@@ -52,8 +50,7 @@ final class Readings {
   }
 
   /**
-   * Creates the readings. If {@code designs} is empty, the figures belong to existing clusters.
-   * {@code data} is null if there is no bundle.
+   * Creates the readings. If {@code designs} is empty, the figures come from existing clusters that rvi did not start. {@code data} is null if there is no bundle.
    */
   private Readings(
       List<Design> designs,
@@ -122,7 +119,9 @@ final class Readings {
     return book;
   }
 
-  /** The readings of a metric that pass its filter. */
+  /**
+   * Returns the readings of a metric that pass the metric's filter.
+   */
   List<Reading> shown(Metric metric) {
     return all(metric).stream().filter(metric.filter).toList();
   }
@@ -152,8 +151,7 @@ final class Readings {
   }
 
   /**
-   * Keeps the readings for the most usual replica counts, and all readings of a metric that shows
-   * every count.
+   * Returns the readings for the {@code sizesMax} most common replica counts. If a metric is always shown for every replica count, all of its readings are kept.
    */
   static List<Reading> ofUsualSizes(List<Reading> all, int sizesMax) {
     List<Integer> sizes =
@@ -173,14 +171,16 @@ final class Readings {
     return data == null ? "" : data.meanings().basis(figure).load();
   }
 
-  /** The distinct samples of some figures, such as {@code 5 trials}; may be empty. */
+  /**
+   * Describes the distinct sample sizes of these readings, such as {@code 5 trials}. The result may be empty.
+   */
   String samples(List<Reading> readings) {
     return Stream.ofNullable(data)
         .flatMap(known -> readings.stream().map(one -> known.meanings().basis(one.figure())))
         .flatMap(basis -> Stream.ofNullable(basis.sample()))
 
-        // Callers of the released entry points pass no findings, so the count of trials run can be
-        // too low. Skip such samples.
+        // Skip a sample that is larger than the number of trials run. That number can be too low,
+        // because callers of the released entry points pass no findings.
         .filter(sample -> sample.size() <= sample.outOf())
         .map(Sample::words)
         .distinct()
@@ -188,7 +188,7 @@ final class Readings {
   }
 
   /**
-   * The replicas that a design waits for, such as {@code all}; empty if its protocol is unknown.
+   * Names the replicas that a design waits for before it acknowledges, such as {@code all}. Returns an empty string if the design's protocol is unknown.
    */
   String rule(Design design) {
     boolean isKnown =
@@ -196,7 +196,9 @@ final class Readings {
     return !isKnown ? "" : design.waitsForAll() ? "all" : "a majority";
   }
 
-  /** Why a figure must not be cited; empty if it may be. */
+  /**
+   * Returns the reasons why a figure must not be cited, or an empty set if it may be cited.
+   */
   Set<Uncitable> against(CitedFigure figure) {
     return reasons.apply(figure);
   }

@@ -35,14 +35,18 @@ public final class ReportDocument {
   private final FirstScreen first;
   private final List<Block.Answer> charts;
 
-  /** The report on some data. Parts appear in the order of their experiments. */
+  /**
+   * Creates the report on a run's data. The parts of the report appear in the order of their experiments.
+   */
   public ReportDocument(List<ExperimentReport> reports, ReportData data) {
     this.data = data;
     this.first = new FirstScreen(reports, data);
     this.charts = Charts.of(data);
   }
 
-  /** The texts of all its files, by their paths under {@code report/}. */
+  /**
+   * Returns the contents of all report files, keyed by their paths under {@code report/}.
+   */
   public Map<String, String> files() {
     List<Block> head = firstScreen();
     Appendix appendix = new Appendix(data, first.summary());
@@ -63,7 +67,7 @@ public final class ReportDocument {
   }
 
   /**
-   * Only the Markdown and its charts, for a directory outside the bundle.
+   * Returns only the Markdown files and their charts, to be written to a directory outside the bundle.
    *
    * @param bundle the address of the bundle's directory, relative to the output directory
    */
@@ -99,8 +103,7 @@ public final class ReportDocument {
   }
 
   /**
-   * The run's name: its experiments if the user chose them, otherwise its preset, or else its JMH
-   * benchmarks. It may be empty.
+   * Returns the run's name, which may be empty. If the user chose the experiments, the name lists them. Otherwise it is the name of the preset or, if there is no preset, the list of JMH benchmarks.
    */
   private String name() {
     Conditions conditions = data.conditions();

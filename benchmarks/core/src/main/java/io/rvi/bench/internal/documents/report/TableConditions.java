@@ -27,7 +27,9 @@ import java.util.stream.Stream;
  * and the backends.
  */
 record TableConditions(ReportData data, Summary summary) {
-  /** What applied to all backends, and then each backend's own settings. */
+  /**
+   * Describes the settings that applied to all backends, followed by the settings specific to each backend.
+   */
   String settings() {
     ConditionsText text = new ConditionsText(data);
     SettingPhrases phrases = new SettingPhrases(data.conditions(), data.backends());
@@ -50,8 +52,7 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Whether the run recorded JMH settings. The notes of a JMH table list them for each benchmark,
-   * because a command can vary them.
+   * Whether the run recorded JMH settings. If so, the notes of the JMH table list the settings for each benchmark, because a command can vary them.
    */
   private boolean hasJmhSettings() {
     return data.conditions().value("jmh.settings").filter(text -> !text.isEmpty()).isPresent();
@@ -71,8 +72,7 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Describes the load during failure trials. Their rows do not name it, although it limits the
-   * precision of a measured stall.
+   * Describes the load during failure trials, because it limits the precision of a measured stall and the table's rows do not state it.
    */
   private String failureLoad() {
     String loads =
@@ -86,7 +86,9 @@ record TableConditions(ReportData data, Summary summary) {
     return loads.isEmpty() || data.cells().isEmpty() ? "" : "failures under " + loads;
   }
 
-  /** What a reader must know before comparing the columns. */
+  /**
+   * Describes the differences that a reader must know about before comparing the table's columns.
+   */
   String differences() {
     return sentences(
         Stream.of(
@@ -227,9 +229,7 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Whether a difference in this item can determine a figure and is not stated elsewhere. The limit
-   * on disk stalls is excluded because no table involves a stalled disk, and leader placement
-   * matters only with several partitions.
+   * Whether a difference in this parity item can determine a figure and is not already stated elsewhere. The limit on disk stalls never counts, because no table involves a stalled disk. Leader placement counts only with several partitions.
    */
   private boolean decides(ParityRow row) {
     Set<ParityItem> others =
@@ -269,7 +269,9 @@ record TableConditions(ReportData data, Summary summary) {
             : "");
   }
 
-  /** What each backend is, such as {@code raft is Ratis 3.3.0, modified by rvi, on gRPC}. */
+  /**
+   * Describes each backend's implementation, such as {@code raft is Ratis 3.3.0, modified by rvi, on gRPC}.
+   */
   String implementations() {
     if (row(ParityItem.IMPLEMENTATION).isEmpty()) {
       // The earliest bundles record only the transport.

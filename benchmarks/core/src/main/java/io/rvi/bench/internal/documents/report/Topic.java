@@ -43,7 +43,9 @@ enum Topic {
   /** The horizontal axis of a line chart; null for a bar chart. */
   final @Nullable Across across;
 
-  /** The settings of the run that apply to a chart, and that its footer therefore names. */
+  /**
+   * Selects the run settings that apply to a chart. The chart's footer lists these settings.
+   */
   enum Setup {
     OWN,
     WORKLOAD,

@@ -16,8 +16,7 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the code of this process by the names and checksums of all files on its class path. A
- * jar already lists these checksums, and they do not change when the same sources are built again.
+ * Identifies the code of this process by the names and checksums of all files on its class path. Jars already contain the checksums of their files, and rebuilding the same sources does not change them.
  */
 final class ClassPathDigest {
   private static @Nullable String known;

@@ -27,13 +27,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a run, kept beside its bundle until every trial has run and the bundle is closed.
- * A trial counts as finished once its entry is durable, and its files are made durable BEFORE that.
+ * Records the progress of a run. The journal is kept beside the bundle until every trial has run and the bundle is closed. A trial counts as finished once its journal entry is durable. The trial's files are made durable before that entry is written.
  */
 public final class Journal implements AutoCloseable {
   /**
-   * The version of the journal's format. Version 2 adds the hashes of the locations that paths
-   * resolve to.
+   * The version of the journal's format. Version 2 adds a hash of each path's resolved location.
    */
   private static final int VERSION = 2;
 
@@ -49,8 +47,7 @@ public final class Journal implements AutoCloseable {
   record Start(int version, String started, RunIdentity identity) {}
 
   /**
-   * A later line of the journal. It records a trial's findings, an interruption, or only the files
-   * written before the first trial.
+   * Any line of the journal after the first. It records a trial's findings, an interruption, or only the files written before the first trial.
    */
   record Entry(
       String time,
@@ -64,7 +61,9 @@ public final class Journal implements AutoCloseable {
     this.start = start;
   }
 
-  /** Where the journal of a bundle is, if it has one. */
+  /**
+   * Returns the path of a bundle's journal, whether or not the journal exists.
+   */
   public static Path path(Path bundle) {
     return bundle.resolveSibling("resume-" + bundle.getFileName() + ".jsonl");
   }
@@ -80,7 +79,9 @@ public final class Journal implements AutoCloseable {
                     null));
   }
 
-  /** Starts the journal of a new bundle that holds its plan, configuration and environment. */
+  /**
+   * Starts the journal of a new bundle. The bundle must already contain its plan, configuration and environment.
+   */
   public static Journal create(BundleWriter writer, RunIdentity identity) throws IOException {
     Path bundle = writer.directory();
     Journal journal =
@@ -169,7 +170,9 @@ public final class Journal implements AutoCloseable {
     return start.identity().options();
   }
 
-  /** What each finished trial added to the findings, in order. */
+  /**
+   * Returns the findings that each finished trial added, in order.
+   */
   public List<Findings> finished() {
     return List.copyOf(finished);
   }
@@ -214,9 +217,7 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Records the interruption, and returns a writer for a bundle with only the finished trials'
-   * files. A bundle that was closed after the loss of a host may have been cited, so it is copied
-   * and not changed.
+   * Records the interruption, and returns a writer for a bundle with only the finished trials' files. If the bundle was closed after the loss of a host, it may already have been cited, so it is left unchanged and the run continues in a copy.
    *
    * @param notes receives a note on the files that are removed from the bundle
    */
@@ -256,7 +257,9 @@ public final class Journal implements AutoCloseable {
     return writer;
   }
 
-  /** Ends the journal for good: the run can no longer be resumed. */
+  /**
+   * Deletes the journal, so that the run can no longer be resumed.
+   */
   public void delete() throws IOException {
     try (file) {
       Files.deleteIfExists(path(bundle));

@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file of JSON lines that one process at a time appends to. A line is durable when {@link
- * #append} returns; a last line without its line feed was cut off by a crash, and does not count.
+ * A file of JSON lines to which only one process at a time appends. A line is durable when {@link #append} returns. A last line without a line feed was cut off by a crash, and is ignored.
  */
 final class JournalFile implements AutoCloseable {
   private final FileChannel channel;
@@ -24,7 +23,9 @@ final class JournalFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Opens or creates the file; empty if a live process has it open. */
+  /**
+   * Opens or creates the file and locks it. Returns empty if a live process already has it open.
+   */
   static Optional<JournalFile> lock(Path path) throws IOException {
     FileChannel channel =
         FileChannel.open(

@@ -22,7 +22,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The files of a bundle that finished work has written, with their hashes. */
+/**
+ * Tracks the bundle files that were written by finished work, together with their hashes. These files are kept when a run is resumed.
+ */
 final class KeptFiles {
   /** These files are rewritten by each process, so they belong to no trial. */
   private static final Set<String> REWRITTEN = Set.of(RunFiles.FINDINGS, Interruptions.PATH);
@@ -30,7 +32,9 @@ final class KeptFiles {
   /** The directory of one repetition of a step, in which trials write their raw files. */
   private static final Pattern REPETITION = Pattern.compile("raw/[^/]+/f\\d+/");
 
-  /** The configurations of a trial's servers. */
+  /**
+   * Matches the files that record the configuration of a trial's servers.
+   */
   private static final Pattern SERVERS = Pattern.compile("config/servers-\\d+\\.json(\\.part)?");
 
   private final Map<String, String> hashes = new TreeMap<>();
@@ -72,8 +76,7 @@ final class KeptFiles {
   }
 
   /**
-   * Removes all files that finished work did not write from the bundle, and reports them to {@code
-   * notes}.
+   * Removes every file from the bundle that was not written by finished work, and reports the removed files to {@code notes}.
    */
   void clearOthers(Path bundle, Consumer<String> notes) throws IOException {
     removeUnfinished(bundle, notes);
@@ -92,9 +95,7 @@ final class KeptFiles {
   }
 
   /**
-   * Whether a file certainly belongs to the unfinished trial. A file in the directory of a finished
-   * trial does not, because it may be the user's. Trials share directories, so the unfinished trial
-   * may have written it, but such a file is only set aside and nothing is lost.
+   * Whether a file certainly belongs to the unfinished trial. Returns false for a file in the directory of a finished trial, because the user may have put it there. Trials share directories, so the unfinished trial may have written such a file too. That is harmless, because the file is then moved out of the bundle instead of being deleted.
    */
   private boolean isOfUnfinishedTrial(String path) {
     Matcher repetition = REPETITION.matcher(path);

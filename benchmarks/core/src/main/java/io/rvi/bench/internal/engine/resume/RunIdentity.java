@@ -34,14 +34,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The properties that must be unchanged for a new process to resume a run. It holds no path or host
- * name, because output directories are shared.
+ * The properties that must be unchanged for a new process to resume a run. They include no readable path or host name, because users share output directories.
  *
  * @param parts the properties, in the order in which differences are reported
  * @param options the keys to set again when resuming, as {@code key=value}
  */
 public record RunIdentity(List<Part> parts, List<String> options) {
-  /** What a part describes. */
+  /**
+   * The aspect of a run that a part describes.
+   */
   public enum Kind {
     BUILD,
     CONFIGURATION,
@@ -80,7 +81,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   }
 
   /**
-   * The identity of this process's run. Its work directory must exist.
+   * Returns the identity of the run in this process. The run's work directory must exist.
    *
    * @param home what {@code ~} stands for
    */
@@ -113,7 +114,8 @@ public record RunIdentity(List<Part> parts, List<String> options) {
       // distance.
       HostSpec spec = host.spec();
       Pod pod = spec.pod();
-      // A pod that was replaced on its node has another address, but is the same machine.
+      // Identify a pod by its node, because a replacement pod on the same node has a new address
+      // but runs on the same machine.
       String where = pod == null ? spec.address() : pod.node();
       String place = String.join("\n", spec.destination(), spec.login().port(), where, spec.work());
       parts.add(Part.hidden(Kind.MACHINE, "the address or directory of " + host.name(), place));
@@ -138,8 +140,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   }
 
   /**
-   * Returns the run's assignments without the key {@code output}, which the bundle's directory
-   * replaces.
+   * Returns the run's assignments except for the key {@code output}. That key is not needed, because the bundle's directory replaces it.
    */
   private static Stream<Assignment> assignments(PlannedRun run) {
     return run.config().assignments().stream().filter(given -> !given.key().equals("output"));
@@ -196,7 +197,9 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     return fields.valueStream().map(JsonNode::asString).collect(Collectors.joining(" "));
   }
 
-  /** Throws a {@link StartException} that names the first difference from an interrupted run. */
+  /**
+   * Throws a {@link StartException} if this identity differs from that of the interrupted run. The message names the first difference.
+   */
   void requireSameAs(RunIdentity interrupted) throws StartException {
     for (Part before : interrupted.parts) {
       Optional<Part> now =

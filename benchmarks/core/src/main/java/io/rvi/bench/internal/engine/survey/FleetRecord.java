@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a bundle records of its hosts, under neutral names.
+ * The description of a run's hosts that is stored in its bundle. Hosts appear under neutral names.
  *
- * @param sharedKernels groups of hosts, possibly with the client, that are really one machine
+ * @param sharedKernels groups of hosts that are really one machine; a group may include the client
  * @param client where the harness and its clients ran; null in version 1
  */
 public record FleetRecord(
@@ -46,14 +46,16 @@ public record FleetRecord(
    */
   private static final Duration TRIPS_MAX = Duration.ofMillis(600);
 
-  /** The echo has no flow control of its own, so a record must fit the socket buffers. */
+  /**
+   * The maximum record size for measuring round trips. The echo server has no flow control, so a record must fit into the socket buffers.
+   */
   private static final int TRIP_BYTES_MAX = 64 << 10;
 
   /**
    * One host.
    *
    * @param cuts how links are cut: {@code nftables} or {@code proxy}
-   * @param calibration measured on that host
+   * @param calibration the calibration that was measured on this host
    * @param zone the host's zone; empty if it is unknown; null in version 1
    */
   public record Machine(
@@ -66,20 +68,26 @@ public record FleetRecord(
   /**
    * The machine of the harness.
    *
-   * @param inPod whether it is a pod of the hosts' namespace
+   * @param inPod whether the harness runs in a pod in the same namespace as the hosts
    * @param zone the machine's zone; empty if it is unknown
    */
   public record Client(boolean inPod, String zone) {}
 
-  /** Round trips of a record over TCP, at the data address of {@code to}. */
+  /**
+   * The round-trip times of a record over TCP, from the machine {@code from} to the data address of the host {@code to}.
+   */
   public record Trip(String from, String to, int bytes, Calibration.Sample times) {
-    /** The median in microseconds. */
+    /**
+     * The median round-trip time in microseconds.
+     */
     public double medianUs() {
       return times.quantileUs(0.5);
     }
   }
 
-  /** Measures one thing at a time, because hosts may share a disk or a link. */
+  /**
+   * Measures all hosts and the round trips between them. Only one measurement runs at a time, because hosts may share a disk or a link.
+   */
   public static FleetRecord measure(List<RemoteHost> hosts, int recordBytes, Duration each)
       throws IOException {
     List<Machine> machines = new ArrayList<>();
@@ -110,9 +118,9 @@ public record FleetRecord(
   }
 
   /**
-   * Round trips to a host, from the client and then from each other host.
+   * Measures round trips to the target host, first from the client and then from each other host.
    *
-   * @throws IOException saying who cannot reach it, and the remedy
+   * @throws IOException if a machine cannot reach the target; the message names that machine and the remedy
    */
   public static List<Trip> tripsTo(
       RemoteHost target, List<RemoteHost> hosts, int bytes, Duration length) throws IOException {
@@ -147,7 +155,9 @@ public record FleetRecord(
     return trips;
   }
 
-  /** The groups of two or more machines that report the same boot id, or are pods of one node. */
+  /**
+   * Returns the groups of two or more machines that report the same boot id, or that are pods on the same Kubernetes node.
+   */
   public static List<List<String>> sharedKernels(List<RemoteHost> hosts) {
     Map<String, List<String>> byKernel = new LinkedHashMap<>();
     byKernel.put(new LocalHost().kernel().id(), new ArrayList<>(List.of(CLIENT)));
@@ -163,8 +173,7 @@ public record FleetRecord(
   }
 
   /**
-   * Returns the client's calibration, with its fsync times replaced by those of the median host,
-   * and its round trips by those of the median pair of hosts.
+   * Returns a copy of the client's calibration that uses the fsync times of the median host and the round-trip times of the median pair of hosts.
    */
   public Calibration calibration(Calibration client) {
     return new Calibration(
@@ -184,7 +193,9 @@ public record FleetRecord(
     return sorted.get(sorted.size() / 2);
   }
 
-  /** Whether two hosts that stand for different zones are known to be in the same one. */
+  /**
+   * Whether two hosts that represent different zones are known to be in the same real zone.
+   */
   public boolean sharesZone() {
     return sharesZone(machines.stream().map(one -> Objects.toString(one.zone(), "")).toList());
   }
@@ -206,7 +217,9 @@ public record FleetRecord(
     return machines.stream().anyMatch(one -> one.environment().path("machine").has("cpuQuota"));
   }
 
-  /** Whether fsync costs nothing on some host. */
+  /**
+   * Whether any host keeps its data in memory, where fsync costs nothing.
+   */
   public boolean hasDiskInMemory() {
     return machines.stream()
         .anyMatch(machine -> machine.environment().at("/disk/inMemory").asBoolean(false));

@@ -24,12 +24,14 @@ public record LinkOverhead(int version, double medianUs) {
    */
   private static final long DELAY_NS = 400_000;
 
-  /** Measures on this machine for about a second. */
+  /**
+   * Measures the overhead on this machine, which takes about a second.
+   */
   public static LinkOverhead measure() throws IOException, StartException {
     try (LocalHost host = new LocalHost();
         Relays relays = host.relays(0)) {
       Survey survey = new LocalSurvey(host.place(Path.of("")));
-      // A short delay gives the many round trips that warm up the proxy.
+      // Warm up the proxy first. A short delay allows the many round trips that this needs.
       excessUs(survey, relays, DELAY_NS / 40);
       return new LinkOverhead(1, excessUs(survey, relays, DELAY_NS));
     }

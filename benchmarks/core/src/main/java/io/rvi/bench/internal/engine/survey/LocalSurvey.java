@@ -58,7 +58,7 @@ public record LocalSurvey(Place place) implements Survey {
       socket.setSoTimeout(WAIT_MS);
       socket.getInputStream().transferTo(socket.getOutputStream());
     } catch (IOException e) {
-      // The side that measures the round trips fails too, and reports the cause.
+      // Ignored, because the side that measures the round trips also fails and reports the cause.
     }
   }
 

@@ -37,7 +37,9 @@ public final class BasisBuilder {
   /** The units of times, rates and their ratios, as opposed to counts and sizes. */
   private static final Set<String> SPEEDS = Set.of("ms", "us", "records/s", "x");
 
-  /** Beyond this many, a cell's settings are counted instead of listed. */
+  /**
+   * If a cell has more settings than this, they are counted instead of listed.
+   */
   private static final int SETTINGS_MAX = 2;
 
   private final RunData run;
@@ -83,8 +85,9 @@ public final class BasisBuilder {
     boolean hasValue = described.figure().value() != null;
     // A load that missed its rate has no value, but its conditions still matter.
     boolean isMeasured = (hasValue ? described.size() : how.made) > 0;
-    // A stall measured in the JVM that ran the loads is as uncitable as those loads, whereas a
-    // count stays citable. The loads' marks do not apply to the stall.
+    // A stall that was measured in the JVM that ran the loads must not be cited, just like those
+    // loads. Counts from the same trials can still be cited. The marks of the loads do not apply to
+    // the stall.
     boolean isHaltedTime = isHalted(how) && SPEEDS.contains(described.figure().unit());
     Predicate<Basis.Trait> has =
         trait ->
@@ -176,7 +179,8 @@ public final class BasisBuilder {
               ? "link delay " + shape.linkDelay()
               : "");
       conditions.add(hasWorkload && shape.warmUpMax() == null ? "fixed warm-up" : "");
-      // A backend's own timeouts can override the key, so the parity sheet has the value in effect.
+      // Read the effective value from the parity sheet, because a backend's own timeouts can
+      // override the failureDetection key.
       String detection = parity.path("failureDetection").path(cell.backend()).asString("");
       conditions.add(
           how.conditions.contains(Condition.FAILURE_DETECTION) && !detection.isEmpty()
@@ -198,8 +202,7 @@ public final class BasisBuilder {
   }
 
   /**
-   * Returns the replication conditions without which a figure cannot be interpreted, such as min
-   * ISR.
+   * Returns the replication conditions, such as min ISR, that are needed to interpret a figure.
    */
   private static List<String> replication(Measurement how, Cell cell) {
     List<String> conditions = new ArrayList<>();
@@ -225,7 +228,9 @@ public final class BasisBuilder {
         : others.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList();
   }
 
-  /** The Java releases, such as 17, in the environments of some hosts. */
+  /**
+   * Returns the distinct Java releases, such as 17, that appear in these host environments.
+   */
   public static List<String> javaReleases(List<JsonNode> environments) {
     return environments.stream()
         .map(one -> one.at("/jvm/version").asString("").replaceFirst("\\D.*", ""))

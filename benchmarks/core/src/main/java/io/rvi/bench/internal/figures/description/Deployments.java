@@ -7,7 +7,9 @@ public final class Deployments {
 
   private Deployments() {}
 
-  /** The name of a backend's servers that hold no records; empty if it has none. */
+  /**
+   * Returns the name of a backend's coordination service, whose servers store no records, or an empty string if it has none.
+   */
   public static String service(Cell.Declaration declared) {
     if (declared.zooKeeper()) {
       return "ZooKeeper";

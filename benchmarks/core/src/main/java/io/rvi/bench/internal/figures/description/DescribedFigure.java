@@ -6,11 +6,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A figure together with its meaning and how it was measured. {@link Measurement} creates
- * instances.
+ * A figure together with its meaning and how it was measured. {@link Measurement} creates instances.
  *
- * @param meaning one sentence that says what it is
- * @param size the number of observations that its value is based on
+ * @param meaning one sentence that says what the figure is
+ * @param size the number of observations that the figure's value is based on
  */
 public record DescribedFigure(
     CitedFigure figure, String meaning, Measurement measurement, long size) {
@@ -21,12 +20,16 @@ public record DescribedFigure(
     }
   }
 
-  /** The figures alone. */
+  /**
+   * Returns the figures without their descriptions.
+   */
   public static List<CitedFigure> figures(List<DescribedFigure> described) {
     return described.stream().map(DescribedFigure::figure).toList();
   }
 
-  /** The operations behind each pooled percentile that has a value, by figure id. */
+  /**
+   * Returns the number of operations behind each pooled percentile that has a value, keyed by figure id.
+   */
   public static Map<String, Long> pooled(List<DescribedFigure> described) {
     return described.stream()
         .filter(one -> one.measurement.pooled > 0 && one.figure.value() != null)

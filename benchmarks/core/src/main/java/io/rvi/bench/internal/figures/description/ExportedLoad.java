@@ -6,17 +6,19 @@ import java.time.Duration;
 /**
  * Describes the load in a file of recorded operations, for {@code export}.
  *
- * @param warmUp the part to leave out
+ * @param warmUp the initial period to leave out
  * @param measured the duration after the warm-up; zero to derive it from the operations
- * @param isMain whether its exported files are named after their cell alone
- * @param group the appends in each operation
+ * @param isMain whether the exported files are named after the cell only
+ * @param group the number of appends in each operation
  */
 public record ExportedLoad(
     Duration warmUp, Duration measured, Layout layout, boolean isMain, int group) {
   /** A load with one producer and no warm-up, so every operation is measured. */
   public static final ExportedLoad WHOLE = whole(Layout.SINGLE);
 
-  /** A load of single appends. */
+  /**
+   * Creates a load in which each operation is a single append.
+   */
   public ExportedLoad(Duration warmUp, Duration measured, Layout layout, boolean isMain) {
     this(warmUp, measured, layout, isMain, 1);
   }

@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The figures of a bundle by id. A report shows no others. */
+/**
+ * Indexes the figures of a bundle by id. A report shows only figures from this index.
+ */
 public final class FigureIndex {
   private static final Pattern OF_ONE_TRIAL = Pattern.compile("(^|\\.)f\\d\\d+\\.");
 
@@ -41,12 +43,16 @@ public final class FigureIndex {
     figures.forEach(figure -> byId.put(figure.id(), figure));
   }
 
-  /** Returns an index of the same figures with the descriptions that {@link #variant} returns. */
+  /**
+   * Returns a copy of this index in which {@link #variant} returns the given descriptions.
+   */
   public FigureIndex withVariants(Map<FigureId, String> words) {
     return new FigureIndex(byId.values(), pooled, words);
   }
 
-  /** The values of the parameters that a command varied, such as {@code linger=5ms}. */
+  /**
+   * Returns the values that the parameters varied by a command had for this figure, such as {@code linger=5ms}.
+   */
   public Optional<String> variant(CitedFigure figure) {
     return Optional.ofNullable(variants.get(figure.id()));
   }
@@ -59,7 +65,9 @@ public final class FigureIndex {
     return OF_ONE_TRIAL.matcher(figure.id().metric()).find();
   }
 
-  /** The figures that summarize a cell, event type, level or rate, in the order of the bundle. */
+  /**
+   * Returns the figures that summarize several trials (of a cell, event type, slowdown or rate), in the order of the bundle.
+   */
   public List<CitedFigure> ofSeveralTrials() {
     return byId.values().stream().filter(figure -> !isOfOneTrial(figure)).toList();
   }
@@ -74,17 +82,23 @@ public final class FigureIndex {
     return byId.keySet();
   }
 
-  /** A figure, with or without a value. */
+  /**
+   * Returns the figure with this id, whether or not it has a value.
+   */
   public Optional<CitedFigure> find(FigureId id) {
     return Optional.ofNullable(byId.get(id));
   }
 
-  /** A figure that has a value. */
+  /**
+   * Returns the figure with this id, or empty if it is absent or has no value.
+   */
   public Optional<CitedFigure> measured(String experiment, String cell, String metric) {
     return find(new FigureId(experiment, cell, metric)).filter(figure -> figure.value() != null);
   }
 
-  /** The figures of an experiment whose whole metric matches a regular expression. */
+  /**
+   * Returns the figures of an experiment whose entire metric name matches a regular expression.
+   */
   public Stream<CitedFigure> matching(String experiment, String metric) {
     Predicate<String> matches = Pattern.compile(metric).asMatchPredicate();
     return byId.values().stream()

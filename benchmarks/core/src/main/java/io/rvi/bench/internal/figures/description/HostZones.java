@@ -7,15 +7,19 @@ import java.util.function.ToDoubleFunction;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Where a run's hosts and clients were.
+ * Describes the zones in which a run's hosts and clients were located.
  *
  * @param hosts the section {@code hosts} of a bundle's environment
  */
 public record HostZones(JsonNode hosts) {
-  /** The condition that a bundle has only if each host is known to have a zone of its own. */
+  /**
+   * The name of a run condition. A bundle has this condition only if every host is known to be in a separate zone.
+   */
   public static final String OWN = "zones";
 
-  /** The different zones of the hosts; empty unless the zone of each is known. */
+  /**
+   * Returns the distinct zones of the hosts, or an empty list if the zone of any host is unknown.
+   */
   public List<String> names() {
     List<String> zones =
         hosts.path("machines").valueStream().map(one -> one.path("zone").asString("")).toList();
@@ -36,7 +40,9 @@ public record HostZones(JsonNode hosts) {
             : zones.contains(client) ? "in one of them" : "in another zone");
   }
 
-  /** Where the clients ran; empty for a bundle that does not record it. */
+  /**
+   * Describes where the clients ran, or returns empty if the bundle does not record it.
+   */
   public Optional<String> clients(ToDoubleFunction<JsonNode> medianOfTimes) {
     JsonNode client = hosts.path("client");
     String zone = client.path("zone").asString("");

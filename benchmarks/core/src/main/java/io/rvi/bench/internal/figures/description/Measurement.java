@@ -33,7 +33,9 @@ public final class Measurement {
   Function<RunData, String> load = run -> "";
   String part = "";
 
-  /** The number of trials or repetitions that were run. A total covers all of them. */
+  /**
+   * The number of trials or repetitions that were run. A figure that is a total covers all of them.
+   */
   final long made;
 
   /** The number of clusters that the observations shared; null if each had its own cluster. */
@@ -42,7 +44,9 @@ public final class Measurement {
   /** The number of operations that the percentile is pooled over; 0 if it is not pooled. */
   long pooled;
 
-  /** Whether a sample says how many of the trials that were run contributed to a figure. */
+  /**
+   * Whether the description of a figure's sample states how many of all trials contributed to the figure.
+   */
   boolean showsShare;
 
   /** What the figures count, in words; null if their unit already says it. */
@@ -54,15 +58,21 @@ public final class Measurement {
   /** The existing cluster that was measured, in words; empty if rvi started the cluster. */
   String existing = "";
 
-  /** Settings of the run that apply to only some measurements. */
+  /**
+   * Conditions of the run that apply to only some of its measurements.
+   */
   public enum Condition {
-    /** Partitions, producers and consumers, and whether the warm-up was fixed. */
+    /**
+     * The numbers of partitions, producers and consumers, and whether the warm-up had a fixed length.
+     */
     WORKLOAD,
     LINK_DELAY,
     FAILURE_DETECTION,
     /** On remote hosts, each host represented a zone. */
     ZONES,
-    /** The plan may have put the nodes into the client's JVM. */
+    /**
+     * A load of the grid, which the plan may have run with the nodes inside the client's JVM.
+     */
     GRID_LOAD,
     /** A crash trial of the grid, which may halt nodes in the client's JVM. */
     GRID_CRASH,
@@ -78,7 +88,9 @@ public final class Measurement {
     cells.add(cell);
   }
 
-  /** Repetitions of the plan's steady load, each on a fresh cluster. */
+  /**
+   * Creates a measurement of the plan's steady load, with each repetition on a fresh cluster.
+   */
   public static Measurement ofLoads(String experiment, String cell, long repetitions) {
     return new Measurement(experiment, cell, Sample.Unit.REPETITION, repetitions)
         .atPlannedRate()
@@ -86,7 +98,9 @@ public final class Measurement {
         .under(Condition.WORKLOAD, Condition.LINK_DELAY);
   }
 
-  /** Trials, each on a fresh cluster unless {@link #onClusters} says otherwise. */
+  /**
+   * Creates a measurement of trials. Each trial ran on a fresh cluster unless {@link #onClusters} says otherwise.
+   */
   public static Measurement ofTrials(String experiment, String cell, long trials) {
     return new Measurement(experiment, cell, Sample.Unit.TRIAL, trials);
   }
@@ -98,15 +112,16 @@ public final class Measurement {
   }
 
   /**
-   * Records that the measurement ran on one cluster that rvi did not start, and for which the plan
-   * has no cell.
+   * Records that the measurement ran on one existing cluster. rvi did not start that cluster, and the plan has no cell for it.
    */
   public Measurement onExistingCluster(String words) {
     existing = words;
     return onClusters(1);
   }
 
-  /** Makes a figure that is based on only some of the trials say so. */
+  /**
+   * Makes each figure state how many of the trials it is based on, if it is not based on all of them.
+   */
   public Measurement showingShare() {
     showsShare = true;
     return this;
@@ -148,8 +163,7 @@ public final class Measurement {
   }
 
   /**
-   * Records that the load was an open loop at the rate of {@code planned}, which is a part of the
-   * plan. It does nothing if that part is null, which the released entry points allow.
+   * Records that the load was an open loop at the rate of {@code planned}, which is a part of the plan. Does nothing if {@code planned} is null, which callers of the released entry points may pass.
    */
   public <T> Measurement atRate(@Nullable T planned, ToDoubleFunction<T> perSecond) {
     return planned == null ? this : atRate(perSecond.applyAsDouble(planned));
@@ -198,7 +212,9 @@ public final class Measurement {
     return this;
   }
 
-  /** Adds a condition of the experiment's own, in words. */
+  /**
+   * Adds a condition that is specific to the experiment, given as text.
+   */
   public Measurement under(String phrase) {
     phrases.add(phrase);
     return this;
@@ -213,8 +229,7 @@ public final class Measurement {
   }
 
   /**
-   * Sets the event or level that was measured, under the same name that the experiment's problems
-   * use.
+   * Sets the event or slowdown level that was measured. The name must be the one that the experiment uses when it records problems.
    */
   public Measurement part(String name) {
     part = name;
@@ -227,7 +242,9 @@ public final class Measurement {
     return this;
   }
 
-  /** Records that the measurement ran on a variant of the plan's cell that has the same name. */
+  /**
+   * Records that the measurement ran on a variant of the plan's cell. The variant has the same name as that cell.
+   */
   public Measurement on(Cell variant) {
     cell = variant;
     return this;
@@ -241,12 +258,16 @@ public final class Measurement {
     return new DescribedFigure(figure, meaning, this, figure.forks());
   }
 
-  /** A total over all trials or repetitions. */
+  /**
+   * Describes a figure that is a total over all trials or repetitions.
+   */
   public DescribedFigure total(CitedFigure figure, String meaning) {
     return new DescribedFigure(figure, meaning, this, made);
   }
 
-  /** A value that theory or a setting gives. */
+  /**
+   * Describes a figure that comes from theory or from a setting, and was not measured.
+   */
   public DescribedFigure theory(CitedFigure figure, String meaning) {
     return new DescribedFigure(figure, meaning, this, 0);
   }

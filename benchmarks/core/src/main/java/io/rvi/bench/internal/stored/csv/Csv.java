@@ -10,8 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes rows as RFC 4180 CSV with a header line. Null is an empty field, a {@code Double} has
- * three decimals in every locale, and text never reads as a spreadsheet formula.
+ * Writes rows as RFC 4180 CSV with a header line. Null becomes an empty field, and a {@code Double} has three decimals in every locale. Text is escaped so that a spreadsheet never interprets it as a formula.
  */
 public final class Csv<R> {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
@@ -34,7 +33,9 @@ public final class Csv<R> {
     return this;
   }
 
-  /** The whole file. */
+  /**
+   * Returns the text of the whole CSV file for these rows.
+   */
   public String text(List<R> rows) {
     StringBuilder text = new StringBuilder(String.join(",", columns.keySet())).append("\r\n");
     for (R row : rows) {

@@ -55,7 +55,9 @@ public final class LegacyBases {
   private final JsonNode findings;
   private final Map<FigureId, CitedFigure> figures = new HashMap<>();
 
-  /** {@code files} gives a JSON file of the bundle by path, or an empty object if it is absent. */
+  /**
+   * Creates an instance for a bundle's figures. {@code files} returns the bundle's JSON file at a given path, or an empty object if the file is absent.
+   */
   public LegacyBases(Function<String, JsonNode> files, List<CitedFigure> figures) {
     plan = files.apply("plan.json");
     plannedCells = plan.findParents("backend");
@@ -67,7 +69,9 @@ public final class LegacyBases {
     figures.forEach(figure -> this.figures.putIfAbsent(figure.id(), figure));
   }
 
-  /** The basis of one of the figures. */
+  /**
+   * Infers the basis of one of the bundle's figures.
+   */
   public Basis of(CitedFigure figure) {
     FigureId id = figure.id();
     List<String> caveats = new ArrayList<>();
@@ -156,7 +160,9 @@ public final class LegacyBases {
         .orElse((long) figure.forks());
   }
 
-  /** The cell in words; empty if the plan has no such cell, as for some theoretical figures. */
+  /**
+   * Describes the figure's cell. Returns an empty string if the plan has no such cell, which is the case for some theoretical figures.
+   */
   private String cell(FigureId id) {
     JsonNode cell = planned(id);
     return cell.isEmpty()
@@ -202,7 +208,8 @@ public final class LegacyBases {
     if ((isOfLoad(id) || id.experiment().equals("rate")) && !shape.hasNonNull("warmUpMax")) {
       conditions.add("fixed warm-up");
     }
-    // A backend's own timeouts can override the key, so the parity sheet has the value in effect.
+    // Read the effective value from the parity sheet, because a backend's own timeouts can override
+    // the failureDetection key.
     String detection = parity.at("/failureDetection/" + id.cell().split("-", 2)[0]).asString("");
     if (isOfFaults(id) && !detection.isEmpty()) {
       conditions.add("failure detection " + detection);
@@ -220,8 +227,7 @@ public final class LegacyBases {
   }
 
   /**
-   * Returns the replication conditions, such as min ISR, that are needed to interpret a figure.
-   * Early plans do not store the backend's declaration.
+   * Returns the replication conditions, such as min ISR, that are needed to interpret a figure. Early plans do not store the backend's declaration, so the ISR backend is also recognized by its name.
    */
   private static List<String> replication(FigureId id, JsonNode cell) {
     boolean isIsr = cell.path("backend").asString("").equals("isr");
@@ -296,7 +302,8 @@ public final class LegacyBases {
   }
 
   private JsonNode planned(FigureId id) {
-    // A cell with matched windows has the name of the configured one, but other settings.
+    // A cell with matched replication windows has the same name as the configured cell but
+    // different settings, so look it up among the extra trials.
     List<JsonNode> cells =
         isMatched(id)
             ? plan.path("extras")
@@ -338,7 +345,9 @@ public final class LegacyBases {
     return rate.isNumber() ? perSecond(rate) : "";
   }
 
-  /** A crash trial that was repeated may have run at less than the planned rate. */
+  /**
+   * Describes the rates at which a cell's crash trials actually ran. A trial that was repeated may have run at less than the planned rate.
+   */
   private String crashRate(FigureId id) {
     return findings
         .path("cells")
@@ -356,7 +365,9 @@ public final class LegacyBases {
     return config.path(key).path("value").asString("");
   }
 
-  /** Release 0.1.0 delayed the links of a cell, but not those of its baseline. */
+  /**
+   * Whether any baseline ran over delayed links. Release 0.1.0 delayed the links of a cell, but not those of its baseline.
+   */
   private boolean hasDelayedBaselines() {
     return findings
         .path("floors")

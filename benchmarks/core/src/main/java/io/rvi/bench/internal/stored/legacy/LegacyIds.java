@@ -4,7 +4,9 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.Set;
 
-/** Tells kinds of figures apart by their ids, units and notes. */
+/**
+ * Classifies figures by their ids, units and notes.
+ */
 final class LegacyIds {
   static final Set<String> OPEN_LOOP = Set.of("latency", "floor", "verdict", "cost", "deployment");
   static final Set<String> FAULTS = Set.of("outage", "tolerance", "timeline", "durability", "slow");
@@ -19,7 +21,8 @@ final class LegacyIds {
   }
 
   static boolean isMeasured(CitedFigure figure) {
-    // A load that missed its rate has no value and no forks, but its conditions still matter.
+    // A load that missed its rate has no value and no forks. It still counts as measured, because
+    // its conditions matter.
     return figure.value() == null
         ? !figure.note().startsWith("not measured")
         : figure.forks() > 0 && !figure.id().metric().endsWith(".theory");
@@ -63,7 +66,9 @@ final class LegacyIds {
     return id.experiment().equals("outage") && id.metric().matches("[a-z-]+\\..+");
   }
 
-  /** The event, level or rate that a metric starts with. */
+  /**
+   * Returns the first part of the metric's name, which names the event, slowdown or rate.
+   */
   static String group(FigureId id) {
     return id.metric().split("\\.", 2)[0];
   }

@@ -7,7 +7,9 @@ import io.rvi.bench.internal.stored.plan.Rules;
 public final class LegacyPlans {
   private LegacyPlans() {}
 
-  /** Whether a plan asked for halted nodes, which only the preset {@code brief} did. */
+  /**
+   * Whether a plan asked for crash trials to halt nodes in the client's JVM. Only the preset {@code brief} asked for that.
+   */
   public static boolean haltsNodes(Plan plan) {
     return Rules.of(plan).haltsNodesInBrief() && plan.name().equals("brief");
   }

@@ -34,7 +34,9 @@ public final class LegacyProblems {
 
   private LegacyProblems() {}
 
-  /** One problem for each reason. */
+  /**
+   * Parses each stored reason into a problem.
+   */
   public static List<Problem> of(List<String> reasons) {
     return reasons.stream().map(LegacyProblems::of).toList();
   }
@@ -57,8 +59,8 @@ public final class LegacyProblems {
     String label = failure.orElse(parts.group(5));
     Mark mark =
         Stream.of(Mark.values()).filter(one -> one.label().equals(label)).findFirst().orElse(null);
-    // The location starts with the experiment's name, or is a durability event. It is empty for the
-    // main load.
+    // The location of the problem either starts with an experiment's name or is the name of a
+    // durability event. It is empty for the latency experiment.
     String where =
         Objects.toString(parts.group(3), parts.group(1) + Objects.toString(parts.group(4), ""));
     String cell = parts.group(2);
@@ -74,8 +76,7 @@ public final class LegacyProblems {
   }
 
   /**
-   * Builds the text for the released {@code Standing.summary}, which has only the reasons to work
-   * from.
+   * Builds the text for the released method {@code Standing.summary}. That method has only the reasons as text, and not the problems.
    */
   public static String summary(Validity validity, List<String> reasons) {
     List<Matcher> marks = reasons.stream().map(MARK::matcher).filter(Matcher::matches).toList();

@@ -20,7 +20,9 @@ public final class LegacyWording {
           "follower lags", "follower is down",
           "followers lag", "followers are down");
 
-  /** The defaults of JMH parameters, which tell a reader nothing. */
+  /**
+   * The default values of JMH parameters, which are not worth showing to a reader.
+   */
   private static final Set<String> DEFAULTS =
       Set.of("warmUpSeconds=-1", "lossRecords=50", "resumeMaxMs=5000");
 
@@ -28,14 +30,15 @@ public final class LegacyWording {
   private static final Pattern LENGTH = Pattern.compile("^seconds=(\\d+)$");
 
   /**
-   * Matches the description that rvi's Raft backend gave of itself while gRPC was its only
-   * transport.
+   * Matches the description that rvi's Raft backend reported when gRPC was its only transport.
    */
   private static final Pattern BEFORE_TCP = Pattern.compile("^Ratis [\\d.]+, modified by rvi$");
 
   private LegacyWording() {}
 
-  /** The name of a backend's implementation, with the transport that earlier releases left out. */
+  /**
+   * Returns the stored name of a backend's implementation, adding the transport if an earlier release left it out.
+   */
   public static String implementation(String stored) {
     return BEFORE_TCP.matcher(stored).replaceFirst("$0, on gRPC");
   }

@@ -24,7 +24,9 @@ public record Basis(
     List<String> conditions,
     List<String> caveats,
     Subject subject) {
-  /** Properties that decide which problems and cautions concern a figure. */
+  /**
+   * Properties that determine which problems and caveats apply to a figure.
+   */
   public enum Trait {
     /** The figure comes from trials, whether or not they gave a value. */
     MEASURED,
@@ -33,8 +35,7 @@ public record Basis(
     /** The figure's value depends on JIT compilation. */
     SPEED,
     /**
-     * The figure carries its load's marks itself, so marks on other figures of its cell do not
-     * apply to it.
+     * The marks of the figure's load are stored on the figure itself, so marks on other figures of the same cell do not apply to it.
      */
     OWN_MARKS
   }
@@ -43,7 +44,7 @@ public record Basis(
    * Where a figure comes from.
    *
    * @param cells the cells that the figure depends on; none for a baseline
-   * @param part an event or level of the experiment; empty if it has none
+   * @param part the event or slowdown level that was measured; empty if there is none
    */
   public record Subject(String experiment, List<String> cells, String part, List<Trait> traits) {}
 

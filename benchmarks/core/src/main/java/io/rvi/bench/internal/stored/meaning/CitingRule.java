@@ -4,16 +4,16 @@ import io.rvi.bench.result.CitedFigure;
 import java.util.Set;
 
 /**
- * Which figures may be cited, in runs and under JMH alike. A count needs only one trial. A time
- * needs five measurements, on at least two clusters.
+ * Decides which figures may be cited. The same rule applies to runs and to JMH benchmarks. A count needs only one trial. A time needs five measurements, on at least two clusters.
  */
 public final class CitingRule {
-  /** The fewest repetitions, forks or trials behind a citable time. */
+  /**
+   * The minimum number of repetitions, forks or trials for a time to be citable.
+   */
   public static final int MEASUREMENTS_MIN = 5;
 
   /**
-   * The fewest clusters behind a citable time. Trials on one cluster share its random conditions,
-   * such as the placement of its leader and threads.
+   * The minimum number of clusters for a time to be citable. Trials on the same cluster share random conditions, such as the placement of the leader and of threads.
    */
   private static final int CLUSTERS_MIN = 2;
 
@@ -41,7 +41,8 @@ public final class CitingRule {
     if (sample == null || !isTime(figure) || figure.id().experiment().equals("attach")) {
       return false;
     }
-    // A baseline has no cluster, but each of its repetitions starts afresh.
+    // A baseline has no cluster, but each of its repetitions starts afresh, so count each one as a
+    // separate cluster.
     return !isEnough(sample.size(), sample.clusters() == 0 ? sample.size() : sample.clusters());
   }
 }

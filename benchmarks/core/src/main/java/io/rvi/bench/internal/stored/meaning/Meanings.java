@@ -28,18 +28,22 @@ public final class Meanings {
         problems.stream().filter(one -> one.severity() != Severity.CONTRADICTED).toList();
   }
 
-  /** What a figure is, and how it was measured. */
+  /**
+   * Returns a figure's basis, which says what the figure is and how it was measured.
+   */
   public Basis basis(CitedFigure figure) {
     return known.computeIfAbsent(figure, source);
   }
 
-  /** Why the bundle is not valid, most severe problem first. */
+  /**
+   * Returns the problems that keep the bundle from being valid, most severe first.
+   */
   public List<Problem> problems() {
     return problems;
   }
 
   /**
-   * Whether a figure comes from loads that were repeated too rarely, which made the run a preview.
+   * Whether a figure comes from loads that had too few repetitions, which made the run a preview.
    */
   public boolean isInPreview(CitedFigure figure) {
     return problems.stream()

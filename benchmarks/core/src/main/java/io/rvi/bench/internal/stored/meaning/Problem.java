@@ -32,10 +32,10 @@ public record Problem(
           Mark.PROMISE_BROKEN_BY_LOSSES);
 
   /**
-   * The figures that a problem concerns. An empty name stands for all.
+   * The figures that a problem affects. An empty name matches everything.
    *
-   * @param part an event or level of the experiment
-   * @param onlyUnderLoad whether figures of faults are unaffected
+   * @param part an event or slowdown level of the experiment
+   * @param onlyUnderLoad whether the problem affects only figures of a steady load, and not figures of faults
    */
   public record Scope(String experiment, String cell, String part, boolean onlyUnderLoad) {
     /** Every measured figure. */
@@ -116,7 +116,9 @@ public record Problem(
     return mark != null && !isOfCell(mark);
   }
 
-  /** Whether a cell failed or was unsafe, which every citation of the bundle must mention. */
+  /**
+   * Whether this problem means that a cell failed or was unsafe. Every citation of the bundle must mention such a problem.
+   */
   boolean failsCell() {
     return !scope.cell().isEmpty() && (severity == Severity.UNSAFE || severity == Severity.INVALID);
   }

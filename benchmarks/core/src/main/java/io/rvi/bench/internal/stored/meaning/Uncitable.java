@@ -1,6 +1,8 @@
 package io.rvi.bench.internal.stored.meaning;
 
-/** Why a figure must not be cited, the gravest reason first. */
+/**
+ * The reasons why a figure must not be cited, most serious first.
+ */
 public enum Uncitable {
   INVALID_RUN("invalid run", "the run is invalid"),
   SUPERSEDED(

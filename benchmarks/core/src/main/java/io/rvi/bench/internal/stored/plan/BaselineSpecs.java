@@ -22,13 +22,12 @@ public final class BaselineSpecs {
   public static final String JITTER = "lognormal(0.5ms, 0.3)";
 
   /**
-   * The caveat on the ratio between the two acknowledgement rules, if it was measured over delayed
-   * links.
+   * The caveat for the ratio between the two acknowledgement rules when it was measured over delayed links.
    */
   public static final String CHOSEN_JITTER = "this ratio follows from the chosen jitter";
 
   /**
-   * The caveat on the ratio between the two acknowledgement rules, if the links were not delayed.
+   * The caveat for the ratio between the two acknowledgement rules when it was measured without link delays.
    */
   public static final String OWN_JITTER = "this ratio follows from this setup's own jitter";
 
@@ -39,7 +38,9 @@ public final class BaselineSpecs {
     return of(Replication.of(cell), cell.replicas(), cell.flush(), cell.recordBytes());
   }
 
-  /** The delay between a baseline's nodes; a single node has no links. */
+  /**
+   * Returns the link delay between a baseline's nodes. It is empty if links are not delayed, or if there is only one node.
+   */
   public static Optional<Delay> delay(FloorSpec spec, Shape shape) {
     return spec.replicas() > 1 ? Loads.delay(shape) : Optional.empty();
   }
@@ -49,12 +50,16 @@ public final class BaselineSpecs {
     return delay(spec, shape).isPresent() ? delayedName(spec) : spec.name();
   }
 
-  /** The name of a baseline's findings over the run's delayed links. */
+  /**
+   * Returns the name of the findings of a baseline that ran with the run's link delay.
+   */
   public static String delayedName(FloorSpec spec) {
     return spec.name() + "-delayed";
   }
 
-  /** The name of a baseline's findings over {@link #JITTER}. */
+  /**
+   * Returns the name of the findings of a baseline that ran with the link delay {@link #JITTER}.
+   */
   public static String jitterName(FloorSpec spec) {
     return spec.name() + "-jitter";
   }
@@ -70,7 +75,9 @@ public final class BaselineSpecs {
         .toList();
   }
 
-  /** The name of a baseline's findings with slow followers. */
+  /**
+   * Returns the name of the findings of a baseline that ran with slow followers.
+   */
   public static String name(FloorSpec spec, SlowLevel level) {
     return spec.name() + "-" + level.label();
   }
@@ -94,7 +101,9 @@ public final class BaselineSpecs {
         .toList();
   }
 
-  /** The baseline with the acknowledgement rule of a replication protocol. */
+  /**
+   * Returns the baseline that uses the acknowledgement rule of the given replication protocol.
+   */
   public static FloorSpec of(Replication replication, int replicas, Flush flush, int recordBytes) {
     int acks = replication == Replication.IN_SYNC_SET ? replicas - 1 : replicas / 2;
     return new FloorSpec(replicas, acks, flush, recordBytes);

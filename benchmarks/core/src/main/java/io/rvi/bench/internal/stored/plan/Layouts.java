@@ -9,13 +9,14 @@ import java.util.Map;
 
 /** Helpers for the layout of a load: its partitions, producers and consumers. */
 public final class Layouts {
-  /** Why the baseline, the predictions and the claims about latency do not apply to a layout. */
+  /**
+   * The phrase that explains why the baseline, the predictions and the claims about latency apply only to the default layout.
+   */
   public static final String SINGLE_ONLY =
       "applies only to one partition with one producer and no consumer";
 
   /**
-   * The suffix of the file with a load's end-to-end times, which end when a consumer receives the
-   * record.
+   * The suffix of the file that contains a load's end-to-end times. Such a time ends when a consumer receives the record.
    */
   public static final String END_TO_END_FILE = ".end-to-end.csv.gz";
 
@@ -28,7 +29,9 @@ public final class Layouts {
    */
   private static final int IN_FLIGHT_MAX = 8_192;
 
-  /** The configuration keys of a layout, with the values that stand for {@code SINGLE}. */
+  /**
+   * The configuration keys of a layout, mapped to their values in the default layout, {@code SINGLE}.
+   */
   public static final Map<String, String> DEFAULTS =
       Map.of("partitions", "1", "producers", "1", "consumers", "0");
 
@@ -62,10 +65,7 @@ public final class Layouts {
   }
 
   /**
-   * Returns the number of appends that a load at full speed keeps in flight. The number grows with
-   * the layout: clients batch per partition, so a fixed total would shrink the batches as
-   * partitions are added, and the load would measure that effect. All appends can pile up at the
-   * slowest producer, so they must fit into one client's buffer.
+   * Returns the number of appends that a load at full speed keeps in flight. The number grows with the partitions and producers. Clients batch per partition, so with a fixed total, more partitions would mean smaller batches, and the load would measure that effect. The total is capped to fit into one client's buffer, because all appends can pile up at the slowest producer.
    *
    * @param depth the appends in flight per producer and partition, and the minimum for the total
    */
@@ -77,7 +77,9 @@ public final class Layouts {
     return (int) Math.max(depth, Math.min(wanted, max));
   }
 
-  /** The zone of a node, ZooKeeper server or host. All of them are numbered from 1. */
+  /**
+   * Returns the zone of the node, ZooKeeper server or host with this number. These numbers and the zones both start at 1.
+   */
   public static int zone(int number) {
     return (number - 1) % ZONES + 1;
   }

@@ -15,10 +15,14 @@ import org.jspecify.annotations.Nullable;
 public enum LoadLevel {
   /** The plan's own rate. */
   BASE,
-  /** A higher rate, with the same length and rounds. */
+  /**
+   * A higher rate, measured for the same duration and in the same number of rounds as the base rate.
+   */
   HIGH;
 
-  /** The levels that a plan has. */
+  /**
+   * Returns the load levels that a plan measures.
+   */
   public static List<LoadLevel> of(Plan plan) {
     return highRate(plan) == null ? List.of(BASE) : List.of(BASE, HIGH);
   }

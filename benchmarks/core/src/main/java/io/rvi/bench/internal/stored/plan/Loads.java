@@ -15,40 +15,50 @@ import org.jspecify.annotations.Nullable;
 
 /** Interprets a {@link Shape}, whose optional components are null in older plans. */
 public final class Loads {
-  /** At this many appends per round trip or more, queueing between appends becomes visible. */
+  /**
+   * The number of appends per round trip at which appends start to queue visibly behind each other.
+   */
   public static final double APART_BELOW = 0.2;
 
   /** The measured time is divided by this to get {@link #ownTime}. */
   private static final int OWN_PART = 6;
 
-  /** Operations that start at once in {@link Workload.Rhythm#BURSTS}. */
+  /**
+   * The number of operations that start at once in {@link Workload.Rhythm#BURSTS}.
+   */
   private static final int BURST = 10;
 
   /**
-   * A pipeline needs time to fill, so the time at saturation is split into at most three rounds.
+   * The maximum number of rounds at saturation. It is low because the pipeline needs time to fill in each round.
    */
   private static final int THROUGHPUT_ROUNDS_MAX = 3;
 
   private Loads() {}
 
   /**
-   * How long latency is measured before links are delayed, to find the implementation's overhead.
+   * Returns how long latency is measured before the link delay is applied. That measurement shows the implementation's overhead.
    */
   public static Duration ownTime(Shape shape) {
     return shape.measured().dividedBy(OWN_PART);
   }
 
-  /** A copy with another length of the measured phase; zero means no load. */
+  /**
+   * Returns a copy of the shape with a different length of the measured phase. A length of zero means no load.
+   */
   public static Shape withMeasured(Shape shape, Duration length) {
     return with(shape, shape.ratePerSecond(), length, shape.rounds());
   }
 
-  /** A copy with another rate. */
+  /**
+   * Returns a copy of the shape with a different rate.
+   */
   public static Shape withRate(Shape shape, double ratePerSecond) {
     return with(shape, ratePerSecond, shape.measured(), shape.rounds());
   }
 
-  /** A copy with another number of rounds. */
+  /**
+   * Returns a copy of the shape with a different number of rounds.
+   */
   public static Shape withRounds(Shape shape, int rounds) {
     return with(shape, shape.ratePerSecond(), shape.measured(), rounds);
   }
@@ -98,8 +108,7 @@ public final class Loads {
   }
 
   /**
-   * The number of appends per mean injected round trip; 0 without a link delay. The model of one
-   * append at a time holds below {@link #APART_BELOW}.
+   * Returns the number of appends per mean injected round trip, or 0 if there is no link delay. Below {@link #APART_BELOW}, latency can be modelled as if only one append were in flight at a time.
    */
   public static double appendsPerRoundTrip(Shape shape) {
     return delay(shape).map(delay -> shape.ratePerSecond() * 2 * delay.meanNs() / 1e9).orElse(0.0);
@@ -110,7 +119,9 @@ public final class Loads {
     return !shape.measured().isZero();
   }
 
-  /** A phrase for the arrival pattern, such as {@code , in bursts of 10,}; empty if it is even. */
+  /**
+   * Returns a phrase for the arrival pattern, such as {@code , in bursts of 10,}. It is empty if the arrivals are evenly spaced.
+   */
   public static String rhythmInWords(Shape shape) {
     return switch (workload(shape).rhythm()) {
       case CONSTANT -> "";
@@ -119,7 +130,9 @@ public final class Loads {
     };
   }
 
-  /** When the operations start. */
+  /**
+   * Returns the arrival process that determines when the operations start.
+   */
   public static Arrivals arrivals(Shape shape, long seed) {
     return switch (workload(shape).rhythm()) {
       case CONSTANT -> new Arrivals.Constant(shape.ratePerSecond());
@@ -128,7 +141,9 @@ public final class Loads {
     };
   }
 
-  /** The loads of a cell, one for each repetition that has one. */
+  /**
+   * Returns the load findings of a cell, one for each repetition that ran a load.
+   */
   public static List<LoadFinding> found(Findings findings, String cell) {
     return findings.cells().stream()
         .filter(found -> found.cell().equals(cell))

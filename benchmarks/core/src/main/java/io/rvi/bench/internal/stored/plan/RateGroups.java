@@ -5,13 +5,13 @@ import io.rvi.bench.experiment.RatePlan;
 import java.time.Duration;
 
 /**
- * At high rates a sweep sends appends in groups, and times a group as one operation that ends with
- * its last append. Waking the sender for each append would take a core from the cluster, and
- * storing each would take megabytes per rate.
+ * Decides how a rate sweep groups its appends. At high rates, the sweep sends appends in groups, and times each group as one operation that ends with its last append. Without groups, waking the sender for each append would take a CPU core away from the cluster, and the stored times would take megabytes per rate.
  */
 public final class RateGroups {
 
-  /** In a shorter step, one ordinary garbage collection can delay over 1% of the appends. */
+  /**
+   * The minimum duration for a step of the rate sweep to be reliable. In a shorter step, one ordinary garbage collection can delay over 1% of the appends.
+   */
   public static final Duration STEP_MIN = Duration.ofSeconds(30);
 
   private static final int SINGLE_RATE_MAX = 10_000;
@@ -20,8 +20,7 @@ public final class RateGroups {
   private RateGroups() {}
 
   /**
-   * Returns the number of appends per operation. Grouping never leaves too few operations for a p99
-   * if the load had enough appends for one.
+   * Returns the number of appends that are grouped into one operation. If the load has enough appends for a p99, the groups are kept small enough to leave enough operations for a p99 too.
    */
   public static int size(Plan plan, int rate) {
     RatePlan rates = plan.rate();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param usual the default number of fresh clusters per cell, 1 or more
  * @param shape how each cluster is measured
- * @param scope which cells get a load, and how often; null for all cells, {@code usual} times each
+ * @param scope which cells get a load, and how often; null if every cell gets a load {@code usual} times
  * @param crashedOnce the flush classes whose cells are crashed only in the first repetition
  */
 public record Repetitions(
@@ -25,8 +25,8 @@ public record Repetitions(
 
   /** The repetitions of a plan. */
   public static Repetitions of(Plan plan) {
-    // A crash leaves the page cache intact, so crashing the other flush classes only confirms the
-    // result of the first class.
+    // Every flush class after the first is crashed only once. A crash leaves the page cache intact,
+    // so these classes only confirm the result of the first.
     Set<Flush> further =
         plan.cells().stream()
             .filter(cell -> Rules.of(plan).crashesEveryFlushClass() && cell.crashes())
@@ -65,9 +65,7 @@ public record Repetitions(
   }
 
   /**
-   * Whether the baseline is measured around this repetition's loads. If loads are repeated more
-   * than {@code usual} times, only that many repetitions have baselines, spread evenly over the
-   * run.
+   * Whether the baseline is measured around this repetition's loads. At most {@code usual} repetitions have baselines, and they are spread evenly over the run.
    */
   public boolean hasBaselines(int fork) {
     int loads = underLoad();

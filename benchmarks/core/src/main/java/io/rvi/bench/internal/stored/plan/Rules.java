@@ -3,37 +3,20 @@ package io.rvi.bench.internal.stored.plan;
 import io.rvi.bench.experiment.Plan;
 
 /**
- * What differs between the {@linkplain Plan#RULES rules versions}. A bundle is always derived under
- * the version that recorded it. Only a change to a stored value or to the order of steps needs a
- * new version; a new figure or column does not.
- *
- * <p>The methods name most differences, and {@code docs/reference/compatibility.md} lists those
- * that matter for citing. Older bundles also differ in these ways:
+ * What differs between the {@linkplain Plan#RULES rules versions}. A bundle's results are always derived under the rules version that it was recorded with. Only a change to a stored value or to the order of steps needs a new version; a new figure or column does not.
+ * <p>The methods name most differences, and {@code docs/reference/compatibility.md} lists those that matter for citing. Older bundles also differ in these ways:
  *
  * <ul>
- *   <li>Before version 5, claim C34 compares median stalls instead of mean stalls.
- *   <li>Before version 7, a drift in latency within a single load was enough for the mark {@code
- *       NOT STEADY}, rounds in which the hypervisor stole CPU time were repeated, and a median
- *       needed ten repetitions for a confidence interval.
- *   <li>Before version 9, a median needed six repetitions for an interval, and a rate sweep judged
- *       the latency drift of each load separately.
- *   <li>Before version 11, the nodes that survived a disk loss were restarted only in the third and
- *       fourth of every four repetitions. A figure did not store its kind of interval, whether a
- *       stall equals its control, or the mark {@code SHORT STEPS}. The commands derive these from
- *       intact raw files, but {@code Bundle.figures()} does not.
- *   <li>Before version 13, {@code brief} killed processes and timed one leader kill, so its crash
- *       findings have no {@code leaders}. The size of a preview's shared crash cluster lengthened
- *       Raft's election timeout.
- *   <li>Before version 14, there was no event {@code acker-last}.
- *   <li>Before version 15, a baseline stored no single times ({@code slowest}), so it has a p99
- *       only if each repetition was long enough for one.
- *   <li>Before version 16, a crash trial did not time the gap without a failure ({@code
- *       healthyGapNs}).
- *   <li>A plan may lack its workload, and a load may lack {@code endToEnd}, {@code slowest} and
- *       {@code steal}.
- *   <li>In older JMH bundles, only {@code LatencyByReplicas} stored findings. For {@code
- *       FailuresTolerated}, {@code verify} then recounts records and disk losses, but not crashes
- *       or stalls.
+ * <li>Before version 5, claim C34 compares median stalls instead of mean stalls.
+ * <li>Before version 7, a drift in latency within a single load was enough for the mark {@code NOT STEADY}, rounds in which the hypervisor stole CPU time were repeated, and a median needed ten repetitions for a confidence interval.
+ * <li>Before version 9, a median needed six repetitions for an interval, and a rate sweep judged the latency drift of each load separately.
+ * <li>Before version 11, the nodes that survived a disk loss were restarted only in the third and fourth of every four repetitions. A figure did not store its kind of interval, whether a stall equals its control, or the mark {@code SHORT STEPS}. The commands derive these from intact raw files, but {@code Bundle.figures()} does not.
+ * <li>Before version 13, {@code brief} killed processes and timed one leader kill, so its crash findings have no {@code leaders}. The size of a preview's shared crash cluster lengthened Raft's election timeout.
+ * <li>Before version 14, there was no event {@code acker-last}.
+ * <li>Before version 15, a baseline stored no single times ({@code slowest}), so it has a p99 only if each repetition was long enough for one.
+ * <li>Before version 16, a crash trial did not time the gap without a failure ({@code healthyGapNs}).
+ * <li>A plan may lack its workload, and a load may lack {@code endToEnd}, {@code slowest} and {@code steal}.
+ * <li>In older JMH bundles, only {@code LatencyByReplicas} stored findings. For {@code FailuresTolerated}, {@code verify} then recounts records and disk losses, but not crashes or stalls.
  * </ul>
  */
 public record Rules(int version) {
@@ -48,7 +31,7 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether a warm-up may adapt its length, instead of starting with a fixed time at full speed.
+   * Whether the length of a warm-up may be adaptive. In earlier versions, a warm-up began with a fixed period at full speed.
    */
   public boolean adaptsWarmUp() {
     return version >= 2;
@@ -59,12 +42,16 @@ public record Rules(int version) {
     return version >= 3;
   }
 
-  /** Whether a claim's direction and size get verdicts of their own. */
+  /**
+   * Whether a claim gets separate verdicts for its direction and for its size.
+   */
   public boolean separatesDirectionAndSize() {
     return version >= 4;
   }
 
-  /** Whether the claims on slow followers take ISR's own timeout keys into account. */
+  /**
+   * Whether the claims about slow followers take the ISR backend's own timeout settings into account.
+   */
   public boolean readsNativeLagLimit() {
     return version >= 4;
   }
@@ -74,19 +61,22 @@ public record Rules(int version) {
     return version >= 5;
   }
 
-  /** Whether outage trials record their detection timer, so that their means can be compared. */
+  /**
+   * Whether outage trials record their failure detection timer, so that mean outages can be compared.
+   */
   public boolean recordsTimers() {
     return version >= 5;
   }
 
-  /** Whether CPU time per record allows for the operations of each round's lead-in. */
+  /**
+   * Whether the CPU time per record is corrected for the operations in the unmeasured lead-in of each round.
+   */
   public boolean correctsCpuForLeadIn() {
     return version >= 5;
   }
 
   /**
-   * Whether baselines are measured in only {@code repetitions} of the load repetitions, spread
-   * evenly over the run.
+   * Whether baselines are measured in only some repetitions of a load. The key {@code repetitions} gives their number, and they are spread evenly over the run.
    */
   public boolean limitsBaselines() {
     return version >= 5;
@@ -105,12 +95,16 @@ public record Rules(int version) {
     return version >= 6;
   }
 
-  /** Whether writes count as stopped only on evidence, not after a timeout. */
+  /**
+   * Whether writes count as stopped only if there is evidence that they stopped, and not merely after a timeout.
+   */
   public boolean needsStopEvidence() {
     return version >= 6;
   }
 
-  /** Whether loads are measured in slices, on clusters that are alive together. */
+  /**
+   * Whether loads are measured in interleaved slices, on clusters that run at the same time.
+   */
   public boolean pairsLoads() {
     return version >= 7;
   }
@@ -125,20 +119,23 @@ public record Rules(int version) {
     return version >= 8;
   }
 
-  /** Whether pauses that are too short for a p99 of their own are pooled. */
+  /**
+   * Whether pauses are pooled if each is too short to give a p99.
+   */
   public boolean poolsPauses() {
     return version >= 8;
   }
 
   /**
-   * Whether a rate sweep counts as a preview based on its own number of clusters, instead of the
-   * run's repetitions.
+   * Whether a rate sweep's number of clusters, rather than the run's number of repetitions, decides if the sweep is a preview.
    */
   public boolean judgesSweepsAlone() {
     return version >= 8;
   }
 
-  /** Whether other experiments may use a latency repetition's JVMs after it. */
+  /**
+   * Whether other experiments may reuse the JVMs of a latency repetition after that repetition has ended.
+   */
   public boolean reusesLatencyJvms() {
     return version >= 9;
   }
@@ -149,20 +146,21 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether a median needs no more repetitions for a confidence interval than a paired ratio does.
+   * Whether medians use Student's t intervals, so that a median needs no more repetitions for an interval than a paired ratio does.
    */
   public boolean usesStudentIntervals() {
     return version >= 9;
   }
 
-  /** Whether a preview in one JVM warms its flush classes together and shortens its baselines. */
+  /**
+   * Whether a preview in one JVM warms up all flush classes together and measures its baselines for a shorter time.
+   */
   public boolean shortensPreviews() {
     return version >= 10;
   }
 
   /**
-   * Whether means of few trials get Student's intervals, and short rate steps and stalls that equal
-   * the control are marked.
+   * Whether means of few trials get Student's t intervals. These versions also mark rate steps that are too short, and stalls that equal their control.
    */
   public boolean limitsClaimsToSamples() {
     return version >= 11;
@@ -177,8 +175,7 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether a zone-loss trial with this many replicas lost the largest of three zones. Before
-   * version 12, every node had its own zone.
+   * Whether a zone-loss trial with this many replicas took down the largest of three zones. Before version 12, every node had its own zone.
    */
   public boolean losesWholeZone(int replicas) {
     return version >= 12 || replicas <= Layouts.ZONES;
@@ -189,12 +186,16 @@ public record Rules(int version) {
     return shortensPreviews() && version < 13;
   }
 
-  /** Whether the preset brief halts nodes in the client's JVM, after it has measured latency. */
+  /**
+   * Whether the preset {@code brief} halts nodes in the client's JVM after it has measured latency.
+   */
   public boolean haltsNodesInBrief() {
     return version >= 13;
   }
 
-  /** Whether the plan itself records that it halts nodes. */
+  /**
+   * Whether the plan explicitly records if its crash trials halt nodes in the client's JVM.
+   */
   public boolean storesHalting() {
     return version >= 16;
   }
@@ -214,12 +215,16 @@ public record Rules(int version) {
     return version >= 16;
   }
 
-  /** Whether latency runs report the shares of replication and of stalled appends. */
+  /**
+   * Whether latency runs report the percentage of latency that replication adds, and the percentage of appends that stalled.
+   */
   public boolean reportsShares() {
     return version >= 16;
   }
 
-  /** Whether disk-loss and power-loss trials establish if and when the survivors serve again. */
+  /**
+   * Whether disk-loss and power-loss trials determine if and when the surviving replicas serve requests again.
+   */
   public boolean observesRecovery() {
     return version >= 11;
   }

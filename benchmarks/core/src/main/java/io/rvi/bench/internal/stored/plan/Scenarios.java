@@ -4,7 +4,9 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.OutageEvent;
 
-/** What the events of trials do to a cluster. */
+/**
+ * Describes what each trial event does to a cluster.
+ */
 public final class Scenarios {
   private Scenarios() {}
 
@@ -19,7 +21,8 @@ public final class Scenarios {
   private static int acknowledging(DurabilityEvent event, int replicas, int minInSync) {
     return switch (event) {
       case FOLLOWER, LEADER, ALL, TRUNCATION -> replicas;
-      // With fewer than min.insync.replicas, nothing would be acknowledged.
+      // Use at least min.insync.replicas, because with fewer replicas nothing would be
+      // acknowledged.
       case ACK_SET, ACKER_WITH_LAGGARDS, ACKER_LAST ->
           Math.max(replicas / 2 + 1, Math.min(replicas, minInSync));
       case LAST_STANDING, UNCLEAN_ELECTION -> 1;
@@ -45,7 +48,9 @@ public final class Scenarios {
     };
   }
 
-  /** An event's name within a sentence. */
+  /**
+   * Returns an event's name in a form that can be used within a sentence.
+   */
   public static String describe(OutageEvent event) {
     return switch (event) {
       case NONE -> "no failure";

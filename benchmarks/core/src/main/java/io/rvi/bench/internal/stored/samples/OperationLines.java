@@ -27,7 +27,9 @@ public final class OperationLines {
    * @param endedNs {@link #NOT_ENDED} if the operation never completed
    */
   public record Line(long intendedNs, long sentNs, long endedNs, String outcome) {
-    /** Whether it was acknowledged. */
+    /**
+     * Whether the operation was acknowledged.
+     */
     public boolean isCommitted() {
       return outcome.equals("committed");
     }

@@ -15,8 +15,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of an open loop that were meant to start in a window of time, whatever their
- * outcome. Quantiles are by nearest rank over all of them, and a failure counts as infinitely slow.
+ * The times of the open-loop operations that were scheduled to start within a time window, whatever their outcome. Quantiles use the nearest rank over all these operations, and a failed operation counts as infinitely slow.
  */
 public final class OperationTimes {
   private final Map<String, Long> byOutcome = new HashMap<>();
@@ -69,7 +68,9 @@ public final class OperationTimes {
     return read(file, warmUpNs, Long.MAX_VALUE);
   }
 
-  /** Reads a window from a gzipped CSV file. */
+  /**
+   * Reads the operations of a time window from a gzipped CSV file.
+   */
   public static OperationTimes read(Path file, long fromNs, long untilNs) throws IOException {
     return new OperationTimes(each -> OperationLines.read(file, each), fromNs, untilNs);
   }
@@ -102,9 +103,9 @@ public final class OperationTimes {
   }
 
   /**
-   * The number of the window's operations with an outcome.
+   * Returns the number of operations in the window that had the given outcome.
    *
-   * @param outcome as spelled in the file
+   * @param outcome the outcome as it is spelled in the file
    */
   public long of(String outcome) {
     return byOutcome.getOrDefault(outcome, 0L);
@@ -148,7 +149,9 @@ public final class OperationTimes {
     return isAmongFailed(quantile) ? null : (Long) valueNs(quantile);
   }
 
-  /** The sender's lateness at a quantile; 0 without operations. */
+  /**
+   * Returns a quantile of the sender's lateness, or 0 if there are no operations.
+   */
   public long latenessNs(double quantile) {
     return latenessNs.length == 0 ? 0 : latenessNs[(int) rank(quantile) - 1];
   }

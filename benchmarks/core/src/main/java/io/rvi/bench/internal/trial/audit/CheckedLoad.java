@@ -38,8 +38,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open loop, round robin over partitions and then producers, that keeps a history of each
- * partition and checks it at the end.
+ * An open-loop load that records a history of each partition and checks the histories at the end. Appends go round robin over the partitions, and within each partition over its producers.
  */
 public final class CheckedLoad implements AutoCloseable {
   /** The timeout for reading one partition back. */
@@ -62,15 +61,14 @@ public final class CheckedLoad implements AutoCloseable {
   private long lastFaultNs = Audits.NO_FAULT_NS;
 
   /**
-   * The load's rate and maximum length.
+   * The load's rate and maximum duration.
    *
-   * @param max the longest that the load runs, which bounds its memory use. A trial that takes
-   *     longer fails, unless it uses {@link #continueUntil}.
+   * @param max the maximum duration of the load, which bounds its memory use. A trial that takes longer fails, unless it uses {@link #continueUntil}.
    */
   public record Schedule(double ratePerSecond, Duration max) {}
 
   /**
-   * A log that is empty and has no append in flight.
+   * A partition to put under load. Its log must be empty and have no append in flight.
    *
    * @param producers each producer's handle on the log
    */
@@ -138,10 +136,9 @@ public final class CheckedLoad implements AutoCloseable {
   }
 
   /**
-   * Lets the load end by itself once a condition holds, which the sender tests at each append.
-   * Until then the schedule is repeated, with a new {@link #loop} each time.
+   * Keeps the load running until a condition is true. The sender tests the condition at each append. The schedule is repeated as often as necessary, with a new {@link #loop} each time.
    *
-   * @return completes when the last append has ended
+   * @return a future that completes when the last append has ended
    */
   public Future<?> continueUntil(BooleanSupplier condition) {
     beforeEach =
@@ -202,7 +199,9 @@ public final class CheckedLoad implements AutoCloseable {
             retention(cluster).map(RetentionPolicy::keepsAll).orElse(true));
   }
 
-  /** Sends nothing until {@link #release}, and stops the load's clock meanwhile. */
+  /**
+   * Suspends the load and its clock until {@link #release}.
+   */
   public void hold() {
     clock.hold();
   }
@@ -217,7 +216,9 @@ public final class CheckedLoad implements AutoCloseable {
     return startEpochMs;
   }
 
-  /** The running load, whose clock times all events. */
+  /**
+   * Returns the running load. All events are timed on its clock.
+   */
   public OpenLoop loop() {
     return running.loop();
   }
@@ -234,7 +235,9 @@ public final class CheckedLoad implements AutoCloseable {
     }
   }
 
-  /** Must be called before each fault. Only records acknowledged until then count as at risk. */
+  /**
+   * Records the time of a fault, and must be called before each one. Only records that were acknowledged before the last call count as at risk.
+   */
   public void faultBegins() {
     lastFaultNs = HistoryClock.nowNs();
   }
@@ -269,8 +272,8 @@ public final class CheckedLoad implements AutoCloseable {
     Recorded partition = partitions.get(index);
     partition.producers().forEach(RecordedProducer::close);
     LogScan scan = scan(cluster, partition.history(), recordBytesMax);
-    // A scan that stops early is recorded in the history, and the records that it missed count as
-    // unavailable.
+    // The result can be ignored. If the scan stops early, the history records that, and the records
+    // that it missed count as unavailable.
     String unused = scan.live(reader, name, strongestRead(cluster), READ_BACK_MAX);
     return scan;
   }
@@ -317,7 +320,9 @@ public final class CheckedLoad implements AutoCloseable {
     return RetentionPolicy.of(cluster.backend(), cluster.spec().settings());
   }
 
-  /** The strongest read level that a cluster's backend offers. */
+  /**
+   * Returns the strongest read consistency that a cluster's backend offers.
+   */
   public static Consistency strongestRead(Cluster cluster) {
     return cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
         ? Consistency.LINEARIZABLE

@@ -42,7 +42,8 @@ final class FollowingReader {
                 ? reader.read(next, READ_BYTES, level).join().nextOffset()
                 : reader.follow(next, READ_BYTES, level).join();
       } catch (CompletionException recorded) {
-        // The failure is in the history. The next read requests the same records again.
+        // The failure is already recorded in the history. The next read requests the same records
+        // again.
       }
       LockSupport.parkNanos(dueNs - System.nanoTime());
     }
@@ -57,7 +58,9 @@ final class FollowingReader {
     thread.join();
   }
 
-  /** Starts no further read. */
+  /**
+   * Tells the reader to stop, without waiting for a read in flight.
+   */
   void abort() {
     isStopped = true;
   }

@@ -14,8 +14,7 @@ final class HoldableClock implements LoadClock {
   private final LoadClock system;
 
   /**
-   * Held while a pause begins or ends. A reading that overlaps the beginning of a pause could be
-   * later than the reading at which the clock stops, and time would then run backwards.
+   * The lock that is held while a pause begins or ends. Without it, a thread that reads the clock as a pause begins could see a time later than the one at which the clock stops. Time would then run backwards.
    */
   private final StampedLock change = new StampedLock();
 

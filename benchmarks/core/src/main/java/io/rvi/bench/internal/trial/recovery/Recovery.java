@@ -6,7 +6,9 @@ import java.time.Duration;
 public enum Recovery {
   /** The cluster served again, however late. */
   RESUMED,
-  /** The survivors responded promptly, and still did not serve. */
+  /**
+   * The surviving nodes responded promptly, but the cluster still did not serve.
+   */
   STOPPED,
   /**
    * The cluster did not serve, but the survivors responded too slowly to prove that it had stopped.
@@ -14,8 +16,7 @@ public enum Recovery {
   UNDECIDED;
 
   /**
-   * How long to keep trying to read the log afterwards. If the cluster did not resume, the read
-   * only serves to record that, so the wait is short.
+   * Returns how long to keep trying to read the log after this outcome. The wait is short if the cluster did not resume, because the read then only documents that the log is unavailable.
    */
   public Duration patienceForReading() {
     return Duration.ofSeconds(this == RESUMED ? 60 : 1);

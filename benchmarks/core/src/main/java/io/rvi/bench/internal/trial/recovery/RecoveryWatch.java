@@ -18,8 +18,7 @@ public final class RecoveryWatch {
       "the survivors did not recover, but responded too slowly to show that they cannot";
 
   /**
-   * The minimum window, in failure detection times. It allows for detection, an election, a split
-   * vote, and the client's search for the new leader.
+   * The minimum time allowed for a recovery, as a multiple of the failure detection time. It covers detection, an election, a split vote, and the client's search for the new leader.
    */
   private static final int DETECTIONS_PER_WINDOW = 5;
 
@@ -33,8 +32,7 @@ public final class RecoveryWatch {
   private Duration window;
 
   /**
-   * Creates a watch whose initial window is {@code resumeMax}, or longer if the failure detection
-   * time requires it.
+   * Creates a watch that initially allows {@code resumeMax} for a recovery, or longer if the failure detection time requires it.
    */
   public RecoveryWatch(Cluster cluster, String topic, Duration resumeMax) {
     this.cluster = cluster;
@@ -48,9 +46,9 @@ public final class RecoveryWatch {
   /**
    * Waits until the cluster serves, or there is evidence that it will not.
    *
-   * @param serves must not block
-   * @param theory decides how much evidence a stop needs
-   * @param victims running nodes that the fault keeps from responding
+   * @param serves tests whether the cluster serves, and must not block
+   * @param theory determines how much evidence is needed to conclude that the cluster has stopped
+   * @param victims nodes that are running but cannot respond because of the fault
    */
   public Recovery await(BooleanSupplier serves, StopTheory theory, Set<NodeId> victims)
       throws InterruptedException {
@@ -75,8 +73,7 @@ public final class RecoveryWatch {
   }
 
   /**
-   * Widens the window after a slow recovery. The cluster may be this slow again, even after a fault
-   * for which theory predicts a stop.
+   * Increases the time allowed for a recovery after a slow one. The cluster may be this slow again, even after a fault that is predicted to stop it.
    */
   private void allowFor(Duration recovery) {
     Duration twice = Collections.min(List.of(recovery.multipliedBy(2), LEARNT_WINDOW_MAX));

@@ -4,20 +4,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides from probes whether a cluster that does not serve has stopped for good. The class is
- * pure: times are passed in, measured from the fault.
+ * Decides from probes whether a cluster that does not serve has stopped for good. This class reads no clock. The caller passes in times, measured from the fault.
  *
- * <p>Only the time between two promptly answered probes counts as evidence. A stop needs enough
- * evidence in total, ending with one unbroken window, so that survivors that have only just become
- * responsive have time to resume.
+ * <p>Only the time between two promptly answered probes counts as evidence. The cluster counts as stopped once there is enough evidence in total, and the latest evidence covers a whole recovery window without interruption. The second condition gives survivors time to resume if they have only just become responsive.
  */
 final class StopEvidence {
-  /** A stop that theory does not predict needs this many windows of evidence. */
+  /**
+   * The evidence needed to confirm a stop that theory does not predict, as a multiple of the recovery window.
+   */
   private static final int UNPREDICTED_WINDOWS = 10;
 
   private static final Duration UNPREDICTED_MAX = Duration.ofMinutes(1);
 
-  /** How long to wait for slow survivors, beyond the time that the evidence requires. */
+  /**
+   * How much longer to wait if the survivors respond slowly, in addition to the required duration of evidence.
+   */
   private static final Duration SLOW_MAX = Duration.ofMinutes(1);
 
   private final long windowNs;
@@ -29,14 +30,18 @@ final class StopEvidence {
   private long lastNs;
   private boolean wasPrompt;
 
-  /** The window is how long a healthy cluster may take to recover. */
+  /**
+   * Starts with no evidence. {@code window} is the recovery window, which is how long a healthy cluster may take to recover.
+   */
   StopEvidence(Duration window, boolean isStopPredicted) {
     windowNs = window.toNanos();
     long unpredictedNs = Math.min(UNPREDICTED_WINDOWS * windowNs, UNPREDICTED_MAX.toNanos());
     requiredNs = isStopPredicted ? windowNs : Math.max(windowNs, unpredictedNs);
   }
 
-  /** Adds a probe that ended at this time, and returns the verdict once there is one. */
+  /**
+   * Adds a probe that ended at {@code nowNs}. Returns the verdict, or empty if there is none yet.
+   */
   Optional<Recovery> probed(long nowNs, boolean isPrompt) {
     long evidenceNs = wasPrompt && isPrompt ? nowNs - lastNs : 0;
     totalNs += evidenceNs;

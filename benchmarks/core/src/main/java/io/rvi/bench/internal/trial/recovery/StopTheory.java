@@ -1,12 +1,15 @@
 package io.rvi.bench.internal.trial.recovery;
 
-/** What the declared protocol says about a cluster that does not serve after a fault. */
+/**
+ * What the backend's declared protocol predicts about whether a cluster stops serving after a fault.
+ */
 public enum StopTheory {
-  /** The cluster must not serve, so one window of evidence confirms the stop. */
+  /**
+   * The cluster must stop serving. The stop is confirmed once it has been observed for as long as a healthy cluster may take to recover.
+   */
   PREDICTED,
   /**
-   * The cluster may either stay offline or recover. A stop needs as much evidence as one that
-   * contradicts theory.
+   * The cluster may either stay offline or recover. Confirming a stop takes as much evidence as for {@code EXCLUDED}.
    */
   PERMITTED,
   /** The cluster must serve again. */

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which records count as at risk. */
+/**
+ * Tests which records count as at risk from a fault.
+ */
 class AuditsTest {
   @TempDir private Path directory;
 

@@ -32,10 +32,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Trends and tails, on synthetic series and on those of a published run. */
+/**
+ * Tests the warnings about latency trends and tails, using synthetic series and series from a published run.
+ */
 final class SliceMarksTest {
   /**
-   * A run of the preset standard on a shared host: ten repetitions of 20 warm cells in nine rounds.
+   * The raw files of a run of the {@code standard} preset on a shared host. It has ten repetitions of 20 warm cells, each measured in nine rounds.
    */
   private static final Path RECORDED = Checkout.RESULTS.resolve("20261226T083233Z-a03e4f2d/raw");
 
@@ -85,7 +87,9 @@ final class SliceMarksTest {
     assertThat(Collections.frequency(marked, true)).isLessThan(marked.size() * 5 / 100);
   }
 
-  /** The flush class that came first in a repetition had cold JVMs. */
+  /**
+   * In the recorded run, the first flush class of each repetition was measured on cold JVMs.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
   void shouldMarkRecordedWarmUpCurves(String backend) throws IOException {

@@ -18,11 +18,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Escaping in all three formats. */
+/**
+ * Tests escaping in all three output formats.
+ */
 final class RenderersTest {
   private static final CitedFigure FIGURE = CitedFigure.of(FigureId.parse("x/cell/p50"), 2, "ms");
 
-  /** Every kind of block, with the same text wherever text can go. */
+  /**
+   * Builds a document with every kind of block, and puts the given text in every place that accepts text.
+   */
   private static Document document(String text) {
     Sentence sentence = new Sentence().say(text + " ").code(text).say(" ").show(FIGURE, text);
     Table.Row row = new Table.Row("", List.of(new Table.Cell(text, List.of(FIGURE.id()), text)));

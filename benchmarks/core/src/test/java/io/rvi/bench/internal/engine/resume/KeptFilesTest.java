@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what happens to the files that no finished trial wrote. */
+/**
+ * Tests what happens to files that were not written by a finished trial.
+ */
 final class KeptFilesTest {
   @TempDir private Path shelf;
 

@@ -6,7 +6,9 @@ import io.rvi.bench.load.LoadClock;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
-/** Operations are timed on this clock, so it must never run backwards. */
+/**
+ * Tests that the clock never runs backwards, which matters because operations are timed on it.
+ */
 final class HoldableClockTest {
   @Test
   void shouldNotRunBackwardsIfAPauseBeginsDuringAReading() {

@@ -32,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The checker on the logs of real backends that have deleted records. */
+/**
+ * Tests the checker on the logs of real backends after retention has deleted records.
+ */
 final class RetentionAuditTest {
   private static final int RECORD_BYTES = 1_024;
   private static final Map<String, String> PATIENT = Map.of("request.deadline", "60s");
@@ -43,7 +45,7 @@ final class RetentionAuditTest {
   @CsvSource({"isr, log.segment.bytes", "raft, raft.server.log.segment.size.max"})
   void shouldAcceptADeletionOnlyUnderAPolicyThatAllowsIt(String backend, String segmentKey)
       throws Exception {
-    // The nodes keep records for at least twice their request deadline.
+    // Use a short request deadline, because the nodes keep records for at least twice that time.
     Map<String, String> settings =
         Map.of(segmentKey, "4KiB", RetentionPolicy.BYTES_KEY, "16KiB", "request.deadline", "1s");
     Path file = directory.resolve("history");

@@ -11,8 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the minimum age that a deleted record must have, for the checker and for a load's
- * read-back.
+ * Tests the minimum age at which retention may delete a record. Both the checker and the read-back of a load rely on this age.
  */
 final class RetentionPolicyTest {
   @ParameterizedTest

@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
-/** A window of three seconds, and one probe per second of simulated time. */
+/**
+ * Tests the verdicts with a recovery window of three seconds and one probe per second of simulated time.
+ */
 class StopEvidenceTest {
   private record Verdict(Recovery recovery, int second) {}
 

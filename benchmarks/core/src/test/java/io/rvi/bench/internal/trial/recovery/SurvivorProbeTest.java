@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The probe on node processes. */
+/**
+ * Tests the probe against nodes that run as separate processes.
+ */
 @Tag("slow")
 class SurvivorProbeTest {
   private static final Duration MAX = Duration.ofSeconds(60);

@@ -68,18 +68,21 @@ public final class DeploymentExperiment implements Experiment {
           "The number of zone losses in each repetition of the deployment experiment. There are"
               + " equally many node kills.");
 
-  /** The appends per slice, enough to give each partition of a typical deployment several. */
+  /**
+   * The target number of appends per slice. In a typical deployment, each partition then gets several appends per slice.
+   */
   private static final int SLICE_APPENDS = 60;
 
   private static final int SLICES_MAX = 30;
 
   /**
-   * The fraction by which a warm-up with several partitions is longer than one with a single
-   * leader.
+   * How much longer the warm-up takes with several partitions than with a single leader, as a fraction.
    */
   private static final double SPREAD_WARM_UP = 0.5;
 
-  /** The estimated time to create a partition, place its leader and read it back. */
+  /**
+   * The estimated time in seconds to create a partition, place its leader and read the partition back.
+   */
   private static final double PARTITION_S = 0.75;
 
   @Override

@@ -29,8 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Injects pauses and failures into one node or zone at a time. Each starts with evenly spread
- * leaders and full ISRs.
+ * Injects pauses and failures into one node or zone at a time. Before each fault, it waits until the leaders are evenly spread and all ISRs are full.
  */
 record DeploymentFaults(
     ZonedCluster zoned,
@@ -42,14 +41,12 @@ record DeploymentFaults(
   private static final String REMEDY = "lower ratePerSecond or deploymentTrials";
 
   /**
-   * How long to watch a failure, in failure detection times. A stall may not begin until the
-   * failure is detected.
+   * How long to observe a failure, as a multiple of the failure detection time. A stall might begin only when the failure is detected.
    */
   static final int DETECTIONS_WATCHED = 2;
 
   /**
-   * How long to wait for the preferred leaders. Some backends never return to them, so each trial
-   * records the actual leaders.
+   * How long to wait for leadership to return to the preferred leaders. Some backends never move it back, so each trial records the actual leaders.
    */
   private static final Duration PREFERRED_LEADERS_MAX = Duration.ofSeconds(20);
 
@@ -114,9 +111,7 @@ record DeploymentFaults(
   }
 
   /**
-   * Waits until the cluster has settled after its start or the previous fault: no leader or epoch
-   * has changed for as long as a failure is watched, every partition serves, and the cluster keeps
-   * up with its load.
+   * Waits until the cluster has settled after its start or the previous fault. It has settled when every partition serves, the cluster keeps up with its load, and no leader or epoch has changed for two failure detection times.
    */
   private TopicDescription settle(String when)
       throws StartException, TrialException, InterruptedException {
@@ -155,8 +150,7 @@ record DeploymentFaults(
   }
 
   /**
-   * Waits for the ZooKeeper ensemble. It would lose its quorum if another zone failed before the
-   * previous zone's server had rejoined.
+   * Waits until all ZooKeeper servers are back. The ensemble would lose its quorum if another zone failed before the server of the previously failed zone had rejoined.
    */
   private void awaitZooKeeper() throws StartException {
     Optional<ZooKeeperEnsemble> ensemble = zoned.cluster().zooKeeper();

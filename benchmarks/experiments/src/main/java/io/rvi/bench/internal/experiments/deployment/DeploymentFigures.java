@@ -38,7 +38,9 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** The figures of one configuration, over its clusters. */
+/**
+ * The figures of one deployment configuration, computed over all of its repetitions.
+ */
 public final class DeploymentFigures {
   private static final double NS_PER_MS = 1e6;
   private static final double P99 = 0.99;
@@ -49,7 +51,9 @@ public final class DeploymentFigures {
   private final Rules rules;
   private final List<Recorded> clusters = new ArrayList<>();
 
-  /** A repetition's finding, and its appends under pauses and under failures, by partition. */
+  /**
+   * The finding of one repetition, with the appends that were sent during pauses and during failures. The appends are grouped by partition.
+   */
   record Recorded(DeploymentFinding found, List<List<Line>> paused, List<List<Line>> appends) {}
 
   private record Paused(OperationTimes times, List<Mark> marks) {}
@@ -63,7 +67,9 @@ public final class DeploymentFigures {
     this.rules = Rules.of(run);
   }
 
-  /** The configurations of a run; none if it lacks the experiment. */
+  /**
+   * Returns the figures of each configuration in a run, or an empty list if the run did not include this experiment.
+   */
   public static List<DeploymentFigures> of(RunData run) {
     return run.derived(All.class, (plan, findings) -> new All(read(run))).rows();
   }
@@ -117,7 +123,9 @@ public final class DeploymentFigures {
     return byPartition;
   }
 
-  /** The configuration. */
+  /**
+   * Returns the cell that these figures describe.
+   */
   public Cell cell() {
     return cell;
   }
@@ -135,8 +143,7 @@ public final class DeploymentFigures {
   }
 
   /**
-   * Whether failures were injected into separate clusters of node processes, which run without the
-   * optimizing compiler.
+   * Whether failures were injected into separate clusters whose nodes ran without the optimizing JIT compiler (C2). This does not apply to embedded nodes.
    */
   boolean failsWithoutC2() {
     return failsOwnClusters() && cell.topology() != Topology.EMBEDDED;
@@ -160,12 +167,16 @@ public final class DeploymentFigures {
     };
   }
 
-  /** A percentile without a fault. */
+  /**
+   * Returns a latency percentile of the steady load, which has no fault.
+   */
   public Figure latency(Function<LoadFinding, Percentile> which) {
     return figures.percentile(loads(), which);
   }
 
-  /** The p99 without a fault. */
+  /**
+   * Returns the p99 latency of the steady load, which has no fault.
+   */
   Figure p99() {
     return figures.p99(loads());
   }
@@ -183,7 +194,9 @@ public final class DeploymentFigures {
     return figures.median(counts, bytes -> (double) part.applyAsLong(bytes) / bytes.payload(), "x");
   }
 
-  /** The p99 of some of the paused node's partitions. A failed append counts as infinitely slow. */
+  /**
+   * Returns the p99 latency during the pauses, for the selected partitions of the paused node. A failed append counts as infinitely slow.
+   */
   Figure pausedP99(Function<Victim, List<Integer>> partitions) {
     List<Paused> all = paused(partitions);
     if (all.isEmpty()) {
@@ -255,7 +268,9 @@ public final class DeploymentFigures {
     }
   }
 
-  /** The trials of each event that has any. */
+  /**
+   * Returns the stalls for each kind of failure that has at least one trial.
+   */
   List<FailureStalls> failures() {
     long thresholdNs = DeploymentPlan.stallThreshold(CellSettings.failureDetection(cell)).toNanos();
     return Stream.of(Event.values())
@@ -264,7 +279,9 @@ public final class DeploymentFigures {
         .toList();
   }
 
-  /** The medians of the steady load's slices, by repetition. */
+  /**
+   * Returns the median latency of each slice of the steady load, grouped by repetition.
+   */
   List<PairedRatio.Series> medians() {
     return found().stream()
         .flatMap(

@@ -7,12 +7,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one repetition of a cell recorded. Parts that the repetition did not reach are null or
- * empty. Stalls and latencies under pauses are derived from the operations of a {@link
- * Disturbance}. All times in this record are on that load's clock.
+ * What one repetition of a cell recorded. Parts that the repetition did not reach are null or empty. Stalls and latencies under pauses are derived from the operations of a {@link Disturbance}. All times in this record are measured on the clock of the load that ran during the fault.
  *
- * @param pauseAudits the audits of the load under pauses, by partition; empty if the pauses and
- *     failures shared one load
+ * @param pauseAudits the audits of the load under pauses, by partition; empty if the pauses and failures shared one load
  * @param audits the audits of the load under failures, by partition
  */
 public record DeploymentFinding(
@@ -32,15 +29,21 @@ public record DeploymentFinding(
     pauseAudits = pauseAudits == null ? List.of() : pauseAudits; // Absent before rules version 11.
   }
 
-  /** The audits under pauses and under failures. */
+  /**
+   * Returns the audits of both the load under pauses and the load under failures.
+   */
   public Stream<AckAudit> allAudits() {
     return Stream.concat(pauseAudits.stream(), audits.stream());
   }
 
-  /** The loads under faults, and their files. */
+  /**
+   * The two loads that run while faults are injected, and the names of their files.
+   */
   public enum Disturbance {
     PAUSES("deployment-pauses", "deployment-pauses-"),
-    /** Before rules version 11, this load began with the pauses. */
+    /**
+     * The load during zone losses and node kills. Before rules version 11, it also covered the pauses, which came first.
+     */
     FAILURES("deployment-disturbed", "deployment-");
 
     private final String load;
@@ -56,21 +59,26 @@ public record DeploymentFinding(
       return load;
     }
 
-    /** The file of a partition's history. */
+    /**
+     * Returns the name of a partition's history file.
+     */
     public String history(int partition) {
       return historyPrefix + partition + ".history";
     }
   }
 
-  /** The bytes sent between zones, in both directions, while the payload bytes were appended. */
+  /**
+   * The bytes that servers and clients sent between zones, in both directions, while {@code payload} bytes were appended.
+   */
   public record CrossZoneBytes(long servers, long clients, long payload) {}
 
   /**
-   * The partitions that a node led and followed just before its fault. In a zone loss, the node
-   * stands for its whole zone.
+   * The node that a fault hit, with the partitions that it led and followed just before the fault. In a zone loss, the node represents its whole zone.
    */
   public record Victim(int node, List<Integer> led, List<Integer> followed) {
-    /** All partitions, since every node holds a replica of each. */
+    /**
+     * Returns all partitions of the topic, because every node has a replica of each partition.
+     */
     public List<Integer> partitions() {
       return Stream.concat(led.stream(), followed.stream()).toList();
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What each repetition of a cell goes through, stored as {@code config/deployment.json}.
+ * The parameters of the deployment experiment, stored as {@code config/deployment.json}.
  *
  * @param pauseMs how long one node is paused in every second; 0 for no pauses
  * @param trials the number of trials of each event in each repetition
@@ -15,11 +15,12 @@ public record DeploymentPlan(
   /** The experiment's name in keys, files and result ids. */
   public static final String NAME = "deployment";
 
-  /** Failures in the order of injection. Kills come last, because a restarted JVM is cold. */
+  /**
+   * The kinds of failure, in the order of injection. Kills come last, because a restarted JVM is cold.
+   */
   public enum Event {
     /**
-     * The nodes and ZooKeeper servers of a zone with the most nodes stop responding. No connection
-     * is reset.
+     * All nodes and ZooKeeper servers in one zone stop responding, and no connection is reset. The zone is one of those with the most nodes.
      */
     ZONE_LOSS,
     /** A node's process is killed, which resets its connections. */
@@ -40,12 +41,16 @@ public record DeploymentPlan(
     return events.size() * trials;
   }
 
-  /** The partition of an append. All loads of the experiment are round robin. */
+  /**
+   * Returns the partition of the append with this index. All loads of the experiment use the partitions in round-robin order.
+   */
   public int partition(long index) {
     return (int) (index % partitions);
   }
 
-  /** A partition is stalled if an append waits for longer than this. */
+  /**
+   * Returns the stall threshold. A partition is stalled if an append waits for longer than this.
+   */
   public static Duration stallThreshold(Duration failureDetection) {
     return failureDetection.dividedBy(4);
   }

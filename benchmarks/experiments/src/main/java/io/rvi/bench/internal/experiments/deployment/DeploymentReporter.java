@@ -155,8 +155,7 @@ public final class DeploymentReporter implements ExperimentReport {
   }
 
   /**
-   * Whether the backend was told to rebalance its own leaders, because the harness cannot move
-   * another product's leaders back between failures.
+   * Whether the backend was configured to rebalance leaders by itself. This is needed for third-party products, whose leaders the harness cannot move back between failures.
    */
   private static boolean balancesItself(DeploymentFigures row) {
     return row.failsOwnClusters()
@@ -171,7 +170,9 @@ public final class DeploymentReporter implements ExperimentReport {
     return table;
   }
 
-  /** Compares each deployment with every earlier deployment of the same size. */
+  /**
+   * Returns the ratios of median latency between deployments with the same replica count and record size. Each deployment is divided by those listed before it.
+   */
   private static RatioTable ratios(RunData run) {
     RatioTable table = new RatioTable();
     List<DeploymentFigures> rows =

@@ -24,9 +24,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fresh cluster that loses zones and nodes. It runs without C2, because a failure makes warm
- * nodes recompile their network code, and on shared cores that stalls partitions that the protocol
- * would keep serving.
+ * Injects zone losses and node kills into one fresh cluster. The nodes run without the optimizing JIT compiler (C2), because a failure makes warm nodes recompile their network code. On shared cores, that recompilation stalls partitions that the protocol would keep serving.
  */
 final class FailureRun {
   private final TrialContext context;
@@ -76,8 +74,7 @@ final class FailureRun {
   }
 
   /**
-   * The cluster to start. Leaders must be evenly spread before every failure, so a backend whose
-   * leaders the harness cannot move is told to move them back itself.
+   * Returns the specification of the cluster to start. Leaders must be evenly spread before every failure. If the harness cannot move a backend's leaders, the backend is configured to rebalance them itself.
    */
   static ClusterSpec spec(ClusterSpec own) {
     return Topics.withOwnBalancing(own, Duration.ofSeconds(1)).startingOften();

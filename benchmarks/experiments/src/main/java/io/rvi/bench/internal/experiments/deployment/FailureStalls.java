@@ -62,7 +62,9 @@ record FailureStalls(
         "%");
   }
 
-  /** The median over trials of the longest stall among some of the victim's partitions. */
+  /**
+   * Takes the longest stall among the selected partitions of the failed node in each trial, and returns the median over the trials.
+   */
   Figure stall(Function<Victim, List<Integer>> which) {
     Figure median = median(trial -> trial.longest(which).map(FailureStalls::ms), "ms");
     List<Stall> all = all(which);

@@ -9,8 +9,7 @@ import io.rvi.bench.internal.trial.TopicClients;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A view of a partition from a given offset, renumbered from 0. The checker needs the history of a
- * whole log, and no history contains the warm-up's records.
+ * A view of a partition that starts at a given offset and renumbers the records from 0. The checker needs a history that covers the whole log, so this view hides the warm-up's records, which are in no history.
  */
 record LogSuffix(TopicClients clients, int producer, int partition, long start)
     implements ReplicatedLog {

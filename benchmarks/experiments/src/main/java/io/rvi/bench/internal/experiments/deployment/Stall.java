@@ -13,12 +13,10 @@ record Stall(long lengthNs, boolean stalled, boolean ended) {
   static final Stall NONE = new Stall(0, false, true);
 
   /**
-   * The longest stall of one partition in a trial. If the first append after the failure stalls,
-   * the stall counts from the failure, so its length does not depend on when that append was due.
-   * Any later append counts only its own wait, because the partition may have served until then.
+   * The longest stall of one partition in a trial. If the first append after the failure stalls, the stall counts from the failure, so its length does not depend on when that append was due. For any later append, only its waiting time counts, because the partition may have served until that append was due.
    *
    * @param appends the partition's appends, in order
-   * @param thresholdNs a longer wait is a stall
+   * @param thresholdNs an append that waits longer than this has stalled
    */
   static Stall of(List<Line> appends, DeploymentFinding.Trial trial, long thresholdNs) {
     List<Line> due =

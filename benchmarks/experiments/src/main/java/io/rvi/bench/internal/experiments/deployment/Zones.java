@@ -58,12 +58,16 @@ final class Zones {
     crossings().forEach(way -> links.shape(way.from, way.to, LinkShape.delayed(oneWay)));
   }
 
-  /** The bytes that have crossed a boundary between servers. */
+  /**
+   * Returns the bytes that servers have sent to servers in other zones.
+   */
   long serverBytes() {
     return bytes(way -> !way.hasClient());
   }
 
-  /** The bytes that have crossed a boundary between clients and nodes. */
+  /**
+   * Returns the bytes sent between clients and nodes in different zones.
+   */
   long clientBytes() {
     return bytes(Way::hasClient);
   }

@@ -16,7 +16,9 @@ public record Design(String cell, String backend, Flush flush, Windows windows) 
   static final Comparator<Design> ORDER =
       Comparator.comparing(Design::cell).thenComparing(Design::windows);
 
-  /** The design of a plan's cell. */
+  /**
+   * Returns the design that combines a planned cell with the given windows.
+   */
   public static Design of(Cell cell, Windows windows) {
     return new Design(cell.name(), cell.backend(), cell.flush(), windows);
   }

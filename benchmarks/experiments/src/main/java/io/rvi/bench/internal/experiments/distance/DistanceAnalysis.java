@@ -51,8 +51,7 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Whether two rows should have been measured together. A row is paired with another flush class
-   * only if the other backend does not run the row's own flush class.
+   * Whether two rows should have been measured together. Rows of the same flush class should be. Rows of different flush classes should be only if the backend of {@code other} was not run in the flush class of {@code row}.
    */
   private static boolean needsPairing(
       DistanceFigures row, DistanceFigures other, List<DistanceFigures> rows) {

@@ -33,7 +33,9 @@ public record DistanceFigures(
     SortedMap<Integer, LoadFinding> byFork) {
   private record All(List<DistanceFigures> rows) {}
 
-  /** The rows of a run, by design and then distance; none if it lacks the experiment. */
+  /**
+   * Returns the rows of a run, ordered by design and then by distance. The list is empty if the run did not include this experiment.
+   */
   public static List<DistanceFigures> of(RunData run) {
     return run.derived(All.class, (plan, findings) -> new All(read(run))).rows();
   }

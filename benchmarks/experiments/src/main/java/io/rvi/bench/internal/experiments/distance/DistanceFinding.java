@@ -13,12 +13,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one cluster recorded.
+ * The results that one cluster recorded.
  *
  * @param loads the load at each distance; after a failure, only the loads that lost records
- * @param flushes the flush classes that took turns in its trial; empty in older bundles, in which
- *     each class had trials of its own
- * @param matched the settings that matched its windows; empty if it ran as its cell is configured
+ * @param flushes the flush classes that were measured together in this trial; empty in older bundles, which have separate trials for each class
+ * @param matched the settings that were changed to match the in-flight windows; empty if the cell ran as configured
  */
 public record DistanceFinding(
     String cell,
@@ -48,8 +47,7 @@ public record DistanceFinding(
   }
 
   /**
-   * Returns the finding's file name. The name includes the kind of windows, because both kinds
-   * share the directory of the cell's repetition.
+   * Returns the finding's file name. The name depends on whether the windows are configured or matched, because both findings are stored in the same directory.
    */
   public static String file(Windows windows) {
     return Distance.NAME + windows.suffix() + ".json";

@@ -18,16 +18,19 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * One repetition of the designs with the same replica count. Their fresh clusters and the baselines
- * are up at the same time, and take turns running slices at every distance, in random order.
+ * Runs one repetition of the designs that have the same replica count. Their fresh clusters and the baselines are up at the same time. They are measured in short slices at every distance, in random order.
  *
- * @param shapes the load at each distance; all have the same rounds
+ * @param shapes the load at each distance; all loads have the same number of rounds
  */
 record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
-  /** A slice lasts until its last append is acknowledged and every follower has it. */
+  /**
+   * The estimated number of round trips at the end of a slice, until its last append is acknowledged and has reached every follower.
+   */
   private static final int ROUND_TRIPS_AFTER_SLICE = 2;
 
-  /** Returns one baseline for each flush class and each distance between all nodes. */
+  /**
+   * Returns one baseline for each combination of a flush class and a distance that delays all links.
+   */
   List<SlicedBaseline> baselines(long seed) {
     return contenders.stream()
         .map(one -> BaselineSpecs.rules(one.cell()))
@@ -72,7 +75,9 @@ record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
     return shapes.values().iterator().next();
   }
 
-  /** The expected duration. */
+  /**
+   * Returns the expected duration of the repetition in seconds.
+   */
   double seconds() {
     Shape shape = shape();
     double loads = shapes.keySet().stream().mapToDouble(this::loadSeconds).sum();
@@ -91,7 +96,9 @@ record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
         + Estimates.seconds(shape.warmUp().plus(shape.measured()));
   }
 
-  /** The part of {@link #seconds} that lower JIT thresholds shorten. */
+  /**
+   * Returns the part of {@link #seconds} that can be shortened by lowering the JIT thresholds.
+   */
   double scalableSeconds() {
     return contenders.stream()
         .filter(one -> one.place().fork() > 0)

@@ -1,6 +1,8 @@
 package io.rvi.bench.internal.experiments.distance;
 
-/** The limits on what is in flight to a follower and from the client. */
+/**
+ * The choice of in-flight windows. A window limits what can be in flight, either from the leader to a follower or from the client to the leader.
+ */
 public enum Windows {
   /** The backend's defaults, unless the run sets others. */
   CONFIGURED("", ""),

@@ -94,7 +94,7 @@ public final class AckLedger {
   /**
    * Reads the log of a stopped replica.
    *
-   * @return how many acknowledged records it holds
+   * @return the number of acknowledged records in that log
    */
   long readDisk(OfflineLog log) throws IOException {
     Set<Long> here = held(log);
@@ -105,7 +105,9 @@ public final class AckLedger {
     return here.size();
   }
 
-  /** The acknowledged records that a log holds, or held until retention deleted them. */
+  /**
+   * Returns the sequence numbers of the acknowledged records that are in a log, including those that retention has deleted.
+   */
   Set<Long> held(OfflineLog log) throws IOException {
     Set<Long> here = new TreeSet<>(byOffset.headMap(log.startOffset()).values());
     for (Optional<OfflineLog.Entry> e = log.next(); e.isPresent(); e = log.next()) {
@@ -116,8 +118,7 @@ public final class AckLedger {
   }
 
   /**
-   * The number of acknowledged records that are missing from the served log or, if the log could
-   * not be read to its end, from every disk.
+   * Returns the number of acknowledged records that are missing from the log that the cluster serves. If that log could not be read to its end, counts the records that are missing from every disk instead.
    */
   long lost() {
     Set<Long> found = isServedToTheEnd ? served : onDisks;

@@ -21,7 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Orders the durability trials, and judges what they lost. */
+/**
+ * Determines the order of the durability trials, and judges the record losses that they found.
+ */
 public final class DurabilityAnalysis implements ExperimentAnalysis {
   /** The experiment's name in the configuration key {@code experiment}. */
   public static final String NAME = "durability";

@@ -181,7 +181,9 @@ final class DurabilityColumns {
         : new LoadFigures(run.plan()).median(times, Long::doubleValue, "ms");
   }
 
-  /** A row's event in words. */
+  /**
+   * Describes a row's event in words.
+   */
   static String scenario(RunData run, Row row) {
     Cell cell = DurabilityTables.cell(run.plan(), row);
     return Scenarios.describe(row.event(), cell.replicas(), cell.minInSync(), Rules.of(run.plan()));
@@ -193,7 +195,9 @@ final class DurabilityColumns {
         .flatMap(found -> Stream.ofNullable(found.trial()));
   }
 
-  /** Adds a column with a statistic, over a row's trials, of the seconds of lost writes. */
+  /**
+   * Adds a column for the seconds of lost writes, summarized over a row's trials by the given statistic.
+   */
   private static Column<Row> seconds(
       Columns<Row> c,
       RunData run,

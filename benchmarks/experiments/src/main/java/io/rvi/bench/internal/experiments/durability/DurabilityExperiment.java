@@ -95,8 +95,7 @@ public final class DurabilityExperiment implements Experiment {
                   : "");
 
   /**
-   * The number of records that all replicas acknowledge first. The same number is then written to
-   * the acknowledging set.
+   * The number of records that a trial first writes to all replicas. It then writes the same number again, with only the acknowledging replicas running.
    */
   private static final int DURABILITY_RECORDS = 100;
 
@@ -180,8 +179,7 @@ public final class DurabilityExperiment implements Experiment {
   }
 
   /**
-   * Returns the events to run. If power loss cannot be simulated here, a preset skips those events.
-   * Events that the user requested explicitly are kept, and fail the preflight check.
+   * Returns the events to run. If power loss cannot be simulated on this machine, the power-loss events that come from a preset are skipped. Events that the user requested explicitly are kept, so that the preflight check fails.
    */
   private static List<DurabilityEvent> events(PlanDraft draft) {
     RunConfig config = draft.config();
@@ -267,7 +265,8 @@ public final class DurabilityExperiment implements Experiment {
         event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
             && Replication.of(cell) == Replication.IN_SYNC_SET
             && !cell.has(Cell.Trait.ELECTS_LAST_LEADER);
-    // In these events, some replicas restart while an electable one is still down.
+    // In these events, some replicas restart while a replica that is eligible to lead is still
+    // down.
     boolean isPartial = event == DurabilityEvent.UNCLEAN_ELECTION || Scenarios.mixesFailures(event);
     int recoveryWaits = mayEnd && event.takesPower() ? 2 : isPartial ? 1 : 0;
     return Estimates.start(cell, 1)

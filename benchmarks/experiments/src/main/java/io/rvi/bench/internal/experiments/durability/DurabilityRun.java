@@ -64,7 +64,9 @@ public final class DurabilityRun {
     }
   }
 
-  /** The settings that the event requires, which override those of the cell. */
+  /**
+   * Returns the settings that the event requires. They override the cell's settings.
+   */
   private static Map<String, String> settings(DurabilityEvent event) {
     return switch (event) {
       case UNCLEAN_ELECTION -> Map.of("unclean.leader.election.enable", "true");

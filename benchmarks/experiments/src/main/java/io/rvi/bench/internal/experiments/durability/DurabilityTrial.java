@@ -161,7 +161,9 @@ final class DurabilityTrial {
         seen.resumption().afterRestartMs());
   }
 
-  /** The observations up to the restart of all replicas. */
+  /**
+   * What the trial observed up to the point at which all replicas had restarted.
+   */
   private record Seen(
       long faultNs,
       List<NodeId> acknowledging,
@@ -170,7 +172,9 @@ final class DurabilityTrial {
       Map<String, Long> held,
       Resumption resumption) {}
 
-  /** When writes resumed; both times are null if they did not. */
+  /**
+   * How long it took for writes to resume, after the fault and after the restart. Both times are null if writes did not resume.
+   */
   private record Resumption(
       @Nullable Boolean withoutRest, @Nullable Long outageMs, @Nullable Long afterRestartMs) {}
 
@@ -210,7 +214,9 @@ final class DurabilityTrial {
     }
   }
 
-  /** Restarts the replicas, holding back {@code last} until the others resume writes or fail to. */
+  /**
+   * Restarts the replicas. Those in {@code last} stay down until it is known whether the others can resume writes without them.
+   */
   private Resumption restart(RecordedProducer producer, List<NodeId> last, long faultNs)
       throws TrialException, InterruptedException {
     long restartNs = System.nanoTime();
@@ -242,9 +248,9 @@ final class DurabilityTrial {
       RecordedProducer producer, List<NodeId> acknowledging, List<NodeId> victims)
       throws TrialException, InterruptedException {
     if (event == DurabilityEvent.UNCLEAN_ELECTION) {
-      // This event does not depend on flushing, so it is injected with no append in flight. Only
-      // then does the nodes' count of lost records match the client's, because nodes cannot know
-      // whether an acknowledgement reached the client.
+      // This event does not depend on flushing, so it is injected with no append in flight.
+      // Otherwise the nodes and the client would count different numbers of lost records, because a
+      // node cannot know whether an acknowledgement reached the client.
       long faultNs = System.nanoTime();
       prove(Harm.kill(cluster, victims));
       return faultNs;
@@ -296,7 +302,9 @@ final class DurabilityTrial {
     };
   }
 
-  /** The replicas that stay down until the trial has seen what the others do without them. */
+  /**
+   * Returns the replicas that restart last. They stay down until the trial has seen whether the others serve without them.
+   */
   private List<NodeId> comesLast(List<NodeId> acknowledging, List<NodeId> victims) {
     return switch (event) {
       case ACKER_WITH_LAGGARDS, ACKER_LAST ->
@@ -312,8 +320,7 @@ final class DurabilityTrial {
   }
 
   /**
-   * Waits until the failed nodes have left the ISR, because what matters is the order in which the
-   * ISR shrinks. A majority protocol keeps no such state.
+   * Waits until the failed nodes have left the ISR, because the outcome depends on the order in which replicas leave it. A majority protocol has no ISR, so there is nothing to wait for.
    */
   private void awaitRemoval(List<NodeId> failed) throws TrialException, InterruptedException {
     BooleanSupplier isRemoved =
@@ -353,7 +360,9 @@ final class DurabilityTrial {
     return cluster.describe(TOPIC).map(topic -> topic.partitions().get(0));
   }
 
-  /** Records the leader, to tell an outage from a slow client and to show whose log was adopted. */
+  /**
+   * Adds a remark that names the current leader. The remark distinguishes an outage from a slow client, and shows whose log was adopted.
+   */
   private void remarkLeader(String when) {
     remark(
         when

@@ -13,13 +13,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the records that the nodes' own log files report as truncated after an unclean election. A
- * node that was the only in-sync replica when it died had committed its whole log, but may not
- * remember its latest high watermark. The truncated records that it knows were committed are
- * therefore a lower bound on the loss, and all truncated records are an upper bound.
+ * Counts the records that were truncated after an unclean election, according to the nodes' log files. The count has two bounds. If a node was the only in-sync replica when it died, its whole log was committed, but it may not remember its latest high watermark. The lower bound therefore counts the truncated records that the node knows were committed, and the upper bound counts all truncated records.
  */
 final class NodeLosses {
-  // Sets of offsets, so that a record counts once even if several nodes report it.
+  // The truncated records are kept as sets of offsets, so that a record counts once even if several
+  // nodes report it.
   private final Set<Long> lost = new HashSet<>();
   private final Set<Long> cut = new HashSet<>();
 

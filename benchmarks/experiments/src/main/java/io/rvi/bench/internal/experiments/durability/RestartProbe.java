@@ -15,15 +15,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether restarted replicas serve. If they are too slow to tell, the trial is void. */
+/**
+ * Checks whether the cluster serves requests again after its replicas restart. If the cluster is so slow that this cannot be decided, the trial is void.
+ */
 record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
-  /** Enough appends for a new leader to have records of its own. */
+  /**
+   * The number of appends in a probe. It is enough to give a new leader some records that it wrote itself.
+   */
   private static final int APPENDS = 10;
 
   /**
-   * Returns what theory says about a stop once all replicas have restarted. Settings that may lose
-   * records permit a stop but do not predict one, because the replicas usually serve the remaining
-   * records, however long they take to start.
+   * Returns whether, in theory, the cluster stops serving once all replicas have restarted. With settings that may lose records, a stop is permitted but not predicted. The replicas usually serve the remaining records, even if they take long to start.
    */
   static StopTheory withAllBack(DurabilityEvent event, Cell cell) {
     return event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
@@ -32,8 +34,7 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /**
-   * Returns what theory says about a stop after the first restart, while replicas that acknowledged
-   * records may still be down.
+   * Returns whether, in theory, the cluster stops serving after the first group of replicas has restarted. Replicas that acknowledged records may still be down at that point.
    */
   static StopTheory withFirstBack(DurabilityEvent event, Cell cell) {
     return Scenarios.mixesFailures(event) && needsIntactReplica(event, cell)
@@ -48,13 +49,13 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
       return back <= cell.replicas() / 2;
     }
     if (event == DurabilityEvent.ACKER_WITH_LAGGARDS && acknowledging > cell.minInSync()) {
-      // The other replicas could commit without the follower that lost power, so it is no longer
-      // eligible to lead.
+      // The follower that lost power is no longer eligible to lead, because the other replicas
+      // could commit without it.
       return true;
     }
     if (cell.has(Cell.Trait.ELECTS_LAST_LEADER)) {
-      // Such a backend waits for the replicas that are still eligible to lead, and there are min
-      // ISR of those.
+      // This kind of backend waits for the replicas that are still eligible to lead. Their number
+      // equals min ISR.
       return cell.minInSync() > 1;
     }
     // With fsync, the follower that lost power has kept its records and may lead.
@@ -62,8 +63,7 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /**
-   * Returns what theory says about a stop of reads. If appends have already shown a permitted stop,
-   * reads need not prove it again.
+   * Returns whether, in theory, the cluster stops serving reads. If a stop is permitted and appends have already stopped, it counts as predicted, so that reads need not prove it again.
    */
   static StopTheory forReads(DurabilityEvent event, Cell cell, boolean haveAppendsStopped) {
     StopTheory theory = withAllBack(event, cell);

@@ -24,7 +24,9 @@ import java.util.concurrent.TimeUnit;
  * Times a power loss relative to the kernel's write-back, which determines how much data is lost.
  */
 public final class WriteBacks {
-  /** The period under Linux's default settings. */
+  /**
+   * The write-back period under Linux's default settings.
+   */
   static final Duration LINUX_DEFAULT = Duration.ofSeconds(35);
 
   private static final Duration BEFORE_SIMULATED_MAX = Duration.ofSeconds(2);
@@ -39,10 +41,7 @@ public final class WriteBacks {
   private WriteBacks() {}
 
   /**
-   * Whether the outcome depends on write-back. If nothing may be lost, an early power loss is the
-   * harder test, because it destroys everything that was not synced. The two events that mix power
-   * loss and crashes distinguish the protocols, so without fsync they must hit every design at the
-   * same points of the write-back period.
+   * Whether an event's power loss must be timed relative to write-back. This is normally not needed if no record may be lost: an early power loss is then the harder test, because it destroys everything that was not synced. The exceptions are the two events that mix power loss and crashes, when they run without fsync. They are used to compare the protocols, so they must hit every design at the same points of the write-back period.
    */
   public static boolean matter(Cell cell, DurabilityEvent event) {
     return Scenarios.mixesFailures(event)
@@ -51,22 +50,22 @@ public final class WriteBacks {
   }
 
   /**
-   * Whether one trial is timed relative to write-back. If no loss is allowed, the first trial is
-   * not: it always loses power early, which is the harder test.
+   * Whether the power loss of one trial is timed relative to write-back. If no record may be lost, the first trial always loses power early instead, which is the harder test.
    */
   static boolean matter(Cell cell, DurabilityEvent event, int trial) {
     return matter(cell, event)
         && (trial > 0 || event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST);
   }
 
-  /** This kernel's period; empty if it is unknown or periodic write-back is off. */
+  /**
+   * Returns this kernel's write-back period, or empty if the period is unknown or periodic write-back is off.
+   */
   static Optional<Duration> ofKernel() {
     return Linux.file("/proc/sys/vm").flatMap(WriteBacks::ofKernel);
   }
 
   /**
-   * Computes the period from the sysctl files in a directory. Dirty data is written when the
-   * flusher first wakes up after the data has expired.
+   * Computes the write-back period from the sysctl files in a directory. Dirty data is written when the flusher first wakes up after the data has expired.
    */
   static Optional<Duration> ofKernel(Path settings) {
     try {
@@ -86,9 +85,7 @@ public final class WriteBacks {
   }
 
   /**
-   * How long to keep writing after the first period. The trials are spread evenly over a second
-   * period, so that on average they behave like a power loss at a random moment, and every design
-   * gets the same moments.
+   * Returns how long a trial keeps writing after the first write-back period. The power losses of the trials are spread evenly over the second period. On average they then behave like a power loss at a random moment, and every design gets the same moments.
    */
   static Duration phase(Duration period, int trial, int trials) {
     return period.multipliedBy(2L * trial + 1).dividedBy(2L * trials);

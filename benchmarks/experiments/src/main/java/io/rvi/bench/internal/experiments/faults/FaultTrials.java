@@ -21,7 +21,8 @@ public final class FaultTrials {
   /** Every trial in plan order, with the checker's verdict on its history. */
   public static List<FaultFinding> judged(RunData run) {
     List<FaultFinding> findings = new ArrayList<>();
-    // Older plans have no extras, but every version lists the trials in this file.
+    // Read the list of trials from this file, which every version writes. Older plans do not list
+    // the trials in their extras.
     for (JsonNode trial :
         run.read(FaultFiles.PLAN_PATH, JsonNode.class).orElseGet(Json::object).path("trials")) {
       String place =

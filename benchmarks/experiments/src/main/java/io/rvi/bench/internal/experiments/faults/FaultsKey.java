@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the value of key {@code faults}. */
+/**
+ * Parses the value of the {@code faults} setting.
+ */
 public final class FaultsKey {
   private static final Duration LENGTH_MAX = Duration.ofDays(365);
 

@@ -66,7 +66,9 @@ public final class FaultsReporter implements ExperimentReport {
     return finding.trial().events().stream().map(event -> new Row(finding, event)).toList();
   }
 
-  /** Every fault as CSV. */
+  /**
+   * Returns CSV text with a row for each injected fault.
+   */
   public static String csv(List<FaultFinding> findings) {
     return columns().csvText(findings.stream().flatMap(one -> rows(one).stream()).toList());
   }

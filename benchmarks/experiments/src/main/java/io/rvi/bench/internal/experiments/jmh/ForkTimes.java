@@ -21,7 +21,9 @@ import tools.jackson.databind.JsonNode;
 public final class ForkTimes {
   private ForkTimes() {}
 
-  /** Nanoseconds per fork, by figure. A figure with too few forks for an interval is left out. */
+  /**
+   * Returns the latency of each fork in nanoseconds, by figure id. A figure is left out if it has too few forks for a confidence interval.
+   */
   public static Map<FigureId, double[]> of(RunData run) {
     Map<FigureId, double[]> times = new HashMap<>();
     for (Score score : JmhResults.of(run).scores()) {
@@ -41,8 +43,7 @@ public final class ForkTimes {
   }
 
   /**
-   * Returns a score's value in each fork. A sampling benchmark's p99 is pooled over the forks, so
-   * it has only one value and, like a pooled p99 in a run, gets no verdict.
+   * Returns a score's value in each fork. In JMH's sampling mode, the p99 is pooled over the forks and so has only one value. Like a pooled p99 in an ordinary run, it gets no verdict.
    */
   private static DoubleStream forks(Score score) {
     JsonNode histograms = score.entry().json().at("/primaryMetric/rawDataHistogram");
@@ -54,8 +55,7 @@ public final class ForkTimes {
   }
 
   /**
-   * Returns the median of a sampling fork. Each of its iterations is a list of (value, count)
-   * pairs.
+   * Returns the median of one fork in JMH's sampling mode. Each iteration of the fork is a list of (value, count) pairs.
    */
   private static double median(JsonNode fork) {
     List<JsonNode> pairs =

@@ -53,7 +53,9 @@ public final class JmhAnalysis implements ExperimentAnalysis {
         - results.entriesOf(one).stream().mapToInt(JmhEntry::completeForks).min().orElse(0);
   }
 
-  /** Adds the problems of a command's results to a verdict, whether or not it has a bundle. */
+  /**
+   * Adds the problems in a JMH command's results to a verdict. This also works for a command that wrote no bundle.
+   */
   public static void judge(JmhResults results, Losses losses, RunVerdict verdict) {
     Set<String> unplanned = new HashSet<>(losses.cells());
     for (Combination one : results.planned()) {
@@ -142,8 +144,7 @@ public final class JmhAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Returns the verdict for one cell. {@code title} is the display name of the benchmark and its
-   * variant, and {@code part} is their name in ids.
+   * Returns the verdict for one cell. {@code title} names the benchmark and its variant for display, and {@code part} names them in figure ids.
    */
   private static CellVerdict of(RunVerdict verdict, Cell cell, String title, String part) {
     return verdict.cell(NAME, cell.name(), cell.name() + " under " + title).part(part);

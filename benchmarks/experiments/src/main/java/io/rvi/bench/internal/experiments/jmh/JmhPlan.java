@@ -24,7 +24,9 @@ public record JmhPlan(
 
   public static final int VERSION = 4;
 
-  /** The name of this record's file in {@code config/}, and of JMH's results in {@code raw/}. */
+  /**
+   * The file name that is used both for this record in {@code config/} and for JMH's results in {@code raw/}.
+   */
   public static final String FILE = "jmh.json";
 
   /** Copies the lists, and rejects a format version that this release does not know. */
@@ -47,7 +49,9 @@ public record JmhPlan(
     return fsyncDelay.isEmpty() ? Map.of() : Map.of("fsyncDelay", fsyncDelay);
   }
 
-  /** The plan in a bundle; it has no combinations if JMH did not drive the run. */
+  /**
+   * Returns the JMH plan stored in a bundle. The plan has no combinations if the bundle is not from a JMH run.
+   */
   public static JmhPlan of(RunData run) {
     return run.derived(
         JmhPlan.class,
@@ -64,16 +68,14 @@ public record JmhPlan(
   }
 
   /**
-   * Whether forks that are too short for their own p99 get a pooled p99, as they do from version 4
-   * on.
+   * Whether the p99 is pooled over the forks if a single fork is too short for a p99. This is the case from version 4 on.
    */
   boolean poolsTails() {
     return version > 3;
   }
 
   /**
-   * Whether each trial stores its findings, and JMH's results include every value derived from
-   * them. This holds from version 3 on.
+   * Whether each trial stores its findings and reports every value derived from them to JMH. This is the case from version 3 on.
    */
   boolean storesFindings() {
     return version > 2;

@@ -26,7 +26,9 @@ import tools.jackson.databind.JsonNode;
 /** JMH's JSON results, matched with the combinations that were asked for. */
 public final class JmhResults {
 
-  /** Parameters that a cell's name or a table's rows and columns show. */
+  /**
+   * The parameters that are already shown in a cell's name or in a table's rows and columns.
+   */
   private static final Set<String> OF_CELLS =
       Set.of(
           "backend",
@@ -45,15 +47,16 @@ public final class JmhResults {
   private static final String SETTINGS = "settings";
 
   /**
-   * The length limit for a variant. It leaves room for the benchmark and figure names within a
-   * metric's 100 characters.
+   * The maximum length of a variant, which is the suffix that lists parameter values in a figure id. A metric name is limited to 100 characters, and must also fit the benchmark and figure names.
    */
   private static final int VARIANT_LENGTH_MAX = 50;
 
   private final List<Combination> planned;
   private final List<JmhEntry> entries = new ArrayList<>();
 
-  /** {@code json} is the array that JMH writes with {@code -rf json}. */
+  /**
+   * Matches JMH's results with the planned combinations. {@code json} is the array that JMH writes with {@code -rf json}.
+   */
   public JmhResults(List<Combination> planned, JsonNode json) {
     this.planned = List.copyOf(planned);
     for (Combination one : planned) {
@@ -66,8 +69,7 @@ public final class JmhResults {
   }
 
   /**
-   * Returns the results from which figures are derived. They are empty for a run that JMH did not
-   * drive.
+   * Returns the results from which figures are derived. They are empty if the bundle is not from a JMH run.
    */
   static JmhResults of(RunData run) {
     JmhPlan asked = JmhPlan.of(run);
@@ -122,7 +124,9 @@ public final class JmhResults {
         .collect(Collectors.joining(", "));
   }
 
-  /** The settings in which a combination differs from another of its benchmark. */
+  /**
+   * Describes the settings that distinguish a combination from the other combinations of the same benchmark.
+   */
   private String ownSettings(Combination combination) {
     List<List<String>> all =
         planned.stream()
@@ -132,8 +136,9 @@ public final class JmhResults {
             .toList();
     UnaryOperator<List<String>> unshared =
         own -> own.stream().filter(one -> !all.stream().allMatch(of -> of.contains(one))).toList();
-    // Show all settings if the unshared ones are ambiguous, because rows with equal names would
-    // merge. Two lists of settings can differ only in their order, and the order matters.
+    // Show all settings if the differing ones do not identify each combination, because rows with
+    // equal names would merge. This happens if two lists have the same settings in a different
+    // order, and the order matters.
     boolean areDistinct = all.stream().map(unshared).distinct().count() == all.size();
     List<String> shown =
         areDistinct ? unshared.apply(settings(combination)) : settings(combination);
@@ -146,7 +151,9 @@ public final class JmhResults {
         .toList();
   }
 
-  /** The variant of each figure in words, with its mode if its benchmark ran in several. */
+  /**
+   * Returns a description of each figure's variant. The description includes the JMH mode if the benchmark ran in several modes.
+   */
   Map<FigureId, String> variantsInWords(List<Score> pooled) {
     Map<FigureId, String> words = new HashMap<>();
     for (JmhEntry entry : entries) {
@@ -163,7 +170,9 @@ public final class JmhResults {
         entry.scores().stream(), pooled.stream().filter(one -> one.entry().equals(entry)));
   }
 
-  /** A combination's benchmark and variant, for readers. */
+  /**
+   * Returns the display name of a combination, which consists of its benchmark and its variant.
+   */
   String title(Combination combination) {
     return (combination.name() + " " + variantInWords(combination)).strip();
   }
@@ -183,7 +192,9 @@ public final class JmhResults {
     return entries;
   }
 
-  /** One entry for each mode that gave a result. */
+  /**
+   * Returns a combination's entries, one for each JMH mode that gave a result.
+   */
   List<JmhEntry> entriesOf(Combination combination) {
     return entries.stream().filter(entry -> entry.combination().equals(combination)).toList();
   }
@@ -193,7 +204,7 @@ public final class JmhResults {
   }
 
   /**
-   * The table, its notes and any lost records, for a command without a complete bundle.
+   * Returns the summary for a command that has no complete bundle. It consists of the table, its notes and any lost records.
    *
    * @param changed see {@link JmhPlan#changedParameters}
    * @param isCold see {@link JmhPlan#coldJvms}

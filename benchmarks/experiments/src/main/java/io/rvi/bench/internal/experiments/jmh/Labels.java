@@ -5,12 +5,13 @@ import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Locale;
 
-/** The names of JMH's secondary results, for both the forks that write them and the readers. */
+/**
+ * The names of JMH's secondary results. The forks that write the results and the code that reads them both use these names.
+ */
 public final class Labels {
 
   /**
-   * This label and the next three name counts that are above 0 only if something went wrong in a
-   * trial.
+   * This label and the next three are the names of error counts. Each count is above 0 only if something went wrong in a trial.
    */
   public static final String VIOLATIONS = "violations";
 
@@ -35,8 +36,7 @@ public final class Labels {
   }
 
   /**
-   * Returns the name of the ratio of a cell's median to another backend's median. Runs use the same
-   * name.
+   * Returns the name of the ratio of a cell's median to another backend's median. Ordinary runs use the same name.
    */
   public static String against(Cell cell, Cell other) {
     return "p50.against-"
@@ -45,8 +45,7 @@ public final class Labels {
   }
 
   /**
-   * The cells that a cell's median is divided by. As in a run, these are the other backends in a
-   * weaker flush class, and those in the same class that are earlier in the alphabet.
+   * Returns the cells whose medians are the denominators of this cell's ratios. As in an ordinary run, they belong to other backends. Each has either a weaker flush class, or the same flush class and a backend name that is earlier in the alphabet.
    */
   public static List<Cell> denominators(Cell cell, List<Cell> all) {
     return all.stream()

@@ -26,7 +26,9 @@ public record Losses(int version, List<String> cells) {
     cells = List.copyOf(cells);
   }
 
-  /** Names a cell of the combination that has the given {@link Combination#directory}. */
+  /**
+   * Returns the name of a cell in this record. The cell's combination is identified by its {@link Combination#directory}.
+   */
   public static String name(String directory, String cell) {
     return directory + "/" + cell;
   }

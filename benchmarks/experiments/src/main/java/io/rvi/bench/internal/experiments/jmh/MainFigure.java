@@ -12,7 +12,9 @@ import java.util.List;
  */
 record MainFigure(String name, Kind kind, String meaning) {
 
-  /** How values combine, and which direction is better. */
+  /**
+   * The kind of figure. It determines how values are combined, and whether higher or lower is better.
+   */
   enum Kind {
     LATENCY,
     /**
@@ -22,7 +24,9 @@ record MainFigure(String name, Kind kind, String meaning) {
     TAIL,
     RATE,
     OUTAGE,
-    /** A count of tolerated failures, which is valid only if every trial reached it. */
+    /**
+     * A count of tolerated failures. It is the lowest count that any trial reached.
+     */
     TOLERANCE,
     TOTAL;
 

@@ -110,7 +110,8 @@ record PooledTail(Score score, long operations) {
     if (times.size() < forks.size() || !SampleSize.carries(QUANTILE, operations)) {
       return Optional.empty();
     }
-    // A baseline has no deadline, because one failed append fails its whole repetition.
+    // Pass a zero deadline. A baseline needs none, because one failed append fails its whole
+    // repetition.
     Figure p99 = PooledPercentile.ofTimes(QUANTILE, times, Duration.ZERO, rules);
     return of(entry, cell, MainFigure.BASELINE_P99, p99, operations);
   }

@@ -20,7 +20,9 @@ final class ScoresFile {
 
   static final String NAME = "jmh-scores.json";
 
-  /** The parameter that tells apart two modes of one benchmark, which can give the same figure. */
+  /**
+   * The name of the parameter that distinguishes the JMH modes of one benchmark. It is needed because two modes can produce the same figure.
+   */
   static final String MODE = "jmhMode";
 
   /** The value that JMH writes when a score has no confidence interval. */

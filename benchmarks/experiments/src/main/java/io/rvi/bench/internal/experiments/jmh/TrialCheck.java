@@ -65,7 +65,7 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
           && entry.completeForks() == entry.combination().forks()) {
         throw new IOException(TrialScores.FINDINGS + " is missing");
       }
-      // Earlier releases stored no findings for a trial of one cell.
+      // Earlier releases stored no findings for a trial that measured only one cell.
       return entry.hasCrashes() ? recount(own) : Map.of();
     }
     Plan plan = RunFiles.plan(Files.readString(run.path(own + TrialScores.PLAN)));
@@ -99,8 +99,7 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
   }
 
   /**
-   * Returns whether JMH's values for a label match those of the trials, in order. Warm-ups and
-   * failed trials store samples too, so JMH may have fewer values if there were such trials.
+   * Returns whether JMH's values for a label match the values derived from the trials, in order. JMH may have fewer values, because warm-ups and failed trials store samples but are not reported.
    */
   private boolean follows(String label, List<Map<String, TrialScores.Value>> trials) {
     Deque<Double> reported = new ArrayDeque<>(entry.reported(label));

@@ -58,7 +58,9 @@ public final class TrialScores {
 
   private TrialScores() {}
 
-  /** The results of a trial that measured all cells of its plan in turns, by label. */
+  /**
+   * Returns the results, by label, of a trial that measured all cells of its plan in alternating slices.
+   */
   public static Map<String, Value> paired(Plan plan, Findings findings) {
     TrialScores scores = new TrialScores();
     Map<String, DecisionTable.Load> loads =
@@ -95,7 +97,9 @@ public final class TrialScores {
     return scores.values;
   }
 
-  /** Null if the baseline failed, or had too few appends for a p99. */
+  /**
+   * Returns the baseline's p99 in milliseconds, or null if the baseline failed or had too few appends.
+   */
   private static @Nullable Double baselineP99Ms(Plan plan, Findings findings, Cell cell) {
     return BaselineSpecs.measured(cell, plan.shape(), findings).stream()
         .filter(
@@ -108,7 +112,9 @@ public final class TrialScores {
         .orElse(null);
   }
 
-  /** The results of a trial of one cell, by label. */
+  /**
+   * Returns the results, by label, of a trial that measured only one cell.
+   */
   public static Map<String, Value> of(CellFinding finding) {
     TrialScores scores = new TrialScores();
     Optional.ofNullable(finding.load()).ifPresent(scores::addLoad);

@@ -46,8 +46,8 @@ final class VisualizerFile {
    * parameter names, so a parameter that varies is included even where it has its default value.
    */
   private static ObjectNode params(JmhResults results, Score score, List<String> changed) {
-    // If these are the only two parameters, the visualizer groups the bars by replica count and
-    // colours them by backend.
+    // If replicas and backend are the only two parameters, the visualizer groups the bars by
+    // replica count and colours them by backend.
     ObjectNode params =
         Json.object()
             .put("replicas", Integer.toString(score.cell().replicas()))

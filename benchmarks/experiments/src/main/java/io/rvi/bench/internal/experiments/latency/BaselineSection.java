@@ -104,7 +104,8 @@ final class BaselineSection {
       return Optional.empty();
     }
     LoadFigures rules = new LoadFigures(run.plan());
-    // A baseline has no deadline, because one failed append fails its whole repetition.
+    // Pass a zero deadline. A baseline needs none, because one failed append fails its whole
+    // repetition.
     Figure p99 =
         isPooled
             ? PooledPercentile.ofTimes(0.99, times, Duration.ZERO, rules)

@@ -16,13 +16,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The topic of one cell. It takes turns under load with the other cells' topics, and counts the
- * bytes that its own turns add.
+ * The topic of one cell. Its load runs in slices that alternate with those of the other cells' topics. It also counts the bytes that its slices add.
  */
 final class CellTopic {
   /**
-   * The number of slices per topic in which bytes are counted. It is small because counting lists
-   * every file.
+   * The number of slices per topic in which bytes are counted. It is small because each count has to list every file.
    */
   private static final int COUNTED_SLICES = 3;
 
@@ -106,7 +104,7 @@ final class CellTopic {
       throws StartException, TrialException, IOException, InterruptedException {
     ByteCount before = countsBytes ? ByteCount.of(cluster, clients) : null;
     load.run();
-    // Wait for the followers, because one that is still catching up would disturb the next turn.
+    // Wait for the followers, because one that is still catching up would disturb the next slice.
     LoadedCluster.awaitLevel(cluster, clients.topic(), "after load on " + cell.name());
     if (countsBytes) {
       bytes = bytes.plusGrowth(before, ByteCount.of(cluster, clients));

@@ -161,9 +161,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     List<LoadTrial> primed = new ArrayList<>();
     for (List<Cell> flushClass : Groups.by(cells, Cell::flush)) {
       List<CellTopic> own = startFlushClass(flushClass);
-      // If all topics have the same leader, priming the topic with the most replicas exercises
-      // every node in its role. In one JVM, smaller topics run the same code, so priming them too
-      // reaches the operation count that medians need sooner.
+      // If all topics have the same leader, priming only the topic with the most replicas exercises
+      // every node in its role. If all nodes share one JVM, the smaller topics run the same code.
+      // Priming them too shortens the time to reach the number of operations that medians need.
       boolean primesWidest =
           !Pairing.hasOnlyMedians(plan)
               && clusters.get(0).backend().capabilities().contains(Capability.REASSIGNMENT);
@@ -190,10 +190,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Returns the loads that priming mixes in, so that the JIT's profiles cover them. Code that was
-   * compiled without bursts is discarded at the first burst, and recompiled while the bursts fill
-   * the CPUs. Third-party products normally get no bursts here, because some keep their log in the
-   * heap.
+   * Returns the loads that are mixed into priming, so that the JIT's profiles cover them. They include bursts, because code that was compiled without bursts is discarded at the first burst, and is then recompiled while the bursts use all CPUs. Third-party products normally get no bursts here, because some of them keep their log in the heap.
    */
   private WarmUpLoad shapes(List<LoadTrial> primed) {
     WarmUpLoad paced = WarmUpLoad.inTurn(LoadLevel.of(plan).stream().map(this::paced).toList());
@@ -261,8 +258,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Whether the nodes are embedded. They then all run in one JVM, so the flush classes need not
-   * have the same size or leader.
+   * Whether the nodes are embedded. They then all run in one JVM, so the clusters of different flush classes need not have the same size or leader.
    */
   private boolean isEmbedded() {
     return spec.topology() == Topology.EMBEDDED;
@@ -328,8 +324,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Returns the warm-up curve to put in the findings. If several cells share the curve, it is
-   * stored once, with the cell that has the most replicas, and only its stages are returned.
+   * Returns the warm-up curve to put in the findings. If several cells share the curve, the full curve is written to one file, in the directory of the cell with the most replicas. The findings then get only the curve's stages.
    */
   private WarmUpCurve store(WarmUpCurve curve, String file) throws IOException {
     if (topics.size() == 1) {
@@ -385,7 +380,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
   private void readBack(LoadLevel level) throws TrialException, IOException, InterruptedException {
     for (CellTopic topic : topics) {
-      // Record lost records immediately, in case a later load fails.
+      // If records were lost, store the finding immediately, in case a later load fails.
       if (topic.trial(level).readLatencyBack().records().lost() > 0) {
         finish(topic, level);
       }

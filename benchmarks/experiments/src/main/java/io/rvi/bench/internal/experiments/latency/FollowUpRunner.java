@@ -10,8 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs each follow-up of a repetition exactly once. A follow-up reuses warm JVMs if suitable ones
- * are still running.
+ * Runs each follow-up of a repetition exactly once. A follow-up is work of another experiment that runs after the latency loads. It reuses warm JVMs if suitable ones are still running.
  */
 final class FollowUpRunner {
   private final TrialContext context;
@@ -26,8 +25,7 @@ final class FollowUpRunner {
   }
 
   /**
-   * Runs the waiting follow-ups that can reuse the JVMs of a target whose own loads have finished.
-   * Stops at the first one that fails.
+   * Runs the pending follow-ups that can reuse a target's JVMs, after the target's loads have finished. Stops at the first follow-up that fails.
    */
   void runAfter(LoadTarget target) throws InterruptedException {
     if (target instanceof ClusterTarget host) {

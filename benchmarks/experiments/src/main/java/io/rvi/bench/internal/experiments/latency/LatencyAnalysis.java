@@ -77,9 +77,7 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Judges a cell's loads at the high rate. Warning marks on the median degrade the bundle, as at
-   * the base rate. The exception is a design that uses up the CPUs by itself: at this rate that is
-   * a valid result, so only its figures are marked.
+   * Judges a cell's loads at the high rate. Warning marks on the median degrade the bundle, as at the base rate. The exception is a design that exhausts the CPUs by itself. At the high rate that is a valid result, so its figures are marked but the bundle is not degraded.
    */
   private void judgeHighRate(RunData run, Cell cell, RunVerdict verdict) {
     List<LoadFinding> loads = LoadLevel.HIGH.loads(run.findings(), cell.name());
@@ -109,10 +107,7 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Whether a design without fsync ran at the high rate. A hypervisor may emulate the disk on the
-   * guest's own cores, so thousands of fsyncs per second appear as steal time. Designs without
-   * fsync take turns with the others, so their steal time shows whether another guest took the
-   * CPUs, which degrades the bundle.
+   * Whether any design without fsync ran at the high rate. If so, only the steal time of such designs is judged. A hypervisor may emulate the disk on the guest's cores, so that thousands of fsyncs per second appear as steal time. Designs without fsync are measured in alternation with the others, so their steal time shows whether another guest took the CPUs. Such interference degrades the bundle.
    */
   private static boolean hasHighRateWithoutFsync(RunData run) {
     return run.plan().cells().stream()

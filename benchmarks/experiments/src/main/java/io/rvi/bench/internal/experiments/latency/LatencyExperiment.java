@@ -118,7 +118,9 @@ public final class LatencyExperiment implements Experiment {
               + " uniform(1ms, 5ms) or lognormal(10ms, 0.6).",
           LatencyExperiment::validateDelay);
 
-  /** The failure detection time must cover at least this many delayed round trips. */
+  /**
+   * The failure detection time must be at least this many times the mean round-trip time that {@code linkDelay} adds.
+   */
   private static final int TRIPS_A_DETECTION = 4;
 
   @Override
@@ -311,7 +313,7 @@ public final class LatencyExperiment implements Experiment {
   @Override
   public Optional<Task> task(Plan plan, Step step) {
     Shape shape = plan.shape();
-    // A paired plan lists baseline steps, but their slices run within the load steps.
+    // In a paired plan, a baseline step gets no task, because its slices run within the load steps.
     if (step instanceof Step.FloorStep own && !Pairing.applies(plan)) {
       return Optional.of(
           new Task("", Baselines.seconds(own, shape), trial -> baseline(trial, shape, own)));

@@ -54,7 +54,9 @@ final class LatencyRatios {
   private final RatioTable others = new RatioTable();
   private final FsyncCosts fsync;
 
-  /** A cell's load that has a median. */
+  /**
+   * A cell's load at one rate, for which a median latency is available.
+   */
   private record Load(Cell cell, DecisionTable.Row row, LoadLevel level, Figure p50) {}
 
   LatencyRatios(RunData run) {

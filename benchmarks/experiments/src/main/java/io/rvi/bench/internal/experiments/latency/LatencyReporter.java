@@ -39,7 +39,7 @@ public final class LatencyReporter implements ExperimentReport {
   static final String P99 = "append.response.p99";
 
   /**
-   * The name of the experiment part under which figures and problems at the high rate are listed.
+   * Figures and problems at the high rate are listed under this part of the experiment.
    */
   static final String HIGH_RATE = "high-rate";
 
@@ -88,8 +88,7 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   /**
-   * Describes how a cell's loads at the base rate were measured. Their figures carry their own
-   * warning marks.
+   * Describes how a cell's loads at the base rate were measured. Each figure of these loads has its own warning marks.
    */
   static Measurement loads(String cell, int repetitions) {
     return Measurement.ofLoads(NAME, cell, repetitions)
@@ -98,8 +97,7 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   /**
-   * Describes how a cell's loads at the given level were measured. Problems at the high rate apply
-   * only to the {@link #HIGH_RATE} part.
+   * Describes how a cell's loads at the base or high rate were measured. Problems at the high rate apply only to the {@link #HIGH_RATE} part.
    */
   static Measurement loads(String cell, int repetitions, LoadLevel level) {
     Measurement base = loads(cell, repetitions);
@@ -219,8 +217,7 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   /**
-   * Whether a finding's high-rate load matches the plan. This is checked because a repetition that
-   * is missing only at the high rate could have been the worst one.
+   * Whether a finding's high-rate load matches the plan. Without this check, the worst repetition at the high rate could be missing unnoticed.
    */
   private static boolean hasPlannedHighRate(Plan plan, CellFinding finding) {
     boolean isPlanned = LoadLevel.of(plan).contains(LoadLevel.HIGH);

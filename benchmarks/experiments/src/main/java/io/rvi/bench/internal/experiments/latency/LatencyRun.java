@@ -129,8 +129,8 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
         Cell widest = cells.get(0);
         set.add(ClusterTarget.need(ClusterTarget.spec(plan, widest, specs.apply(widest)), cells));
       }
-      // Baselines run only if there is one partition, and then each record size has exactly one
-      // set.
+      // Add the baselines of this record size. They run only if there is one partition, and in that
+      // case each record size has exactly one set.
       baselines(plan.seed()).stream()
           .filter(one -> one.widest().recordBytes() == together.get(0).get(0).recordBytes())
           .forEach(one -> set.add(MemoryBudget.Need.ofBaseline(one.widest().replicas())));
@@ -199,7 +199,9 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return LoadLevel.of(plan).contains(LoadLevel.HIGH);
   }
 
-  /** Formats a level's rate, such as {@code 2000/s}. */
+  /**
+   * Formats the base or high rate, for example as {@code 2000/s}.
+   */
   String rate(LoadLevel level) {
     return Math.round(level.shape(plan).ratePerSecond()) + "/s";
   }
@@ -227,8 +229,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   /**
-   * Returns the planned load of cells that share JVMs. Their topics take turns during the warm-ups,
-   * so each receives only a share of the warm-up load.
+   * Returns the planned load of cells that share JVMs. The warm-ups alternate between their topics, so each topic receives only a share of the warm-up load.
    */
   private PlannedLoad atBothRates(List<Cell> cells) {
     Shape high = LoadLevel.HIGH.shape(plan);
@@ -255,7 +256,9 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
         .collect(Collectors.joining(", "));
   }
 
-  /** The expected duration. */
+  /**
+   * Returns the expected duration of the repetition in seconds.
+   */
   double seconds() {
     Shape shape = plan.shape();
     double seconds =

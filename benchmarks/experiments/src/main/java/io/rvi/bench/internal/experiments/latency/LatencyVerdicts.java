@@ -32,9 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Compares the latency of cells that differ only in their backend. Each cell is also compared with
- * itself, half of its repetitions against the other half. If the halves differ at a percentile, the
- * cell's unpaired comparisons at that percentile get no verdict. Paired comparisons keep theirs.
+ * Compares the latency of cells that differ only in their backend. As a noise check, it also compares one half of each cell's repetitions with the other half. If the halves differ at a percentile, the cell's unpaired comparisons at that percentile get no verdict. Paired comparisons still get one.
  */
 public final class LatencyVerdicts {
   private static final List<String> LEGEND =
@@ -169,8 +167,7 @@ public final class LatencyVerdicts {
   }
 
   /**
-   * Whether the backends were measured in alternating slices. The host's drift between repetitions
-   * then cancels out in {@link LatencyRatios}, so it is not reported as a problem of the run.
+   * Whether the backends were measured in alternating slices. The host's drift between repetitions then cancels out in {@link LatencyRatios}, so that drift is not reported as a problem of the run.
    */
   private boolean isSuperseded() {
     return findings.cells().stream()
@@ -178,7 +175,9 @@ public final class LatencyVerdicts {
         && plan.cells().stream().noneMatch(cell -> Pairing.wasApart(plan, findings, cell));
   }
 
-  /** One problem per cell and percentile whose repetitions differ among themselves. */
+  /**
+   * Returns a problem for each cell and percentile at which the two halves of the repetitions differ.
+   */
   public List<Problem> problems() {
 
     return ratios.stream()

@@ -64,7 +64,9 @@ final class PercentileFigures {
 
   private record Known(Map<Load, Map<Double, Value>> byLoad) {}
 
-  /** Returns a cell's percentiles by quantile, or an empty map if it has no load at this level. */
+  /**
+   * Returns a cell's percentiles by quantile, or an empty map if the cell has no load at this rate.
+   */
   static Map<Double, Value> values(RunData run, LoadLevel level, String cell) throws IOException {
     Known known = run.derived(Known.class, (plan, findings) -> new Known(new HashMap<>()));
     Map<Double, Value> values = known.byLoad().get(new Load(level, cell));
@@ -86,8 +88,8 @@ final class PercentileFigures {
       }
     }
     List<LoadFinding> loads = level.loads(run.findings(), cell);
-    // At the base rate, pool the tail percentiles only if the p99 can be pooled too, as in released
-    // bundles.
+    // At the base rate, pool the tail percentiles only if the p99 can be pooled too. Released
+    // bundles were computed that way.
     List<SlowestTimes> times =
         level == LoadLevel.HIGH || loads.stream().allMatch(load -> load.slowest() != null)
             ? forks.stream().map(OperationTimes::slowest).toList()

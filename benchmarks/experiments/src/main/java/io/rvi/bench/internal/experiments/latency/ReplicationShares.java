@@ -11,7 +11,9 @@ import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 
-/** The part of the median latency that replication adds, from paired loads with and without it. */
+/**
+ * Computes the share of the median latency that replication adds, by comparing paired loads with and without replication.
+ */
 final class ReplicationShares {
   static final Share.Kind KIND =
       new Share.Kind(
@@ -61,8 +63,7 @@ final class ReplicationShares {
   }
 
   /**
-   * Returns the percentage of the median that replication adds. It has no value unless enough
-   * repetitions paired the two loads to give an interval.
+   * Returns the percentage of the median that replication adds. The figure has no value if the two loads were paired in too few repetitions for a confidence interval.
    */
   static Figure added(List<Series> single, List<Series> replicated) {
     return PairedRatio.of(single, replicated)

@@ -96,7 +96,9 @@ public final class ResourceTables {
         figures.median(loads, load -> (double) load.nodesWaitedNs / load.nodesRanNs, "x"));
   }
 
-  /** One repetition. It has zero operations if the kernel counted no CPU time. */
+  /**
+   * The operation count and the CPU times of one repetition. It is left out of the table if it has no operations or the kernel counted no CPU time for the nodes.
+   */
   private record Load(
       double perSecond, double operations, long nodesRanNs, long nodesWaitedNs, long clientRanNs) {
     static Load of(Plan plan, LoadFinding load) {
@@ -115,8 +117,8 @@ public final class ResourceTables {
       }
       double committed = load.counts().of(Outcome.COMMITTED);
       if (Rules.of(plan).correctsCpuForLeadIn() && conditions != null) {
-        // CPU sampling starts during each round's lead-in, whose operations are not counted, so
-        // scale the count to the sampled time.
+        // Scale the operation count to the time in which CPU use was sampled. Sampling starts
+        // during each round's lead-in, whose operations are not counted.
         committed *= (double) conditions.measuredNs() / plan.shape().measured().toNanos();
       }
       return new Load(load.targetPerSecond(), committed, ran, waited, client);

@@ -73,8 +73,7 @@ record Share(Cell cell, Figure own, Figure baseline) {
   }
 
   /**
-   * Returns the cells for which shares are reported. The dagger that marks a figure as not citable
-   * is never put on a percentage, so shares are reported only for runs whose times may be cited.
+   * Returns the cells for which shares are reported. These are only the cells whose times may be cited, because a percentage never gets the dagger that marks a figure as not citable.
    */
   static Stream<Cell> cells(RunData run) {
     Repetitions repetitions = Repetitions.of(run.plan());
@@ -89,7 +88,9 @@ record Share(Cell cell, Figure own, Figure baseline) {
                         >= CitingRule.MEASUREMENTS_MIN);
   }
 
-  /** The marks of a cell's median, which a share inherits. */
+  /**
+   * Returns the warning marks of a cell's median latency. The cell's shares inherit them.
+   */
   static List<Mark> marks(RunData run, Cell cell) {
     return new LoadFigures(run.plan())
         .percentile(Loads.found(run.findings(), cell.name()), LoadFinding::p50)

@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Orders and predicts the outage events, and judges their trials. */
+/**
+ * Determines the order of the outage events, predicts the failover times, and judges the trials.
+ */
 public final class OutageAnalysis implements ExperimentAnalysis {
   public static final Set<OutageEvent> BESIDES_KILLS =
       Set.of(OutageEvent.LEADER_PAUSED, OutageEvent.LEADER_STOP, OutageEvent.ROLLING_RESTART);
@@ -36,8 +38,7 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   public static final String NAME = "outage";
 
   /**
-   * The maximum number of trials of a fault that blocks writes until it is healed. It is low
-   * because each such trial runs until its timeout.
+   * The maximum number of trials per cluster for a fault that blocks writes until it is healed. The number is low because each such trial runs until its timeout.
    */
   private static final int OF_WHAT_DOES_NOT_RESUME = 3;
 
@@ -102,7 +103,9 @@ public final class OutageAnalysis implements ExperimentAnalysis {
         });
   }
 
-  /** The first cluster number of a scope. Numbering continues across all scopes of a cell. */
+  /**
+   * Returns the number of a scope's first cluster. A cell can have several scopes in the plan, and its clusters are numbered consecutively across them.
+   */
   private static int firstFork(OutagePlan plan, OutagePlan.Scope scope) {
     return plan.cells().subList(0, plan.cells().indexOf(scope)).stream()
         .filter(earlier -> earlier.cell().equals(scope.cell()))
@@ -140,10 +143,7 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * The number of trials of an event type, given the usual number. Fewer are needed for the control
-   * and for events whose verdict matters more than their duration (losing one of three ZooKeeper
-   * servers has no visible effect). A rolling restart needs fewer too, because each one stops every
-   * replica.
+   * Returns how many trials an event type gets, given the usual number of trials. The control trials need fewer. So do events whose verdict matters more than their duration, such as losing one of three ZooKeeper servers, which has no visible effect. A rolling restart also needs fewer, because each trial stops every replica.
    */
   private static int trialsOf(OutageEvent event, int trials) {
     return switch (event) {

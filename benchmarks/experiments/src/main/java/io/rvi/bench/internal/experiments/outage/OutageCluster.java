@@ -41,9 +41,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs outage trials on one cluster under one open-loop load. Each fault is injected into a settled
- * cluster, at a seeded random phase of its timers. Every append is recorded in a history that is
- * checked at the end.
+ * Runs outage trials on one cluster under one open-loop load. Each fault is injected after the cluster has settled, at a seeded random point in the cycle of its failure detectors. Every append is recorded in a history that is checked at the end.
  */
 public final class OutageCluster implements AutoCloseable {
   /** The number of ZooKeeper servers or controllers. */
@@ -55,7 +53,9 @@ public final class OutageCluster implements AutoCloseable {
   /** The maximum duration of the load. It is an error for the trials to outlast it. */
   public static final Duration LOAD_MAX = Duration.ofMinutes(60);
 
-  /** A fault that spares the leader is observed for this many failure detection times. */
+  /**
+   * How long to observe a fault that does not remove the leader, as a multiple of the failure detection time.
+   */
   private static final int DETECTIONS_WATCHED = 2;
 
   /** How long to observe after writes resume, enough to see that latency is back to normal. */
@@ -129,8 +129,8 @@ public final class OutageCluster implements AutoCloseable {
   static ClusterSpec spec(Cell cell, UnaryOperator<ClusterSpec> tuning) {
     ClusterSpec spec =
         tuning.apply(CellCluster.spec(cell)).startingOften().withWiring(Wiring.PROXIED);
-    // Losing one server must leave a quorum, so three are needed. A backend with its own
-    // controllers needs three of them even if an external ZooKeeper is configured.
+    // Use three servers, so that losing one leaves a quorum. A backend that runs its own
+    // controllers needs three controllers even if an external ZooKeeper is configured.
     return spec.services().external().isEmpty() || cell.has(Cell.Trait.CONTROLLERS)
         ? spec.withServices(spec.services().withServers(COORDINATORS))
         : spec;
@@ -159,8 +159,7 @@ public final class OutageCluster implements AutoCloseable {
   }
 
   /**
-   * Waits for a seeded random time and returns it in nanoseconds. Recovery restarts the detectors'
-   * cycles, so after a fixed wait every fault would meet them at the same point.
+   * Waits for a seeded random time, and returns that time in nanoseconds. Recovery restarts the timers of the failure detectors, so after a fixed wait every fault would occur at the same point of their cycle.
    */
   public long awaitPhase() throws InterruptedException {
     long phaseNs = phases.nextLong(timers.cycle().toNanos());
@@ -207,7 +206,7 @@ public final class OutageCluster implements AutoCloseable {
 
   private Recovery awaitRecovery(OutageEvent event, NodeId leader, long effectiveNs)
       throws TrialException, InterruptedException {
-    // If the event does not remove the leader, the stall may not begin until the failure is
+    // If the event does not remove the leader, the stall might begin only when the failure is
     // detected, well after the injection.
     long noticedNs =
         effectiveNs + (event.takesTheLeader() ? 0 : DETECTIONS_WATCHED * detection.toNanos());
@@ -284,7 +283,8 @@ public final class OutageCluster implements AutoCloseable {
   }
 
   private Watched watch(OutageEvent event, long epoch) {
-    // Polling a paused node blocks until a timeout, by which time writes have long resumed.
+    // Do not watch for a new leader if the old one is paused. Polling a paused node blocks until a
+    // timeout, and writes resume long before that.
     boolean isSeen = event.takesTheLeader() && event != OutageEvent.LEADER_PAUSED;
     if (!isSeen || cell.replicas() < 2) {
       return new Watched(null);

@@ -32,7 +32,9 @@ public final class OutageColumns {
     return events(new Control(List.of()));
   }
 
-  /** One row per cell and event type. */
+  /**
+   * Returns the columns of a table with one row per cell and event type. The events are compared with the given control trials.
+   */
   static Columns<Row> events(Control control) {
     Columns<Row> c = new Columns<>(OutageColumns::prefix);
     c.about(row -> Scenarios.describe(row.event()));
@@ -79,7 +81,9 @@ public final class OutageColumns {
     return c;
   }
 
-  /** One row per cell and event type, with the mean outage and its two parts. */
+  /**
+   * Returns the columns of a table with one row per cell and event type. They show the mean outage, split into the failure detection timer and the remaining overhead.
+   */
   static Columns<Overheads.Row> overheads() {
     Columns<Overheads.Row> c = new Columns<>(row -> prefix(row.cell(), row.event()));
     c.about(row -> Scenarios.describe(row.event()));
@@ -137,7 +141,9 @@ public final class OutageColumns {
     return figure.value() == null ? "-" : figure.text();
   }
 
-  /** One row per trial. */
+  /**
+   * Returns CSV text with one row per trial.
+   */
   static String trialsCsv(List<OutageFinding> clusters) {
     Csv<TrialRow<OutageFinding, Trial>> csv =
         new Csv<TrialRow<OutageFinding, Trial>>()

@@ -109,16 +109,19 @@ public final class OutageExperiment implements Experiment {
               + " dropped.",
           KeyChecks::validateList);
 
-  /** The fewest trials that give an interval. */
+  /**
+   * The minimum number of trials for a confidence interval.
+   */
   private static final int MINOR_TRIALS = 5;
 
   /**
-   * The trials of each event type per cluster. Clusters are replaced this often because a restarted
-   * Raft replica reads its whole log, which takes longer as the log grows.
+   * The number of trials of each event type that run on one cluster. The cluster is then replaced, because a restarted Raft replica reads its whole log, which takes longer as the log grows.
    */
   private static final int TRIALS_A_CLUSTER = 6;
 
-  /** Outage clusters start three ZooKeeper servers, where other trials start one. */
+  /**
+   * The number of ZooKeeper servers that an outage cluster starts. Other trials start only one.
+   */
   private static final int OUTAGE_ZOOKEEPERS = 3;
 
   /** The estimated time to observe one event and catch up after it. */
@@ -128,7 +131,7 @@ public final class OutageExperiment implements Experiment {
   private static final double ZOOKEEPER_SETTLING_S = 0.4;
 
   /**
-   * The estimated time for two ZooKeeper servers to start and elect, and for clients to reconnect.
+   * The estimated time for two ZooKeeper servers to start and elect a leader, and for clients to reconnect.
    */
   private static final double ENSEMBLE_RESTART_S = 1.3;
 
@@ -216,7 +219,9 @@ public final class OutageExperiment implements Experiment {
     draft.trials(others -> new Plan.Trials(own, others.durability(), others.slow(), others.rate()));
   }
 
-  /** Whether any event applies to the cell. Adds a note to the plan for those that do not. */
+  /**
+   * Whether any of the events applies to the cell. Adds a note to the plan about the events that do not apply.
+   */
   private static boolean hasAny(PlanDraft draft, Cell cell, List<OutageEvent> events) {
     SkippedEvents.note(draft, cell, events);
     return events.stream().anyMatch(event -> OutageAnalysis.appliesTo(event, cell));

@@ -190,8 +190,7 @@ public final class OutageReporter implements ExperimentReport {
   }
 
   /**
-   * The longest gap between acknowledgements, starting from the last one before the event. A gap
-   * that is still open counts up to {@code untilNs}.
+   * Returns the longest gap between acknowledgements, starting from the last acknowledgement before the event. A gap that has not ended counts up to {@code untilNs}.
    */
   public static long longestGapNs(long[] acksNs, long eventNs, long untilNs) {
     long[] seen = Arrays.stream(acksNs).filter(ack -> ack <= untilNs).toArray();

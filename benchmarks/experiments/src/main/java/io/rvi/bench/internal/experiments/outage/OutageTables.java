@@ -24,12 +24,16 @@ import org.jspecify.annotations.Nullable;
 public final class OutageTables {
   private static final double NS_PER_MS = 1e6;
 
-  /** An outage counts as long above this many failure detection times. */
+  /**
+   * An outage counts as long if it exceeds this multiple of the failure detection time.
+   */
   private static final int LONG_DETECTIONS = 3;
 
   private OutageTables() {}
 
-  /** The table of a run, which may be incomplete. */
+  /**
+   * Returns the outage table of a run. The run may be incomplete.
+   */
   public static OutageTable of(Plan plan, Findings findings) {
     List<Row> rows = new ArrayList<>();
     for (List<OutageFinding> clusters :
@@ -54,9 +58,7 @@ public final class OutageTables {
   }
 
   /**
-   * Returns the latency recovery time, or a missing figure if it is no longer than in the control
-   * trials, which have no fault. Such a time is noise, because a single slow append is enough to
-   * exceed the normal latency band.
+   * Returns the time that latency took to recover. Returns a missing figure if that time does not exceed the time in the control trials, which have no fault. Such a time is noise, because a single slow append is enough to exceed the limit of normal latency.
    */
   private static Figure withoutNoise(Figure back, Figure control) {
     return back.value() != null && control.value() != null && control.value() >= back.value()

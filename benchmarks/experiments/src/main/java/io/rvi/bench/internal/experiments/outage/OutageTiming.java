@@ -58,8 +58,7 @@ final class OutageTiming {
   }
 
   /**
-   * The time from the event until appends were steadily within the band again; 0 if they never left
-   * it, and null if they did not return before the fault was healed.
+   * Returns the time from the event until latency stayed within the band again. Returns 0 if latency never left the band, and null if it did not recover before the fault was healed.
    */
   private static @Nullable Long back(
       OperationLog operations, OutageFinding.Times times, long gapEndNs, long bandNs) {

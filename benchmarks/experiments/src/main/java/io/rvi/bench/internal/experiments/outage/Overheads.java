@@ -17,8 +17,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Splits each mean outage into the failure detection timer, which is a setting, and the remaining
- * overhead. A detector fires after a random time, so the two parts add up only for means.
+ * Splits each mean outage into the failure detection timer, which is a setting, and the remaining overhead. Means are used because a detector fires after a random time, so the two parts add up only on average.
  *
  * @param rows ordered by cell, then by event
  */
@@ -30,7 +29,7 @@ public record Overheads(List<Row> rows) {
    * One event in one cell.
    *
    * @param timerName the timer's name, or several names if the timer depended on the victim's role
-   * @param timer the mean of the timers that governed the trials
+   * @param timer the mean duration of the timers that writes waited for in the trials
    * @param overhead the mean outage minus {@code timer}
    */
   public record Row(

@@ -28,8 +28,7 @@ import java.util.concurrent.TimeUnit;
  */
 record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
   /**
-   * The minimum number of attempts. With long timers, they may take longer than the usual time
-   * limit.
+   * The minimum number of attempts to find the cluster settled. With long timers, these attempts may take longer than the usual time limit.
    */
   private static final int ATTEMPTS_MIN = 3;
 
@@ -58,7 +57,8 @@ record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
     String complaint = "";
     for (int attempt = 0; attempt < ATTEMPTS_MIN || System.nanoTime() - endNs < 0; attempt++) {
       loaded.awaitLevel(when);
-      // Appends are acknowledged in order, so this also drains the backlog of the last outage.
+      // Wait until a new append is acknowledged. Appends are acknowledged in order, so the backlog
+      // of the last outage has then drained too.
       long sinceNs = loaded.loop().elapsedNs();
       LoadedCluster.awaitAck(loaded.loop(), sinceNs, "no append was acknowledged " + when);
       try {

@@ -54,8 +54,7 @@ final class SkippedEvents {
   }
 
   /**
-   * Returns the wanted events. With an external ZooKeeper, it omits those that stop ZooKeeper
-   * servers, because rvi cannot stop them.
+   * Returns the requested events. If ZooKeeper is external, omits the events that stop ZooKeeper servers, because rvi cannot stop those servers.
    */
   static List<OutageEvent> withoutExternal(PlanDraft draft, List<OutageEvent> wanted) {
     String skipped = labels(wanted, OF_SERVERS);

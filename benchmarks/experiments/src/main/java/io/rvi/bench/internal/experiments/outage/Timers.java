@@ -16,13 +16,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failure detectors of a cell's cluster, from the settings in effect.
+ * The failure detectors of a cell's cluster, derived from the settings in effect.
  *
- * @param leader detects a silent leader
- * @param killed detects a killed leader
- * @param follower ends the wait for a dead follower
- * @param cycle a whole number of the detectors' periods, so that a wait drawn uniformly from it
- *     meets every phase equally often
+ * @param leader the timer that detects an unresponsive leader
+ * @param killed the timer that detects a killed leader
+ * @param follower the timer after which the leader stops waiting for a dead follower
+ * @param cycle a whole multiple of the detectors' periods, so that a uniformly random wait up to this length is equally likely to end at any point of a period
  * @param quiet the time after which any detector that was already running has fired
  */
 public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle, Duration quiet) {
@@ -39,8 +38,7 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
   public record Timer(String name, @Nullable Double meanMs) {}
 
   /**
-   * Derives a cell's timers. This loads the cell's backend, so trials store the values that they
-   * need for later analysis.
+   * Derives a cell's timers. This has to load the cell's backend, so trials store the timer values for later analysis.
    */
   public static Timers of(Cell cell) {
     ClusterSpec spec = CellCluster.spec(cell);
@@ -68,13 +66,14 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
                   : new Timer("lag limit", lagMs.orElse(meanMs));
           case UNDECLARED -> UNKNOWN;
         };
-    // A ZooKeeper client pings three times per session timeout.
+    // The session timeout is a whole number of ping intervals, because a ZooKeeper client pings
+    // three times per timeout.
     long cycleMs =
         Math.round(
             sessionMs.orElse(
                 meanMs == null ? (double) CellSettings.failureDetection(cell).toMillis() : meanMs));
-    // Allow two ticks: ZooKeeper rounds session expiry up to a tick, and its followers take up to
-    // one more to relay pings to their leader.
+    // Allow two extra ticks. ZooKeeper rounds session expiry up to the next tick, and its followers
+    // take up to one more tick to relay pings to their leader.
     long ticksMs = sessionMs.isPresent() ? 2L * spec.services().tickMs() : 0;
     return new Timers(
         leader,

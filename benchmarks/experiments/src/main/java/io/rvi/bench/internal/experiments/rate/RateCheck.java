@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Checks each offered rate against its operations, and the order of the rates against the plan. */
+/**
+ * Checks the findings at each offered rate against the recorded operations. Also checks the order of the rates against the plan.
+ */
 record RateCheck(Plan run, RatePlan plan, RawCheck check) {
   private static final String FINDINGS = RunFiles.FINDINGS;
 
@@ -32,8 +34,8 @@ record RateCheck(Plan run, RatePlan plan, RawCheck check) {
           received -> file -> complaints(file, rung.rate(), received));
       check.pauses(prefix, rung.load());
     }
-    // The order of the rates depends on their results, so check it only if those passed their
-    // checks.
+    // The order of the rates depends on their results, so check the order only if the results had
+    // no complaints.
     if (check.complaints().size() == before && !RateClimb.isClimb(finding, plan)) {
       check.complain(finding.raw(), "the rates of " + FINDINGS + " are not those of a climb");
     }
@@ -69,7 +71,9 @@ record RateCheck(Plan run, RatePlan plan, RawCheck check) {
         "which percentiles " + FINDINGS + " has is not by this");
   }
 
-  /** Whether the percentile has this quantile, and its sample-size flag matches the operations. */
+  /**
+   * Whether the percentile has the given quantile, and correctly states whether there were enough operations for that quantile.
+   */
   private static boolean isAt(double quantile, Percentile percentile, OperationTimes times) {
     return percentile.quantile() == quantile
         && percentile.carried() == SampleSize.carries(quantile, times.intended());

@@ -28,7 +28,9 @@ import java.util.function.ToIntFunction;
 final class RateColumns {
   private RateColumns() {}
 
-  /** One row per cell and rate. */
+  /**
+   * Returns the columns of a table with one row per cell and rate.
+   */
   static Columns<Row> rates(RateTable table) {
     Columns<Row> c = new Columns<>(row -> "rate/" + row.cell() + "/" + row.rate() + ".");
     c.about(row -> row.rate() + " appends/s");
@@ -96,8 +98,7 @@ final class RateColumns {
   }
 
   /**
-   * Returns a column function for a count over a rate's trials. It gives empty for a rate that was
-   * never offered.
+   * Returns a function that computes a column's count over the trials at one rate. The function returns empty for a rate that was never offered.
    */
   private static Function<Row, Optional<Figure>> count(ToDoubleFunction<Row> count, String unit) {
     return row ->
@@ -114,7 +115,9 @@ final class RateColumns {
     return outcome.name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether a rate is the highest that its cell sustained, or the next higher one. */
+  /**
+   * Returns {@code sustained} for the highest rate that the row's cell sustained, and {@code not sustained} for the next higher rate. Returns an empty string for any other rate.
+   */
   private static String bracket(RateTable.Row row, RateTable table) {
     return table.sustained().stream()
         .filter(one -> one.cell().equals(row.cell()))
@@ -130,7 +133,9 @@ final class RateColumns {
     return value != null && value == row.rate();
   }
 
-  /** One row per rate of a cluster, in the order offered. */
+  /**
+   * Returns CSV text with one row for each cluster and rate, in the order in which the rates were offered.
+   */
   static String trialsCsv(Plan run, RatePlan plan, List<RateFinding> clusters) {
     Csv<TrialRow<RateFinding, RateFinding.Rung>> csv = new Csv<>();
     ToIntFunction<RateFinding.Rung> group = rung -> RateGroups.size(run, rung.rate());

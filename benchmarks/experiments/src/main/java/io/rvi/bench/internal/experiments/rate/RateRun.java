@@ -46,11 +46,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class RateRun {
   /**
-   * How long to wait for appends that are in flight past their deadline, which should not happen.
+   * How long to wait for appends that are still in flight after their deadline. Normally there are none.
    */
   private static final Duration END_MAX = Duration.ofSeconds(60);
 
-  /** Enough slices per load that a single stall does not decide the trend. */
+  /**
+   * The number of slices into which each load is split to detect a latency trend. It is large enough that a single stall does not decide the trend.
+   */
   private static final int PARTS = 5;
 
   private final TrialContext context;
@@ -143,7 +145,8 @@ final class RateRun {
       clients.spreadLeaders();
       DirtyPages.writeBack(cluster);
       OperationLog operations = trial.latencyRound();
-      // Late appends are recorded with their final outcome, in both findings and raw files.
+      // Wait for late appends, so that both the findings and the raw files record their final
+      // outcome.
       boolean ended = BoundedWait.until(() -> haveEnded(operations), END_MAX);
       LoadFinding load =
           trial.finish(

@@ -42,7 +42,9 @@ public final class RateTables {
 
   private RateTables() {}
 
-  /** The table of a run, which may be incomplete. */
+  /**
+   * Returns the rate table of a run. The run may be incomplete.
+   */
   public static RateTable of(Plan plan, Findings findings) {
     RatePlan rate = plan.rate();
     if (rate == null) {
@@ -83,7 +85,7 @@ public final class RateTables {
       List<LoadFinding> loads = loadsAt(rate);
       String remark = remark(rate, loads.size());
       int group = RateGroups.size(run, rate);
-      // If no cluster was offered the rate, each of its figures carries the reason.
+      // If no cluster was offered this rate, add the reason to each figure as a remark.
       UnaryOperator<Figure> said = one -> loads.isEmpty() ? one.withRemark(remark) : one;
       return new Row(
           cell.name(),
@@ -188,9 +190,7 @@ public final class RateTables {
     }
 
     /**
-     * Returns the loads that show that a rate was sustained: for each cluster, the load at the
-     * lowest sustained rate that is at least {@code rate}. Older rules versions use only the loads
-     * at exactly that rate.
+     * Returns the loads that are the evidence for a sustained rate. Each cluster contributes the load at its lowest sustained rate that is at least {@code rate}. Older rules versions use only the loads at exactly {@code rate}.
      */
     private List<LoadFinding> showing(int rate) {
       if (!Rules.of(run).groupsHighRates()) {
@@ -242,7 +242,9 @@ public final class RateTables {
           .orElse(null);
     }
 
-    /** A cluster that was not offered a rate counts as holding it if it held a higher one. */
+    /**
+     * Whether a cluster sustained a rate. If the cluster was not offered that rate, it is enough that it sustained a higher one.
+     */
     private static boolean holds(NavigableMap<Integer, RungVerdict> climb, int rate) {
       RungVerdict verdict = climb.get(rate);
       return verdict == null
@@ -254,7 +256,9 @@ public final class RateTables {
       return loadsAt(rate).stream().allMatch(load -> load.p99().carried());
     }
 
-    /** The lowest rate that some cluster did not hold, above the highest rate that all held. */
+    /**
+     * Returns the next rate above the highest rate that all clusters sustained. This is the lowest such rate that at least one cluster failed to sustain.
+     */
     private Figure next(List<NavigableMap<Integer, RungVerdict>> climbs) {
       Integer held = heldByAll(climbs);
       return climbs.stream()

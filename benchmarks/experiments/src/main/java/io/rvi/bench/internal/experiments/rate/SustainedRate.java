@@ -39,7 +39,9 @@ public final class SustainedRate {
    */
   private record Limit(RateFinding.Rung held, @Nullable Integer next) {}
 
-  /** The median of the clusters' limits by cell name, for the cells that have findings. */
+  /**
+   * Returns the median of the clusters' highest sustained rates, by cell name. Cells without findings are left out.
+   */
   public static Map<String, Figure> medians(Plan run, Findings findings) {
     Map<String, Figure> medians = new LinkedHashMap<>();
     RatePlan plan = run.rate();
@@ -56,8 +58,7 @@ public final class SustainedRate {
   }
 
   /**
-   * Returns the median of the clusters' highest sustained rates. Its interval runs from the lower
-   * bound for those rates to the upper bound for the next higher rates that were offered.
+   * Returns the median of the clusters' highest sustained rates. A cluster's true capacity lies between that rate and the next higher rate that it was offered. The interval therefore takes its lower bound from the sustained rates, and its upper bound from the next higher rates.
    */
   private static Figure median(Plan run, RatePlan plan, List<RateFinding> found) {
     List<Limit> limits = found.stream().flatMap(one -> limit(one, plan).stream()).toList();
@@ -86,8 +87,7 @@ public final class SustainedRate {
   }
 
   /**
-   * Marks a rate if the sweep's steps were too short. Such a run still went as planned, so this
-   * mark does not affect the run's verdict.
+   * Adds a warning mark to a rate if the sweep offered each rate too briefly. Such a run still went as planned, so this mark does not affect the run's verdict.
    */
   static Figure limited(Plan run, Figure rate) {
     return hasShortSteps(run) && rate.value() != null
@@ -96,8 +96,7 @@ public final class SustainedRate {
   }
 
   /**
-   * Marks each sustained rate in a table, and each next higher rate, if the sweep's steps were too
-   * short.
+   * Adds a warning mark to each sustained rate and each next higher rate in a table, if the sweep offered each rate too briefly.
    */
   static RateTable limited(Plan run, RateTable table) {
     return new RateTable(
@@ -114,7 +113,9 @@ public final class SustainedRate {
             .toList());
   }
 
-  /** Adds to a sustained rate the warning marks of the loads that show it was sustained. */
+  /**
+   * Returns a sustained rate with the warning marks of the loads that are its evidence.
+   */
   static Figure marked(Plan run, Figure rate, List<LoadFinding> held) {
     return new LoadFigures(run)
         .marked(rate, held, load -> marks(run, load))
@@ -131,9 +132,7 @@ public final class SustainedRate {
   }
 
   /**
-   * Returns the warning marks of a load that sustained its rate. Marks on the tail latency are
-   * omitted, because a disturbed tail can make a rate fail but cannot make it pass. The same is
-   * true of a busy sender, whose CPU time at a high rate is the client's work for each append.
+   * Returns the warning marks of a load that sustained its rate. Marks on the tail latency are omitted, because a disturbed tail can make a rate fail but cannot make it pass. The mark for a busy sender is omitted for the same reason. At a high rate, the sender is busy with the client's work for each append.
    */
   private static List<Mark> marks(Plan run, LoadFinding load) {
     return atLimit(load, load.p50()).stream()

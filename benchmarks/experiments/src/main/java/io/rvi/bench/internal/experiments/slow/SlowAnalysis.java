@@ -18,7 +18,9 @@ import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 
-/** Orders the levels of slowness, and judges their trials. */
+/**
+ * Determines the order of the slowdowns (called levels in the code), and judges their trials.
+ */
 public final class SlowAnalysis implements ExperimentAnalysis {
   /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "slow";
@@ -79,7 +81,7 @@ public final class SlowAnalysis implements ExperimentAnalysis {
           .addIfApart(SlowRatios.wasApart(run, cell));
     }
     // The trials with matched windows only help to explain the main trials. Their warning marks and
-    // void levels therefore affect only their own figures.
+    // void results therefore affect only their figures, and not the run's verdict.
     for (SlowFinding found : SlowReporter.matched(run)) {
       String where = "slow, " + found.cell() + ", matched windows, cluster " + (found.fork() + 1);
       verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());

@@ -32,9 +32,9 @@ final class SlowColumns {
   }
 
   /**
-   * Returns the columns of a table with one row per cell and level.
+   * Returns the columns of a table with one row per cell and slowdown.
    *
-   * @param suffix is appended to the level's label in figure ids
+   * @param suffix the text that is appended to the slowdown's label in figure ids
    */
   static Columns<Row> levels(String suffix) {
     Columns<Row> c = new Columns<>(row -> idPrefix(row, suffix));
@@ -85,7 +85,9 @@ final class SlowColumns {
     return c;
   }
 
-  /** Adds the columns for a level's effect on acknowledgements, the in-sync set and the leader. */
+  /**
+   * Adds the columns for a slowdown's effect on acknowledgements, the in-sync set and the leader.
+   */
   private static void addEffects(Columns<Row> c) {
     c.show("kept", Row::kept)
         .csv("kept")
@@ -124,7 +126,9 @@ final class SlowColumns {
     return share == null ? "-" : String.format(Locale.ROOT, "%.2f %%", 100 * share);
   }
 
-  /** One row per level of a cluster. */
+  /**
+   * Returns CSV text with one row for each cluster and slowdown.
+   */
   static String trialsCsv(List<SlowFinding> clusters) {
     return new Csv<TrialRow<SlowFinding, SlowFinding.Level>>()
         .column("cell", row -> row.cluster().cell())

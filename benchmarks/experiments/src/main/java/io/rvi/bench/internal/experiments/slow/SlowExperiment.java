@@ -133,7 +133,8 @@ public final class SlowExperiment implements Experiment {
   public void check(RunConfig config) {
     ExperimentChoice.Slow slow = config.experiments().slow();
     int levels = slow.delays().size() * slow.followers().size() + (slow.pause().isZero() ? 0 : 1);
-    // Each level, including the link cut, is preceded by half of slowTime without a disturbance.
+    // Each slowdown, including the link cut, is preceded by an undisturbed period of half of
+    // slowTime.
     double seconds =
         (1.5 * levels + 0.5) * Estimates.seconds(slow.time()) + Estimates.seconds(slow.linkCut());
     if (config.experiments().has(ExperimentKind.SLOW)
@@ -182,7 +183,9 @@ public final class SlowExperiment implements Experiment {
     }
   }
 
-  /** The levels to repeat with matched windows. */
+  /**
+   * Returns the slowdowns to repeat with matched in-flight windows, which are the link delays that apply to the cell.
+   */
   private static List<SlowLevel> matchedLevels(SlowPlan plan, Cell cell) {
     return plan.levels().stream()
         .filter(level -> level.kind() == SlowLevel.Kind.DELAY && SlowLevels.appliesTo(level, cell))
@@ -266,8 +269,7 @@ public final class SlowExperiment implements Experiment {
   }
 
   /**
-   * Returns the task for a step. The first step of a repetition also runs the steps that are paired
-   * with it, so those have no task.
+   * Returns the task for a step. The first step of a repetition also runs the steps that are paired with it, so the paired steps have no task.
    */
   @Override
   public Optional<Task> task(Plan plan, Step step) {
@@ -327,8 +329,8 @@ public final class SlowExperiment implements Experiment {
             new Random(trial.seed()));
     trial.found().slow.addAll(found);
     for (List<Step.SlowStep> alike : Groups.by(steps, one -> BaselineSpecs.under(one.cell()))) {
-      // These cells have the same acknowledgement rule and share one baseline, which must cover all
-      // of their levels.
+      // These cells have the same acknowledgement rule and share one baseline. Use the step with
+      // the most slowdowns, because the baseline must cover all of them.
       Step.SlowStep step =
           Collections.max(
               alike,

@@ -18,8 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Computes the ratio between two backends' settled median latencies at each level, from clusters
- * that were measured in turns.
+ * Computes the ratio between two backends' median latencies under each slowdown, once latency has settled. The clusters of the two backends were measured in alternation.
  */
 public final class SlowRatios {
   private SlowRatios() {}
@@ -31,7 +30,8 @@ public final class SlowRatios {
       return table;
     }
     for (Cell cell : plan.cells()) {
-      // A ratio's id names only the other backend, so compare with only its first matching cell.
+      // Compare with only the first matching cell of each other backend, because a ratio's id names
+      // the backend and not the cell.
       Set<String> seen = new HashSet<>();
       for (Cell other : plan.cells()) {
         if (Pairing.areCounterparts(cell, other)
@@ -45,8 +45,7 @@ public final class SlowRatios {
   }
 
   /**
-   * Whether, in any repetition, a cell and its counterpart with another backend did not run at the
-   * same time.
+   * Whether a cell and the matching cell of another backend ran at different times in at least one repetition.
    */
   public static boolean wasApart(RunData run, Cell cell) {
     SlowPlan plan = run.plan().slow();

@@ -26,7 +26,9 @@ import java.util.TreeMap;
 public final class SlowReporter implements ExperimentReport {
   static final String SLOW = "slow";
 
-  /** The suffix of the level in the ids of figures that were measured with matched windows. */
+  /**
+   * The suffix that figure ids add to a slowdown's label if it was measured with matched windows.
+   */
   static final String MATCHED = "-matched";
 
   private static final List<String> LEGEND =

@@ -60,7 +60,9 @@ import org.jspecify.annotations.Nullable;
 public final class SlowRun implements PairedGroup.Member {
   private static final String TOPIC = "slow";
 
-  /** The ISR and leader change at the pace of failure detection. Faster polling would add load. */
+  /**
+   * The interval between polls. The ISR and the leader change only as fast as failures are detected, and faster polling would add load.
+   */
   private static final long BETWEEN_LOOKS_MS = 50;
 
   private final TrialContext context;
@@ -98,7 +100,9 @@ public final class SlowRun implements PairedGroup.Member {
     this.detection = CellSettings.failureDetection(step.cell());
   }
 
-  /** A level that has been applied. Its latencies are computed after the load has ended. */
+  /**
+   * A slowdown that has been applied. Its latencies are computed after the load has ended.
+   */
   private record Made(
       SlowLevel level,
       String what,
@@ -123,8 +127,7 @@ public final class SlowRun implements PairedGroup.Member {
   }
 
   /**
-   * Runs several steps on clusters that are up at the same time. Each level is applied to one
-   * cluster after another while the others are idle, so that all see similar host conditions.
+   * Runs several steps on clusters that are up at the same time. Each slowdown is applied to one cluster after another while the others are idle, so that all clusters see similar host conditions.
    */
   public static List<SlowFinding> run(List<SlowRun> runs, MemoryBudget memory, Random order)
       throws InterruptedException {
@@ -165,13 +168,16 @@ public final class SlowRun implements PairedGroup.Member {
     return context.steadySpec(step.cell()).withWiring(Wiring.PROXIED);
   }
 
-  /** Warms up on another topic, because the history must hold every record of the measured one. */
+  /**
+   * Warms up on a separate topic, because the history must contain every record of the measured topic.
+   */
   private void prime(SlowSet set)
       throws StartException, TrialException, IOException, InterruptedException {
     Files.writeString(context.raw().file(place, SlowSet.FILE), RunFiles.write(set));
     Cluster cluster = held.add(context.lab().start(spec()));
     Cell cell = step.cell();
-    // One client for both loads: a new connection would deoptimize the nodes' network code.
+    // Use one client for both the warm-up and the measured load, because a new connection would
+    // deoptimize the nodes' network code.
     LogClient client = cluster.connect("load", Map.of());
     Topics.create(client, TOPIC, cell.replicas());
     Topics.createBeside(cluster, client, LoadTrial.TOPIC, cell.replicas(), TOPIC);
@@ -215,7 +221,9 @@ public final class SlowRun implements PairedGroup.Member {
     }
   }
 
-  /** Evaluates the levels that were applied, even after a failure. */
+  /**
+   * Evaluates the slowdowns that were applied, even after a failure, and closes the cluster.
+   */
   @Override
   public void close() throws StartException, IOException, InterruptedException {
     try {
@@ -231,7 +239,8 @@ public final class SlowRun implements PairedGroup.Member {
       throws TrialException, StartException, InterruptedException {
     loaded.awaitLevel("before " + level.label());
     OpenLoop loop = loaded.loop();
-    // Acknowledgements arrive in order, so after this one no backlog from the last level remains.
+    // Wait until a new append is acknowledged. Acknowledgements arrive in order, so no backlog from
+    // the previous slowdown remains after that.
     LoadedCluster.awaitAck(
         loop, loop.elapsedNs(), "no append was acknowledged before " + level.label());
     RoleCount roles = new RoleCount();
@@ -286,7 +295,9 @@ public final class SlowRun implements PairedGroup.Member {
     }
   }
 
-  /** Pauses the same followers repeatedly until the level ends. */
+  /**
+   * Pauses the same followers repeatedly until the slowdown ends.
+   */
   private static Done pauseAgainAndAgain(
       SlowLevel level, LoadedCluster loaded, Scene scene, long untilNs)
       throws StartException, InterruptedException {
@@ -327,7 +338,7 @@ public final class SlowRun implements PairedGroup.Member {
   }
 
   /**
-   * Injects a level that lasts until it is healed, which is any kind except pauses.
+   * Injects a link delay or a link cut, which lasts until it is healed. Pauses are not supported here.
    *
    * @throws LabException if the cluster's current state does not allow it
    */
@@ -366,9 +377,11 @@ public final class SlowRun implements PairedGroup.Member {
     return picked;
   }
 
-  /** An upper bound on the time that these levels take in sequence on one cluster. */
+  /**
+   * Returns an upper bound on the time that these slowdowns take when they run one after another on one cluster.
+   */
   private Duration lengthMax(List<SlowLevel> some) {
-    // Each level waits twice for the replicas to catch up, and once for an acknowledgement.
+    // Each slowdown waits twice for the replicas to catch up, and once for an acknowledgement.
     Duration waits = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(LoadedCluster.SERVING_MAX);
     return some.stream()
         .map(level -> SlowLevels.before(plan).plus(SlowLevels.length(plan, level)).plus(waits))

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.experiments.slow;
 /**
  * The contents of {@link #FILE}, which is stored with a cluster's other raw files.
  *
- * @param set the same number for all clusters of a repetition that were running at the same time
+ * @param set identifies a group of clusters in a repetition; clusters that ran at the same time have the same number
  */
 public record SlowSet(int set) {
   /** The name of the file. */

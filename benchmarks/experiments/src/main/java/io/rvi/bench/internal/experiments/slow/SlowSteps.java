@@ -11,19 +11,22 @@ import io.rvi.bench.internal.stored.plan.Rules;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The steps of a repetition, which run as one paired trial for each record size. */
+/**
+ * Builds the steps of the slow-follower experiment. Within a repetition, the steps with the same record size run together as one paired trial.
+ */
 public final class SlowSteps {
   private SlowSteps() {}
 
-  /** Returns a step with those of the given levels that apply to the cell, in the given order. */
+  /**
+   * Returns a step with the slowdowns that apply to the cell, in the given order.
+   */
   public static Step.SlowStep step(Cell cell, int fork, List<SlowLevel> levels) {
     return new Step.SlowStep(
         cell, fork, levels.stream().filter(one -> SlowLevels.appliesTo(one, cell)).toList());
   }
 
   /**
-   * Returns the steps of all repetitions. Within a repetition, all cells run their levels in the
-   * same shuffled order.
+   * Returns the steps of all repetitions. Within a repetition, all cells run their slowdowns in the same shuffled order.
    */
   static List<Step> paired(SlowPlan slow, StepOrder order) {
     List<Step> steps = new ArrayList<>();
@@ -40,7 +43,7 @@ public final class SlowSteps {
   }
 
   /**
-   * Returns {@code own} and the other steps whose clusters are measured in turns with its cluster.
+   * Returns the steps whose clusters are measured together with the cluster of {@code own}, including {@code own} itself.
    */
   public static List<Step.SlowStep> together(Plan plan, Step.SlowStep own) {
     return !Rules.of(plan).pairsLoads() || !plan.steps().contains(own)

@@ -14,10 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Splits the median latency that a delayed follower adds into three parts: the protocol's round
- * trip, the part that disappears when the windows are matched, and the remainder. The trials with
- * configured and with matched windows run on different clusters, so each is compared with its own
- * median before the delay.
+ * A delayed follower increases the median latency. This record splits the increase into three parts: the protocol's round trip, the part that disappears when the in-flight windows are matched, and the remainder. The trials with configured and with matched windows run on different clusters, so each increase is measured against the same cluster's median before the delay.
  *
  * @param cell the cell, with the matched windows among its settings
  */
@@ -37,7 +34,7 @@ record WindowSplit(Cell cell, Row configured, Row matched) {
               + " negative.");
 
   /**
-   * Returns a split for each level that has valid trials with both configured and matched windows.
+   * Returns a split for each delay that has valid trials with both configured and matched windows.
    */
   static List<WindowSplit> of(Plan plan, List<Row> configured, List<Row> matched) {
     List<WindowSplit> splits = new ArrayList<>();
@@ -116,7 +113,8 @@ record WindowSplit(Cell cell, Row configured, Row matched) {
   }
 
   private Figure part(Supplier<Double> ms) {
-    // After an eviction or an election, appends may have waited for other replicas.
+    // Report no value after an eviction or an election, because appends may then have waited for
+    // different replicas.
     if (Stream.of(configured, matched).anyMatch(row -> row.evictions() + row.leaderChanges() > 0)) {
       return Figure.missing("ms", "the in-sync set or the leader changed");
     }

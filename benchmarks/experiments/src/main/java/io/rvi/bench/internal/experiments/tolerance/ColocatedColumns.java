@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class ColocatedColumns {
   private ColocatedColumns() {}
 
-  /** The results of one cell. */
+  /**
+   * A table row with the results of one cell.
+   */
   record Row(Cell cell, Tolerance tolerance, List<CrashFinding> crashes) {
     @Nullable Long total(ToLongFunction<AckAudit> count) {
       return crashes.isEmpty()
@@ -97,7 +99,9 @@ final class ColocatedColumns {
         .means("Acknowledged records " + title + " in machine failures.");
   }
 
-  /** The table, if any trial was run. */
+  /**
+   * Returns the report section with the table, or an empty list if no trial was run.
+   */
   static List<Section> sections(RunData run) {
     List<Colocation.Finding> trials = Colocation.findings(run);
     List<String> notes = new ArrayList<>();

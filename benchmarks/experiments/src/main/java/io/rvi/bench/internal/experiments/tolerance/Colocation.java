@@ -40,9 +40,7 @@ public final class Colocation {
   }
 
   /**
-   * Returns how many machine failures a cell tolerates in theory, if the machines with ZooKeeper
-   * servers fail first. Each failure also removes a replica, and replacing or evicting that replica
-   * needs a ZooKeeper majority.
+   * Returns how many machine failures a cell tolerates in theory, if the machines with ZooKeeper servers fail first. Each machine failure also takes down a replica. Replacing or evicting that replica needs a ZooKeeper majority.
    */
   public static int theory(Cell cell) {
     return Replication.of(cell) == Replication.IN_SYNC_SET
@@ -56,7 +54,9 @@ public final class Colocation {
     return count + (count == 1 ? " machine, " : " machines, ") + servers(count) + " with ZooKeeper";
   }
 
-  /** All trials of a run. */
+  /**
+   * Returns the findings of all colocated trials of a run.
+   */
   public static List<Finding> findings(RunData run) {
     return run.stored("tolerance", Finding.class);
   }

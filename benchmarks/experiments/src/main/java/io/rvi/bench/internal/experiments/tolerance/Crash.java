@@ -32,7 +32,9 @@ record Crash(List<NodeId> nodes, int down, long atNs, @Nullable Recovery recover
         proof);
   }
 
-  /** The longest gap between two acknowledgements; null unless writes resumed. */
+  /**
+   * Returns the longest gap between two acknowledgements in nanoseconds, or null if writes were not seen to resume.
+   */
   @Nullable Long outageNs(OperationLog operations, long untilNs) {
     return Outage.after(operations, atNs, untilNs)
         .filter(unused -> resumed())

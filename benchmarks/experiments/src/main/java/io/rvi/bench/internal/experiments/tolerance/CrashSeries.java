@@ -91,8 +91,7 @@ public final class CrashSeries {
   }
 
   /**
-   * Renames the last trial's files to the base name, where readers of a bundle expect the files of
-   * the finding itself.
+   * Renames the last trial's files to the base name, which has no trial number. Code that reads a bundle looks for a finding's files under that name.
    */
   private void giveLastTrialTheBaseName() throws IOException {
     String prefix = CrashFiles.trialName(isColocated, trials.size()) + ".";
@@ -147,7 +146,9 @@ public final class CrashSeries {
     return context.raw().file(new Step.CellStep(cell, fork), name);
   }
 
-  /** When replicas were killed, in nanoseconds since the start of the load. */
+  /**
+   * Returns the times at which replicas were killed, in nanoseconds since the start of the load.
+   */
   private static List<Long> killsNs(CrashFinding found) {
     Stream<Long> alone = found.allKills().stream().map(CrashFinding.Kill::atMs);
     Stream<Long> together =

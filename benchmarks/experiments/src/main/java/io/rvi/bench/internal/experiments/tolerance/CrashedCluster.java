@@ -83,8 +83,7 @@ final class CrashedCluster {
   }
 
   /**
-   * Waits until the running replicas are in sync and keep up with the load. Theory says nothing
-   * about a crash in any other state: a replica that is out of sync has already failed.
+   * Waits until the running replicas are in sync and keep up with the load. The theoretical crash tolerance applies only in that state, because a replica that is out of sync already counts as failed.
    *
    * @return the leader; empty if that state was not reached, which leaves the trial undecided
    */
@@ -109,8 +108,8 @@ final class CrashedCluster {
         .describe(TOPIC)
         .map(described -> described.partitions().get(LoadedCluster.PARTITION))
         .filter(partition -> partition.inSync().containsAll(alive))
-        // The in-sync set is not enough: a majority protocol lists a voter there even before the
-        // voter has opened its replica.
+        // Checking the in-sync set is not enough, because a majority protocol lists a voter in that
+        // set even before the voter has opened its replica.
         .filter(partition -> partition.replicaStates().size() == alive.size())
         .flatMap(TopicDescription.Partition::leader)
         .filter(alive::contains)

@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The scenarios that test whether service returns after the maximum number of disk losses that the
- * records survive.
+ * The scenarios that test whether a cluster serves again after disk losses. Each scenario destroys as many disks as possible without losing records.
  */
 public enum DiskRecovery {
   /** All replicas but one lose their disks while they are in sync (L_full losses). */
@@ -23,7 +22,9 @@ public enum DiskRecovery {
       "permanent-loss-full",
       "all replicas but one lost their disks while in sync, and restarted empty",
       "acknowledged appends and served every record again"),
-  /** As many replicas lose their disks as the worst case tolerates (L losses). */
+  /**
+   * The number of replicas that lose their disks is the number that the cluster tolerates in the worst case (L losses).
+   */
   WORST_CASE(
       "permanent-loss",
       "all replicas crashed, as many as the worst case tolerates lost their disks, and only the others restarted",
@@ -39,7 +40,9 @@ public enum DiskRecovery {
     this.success = success;
   }
 
-  /** One trial's outcome in words. */
+  /**
+   * Describes a trial's outcome in words.
+   */
   public static String outcome(Revival revival) {
     if (revival.lost() > 0) {
       return "records lost";
@@ -57,7 +60,9 @@ public enum DiskRecovery {
     return metric + ".restarts";
   }
 
-  /** The metric name of the number of records that the restarted cluster lacked. */
+  /**
+   * The metric name for the number of acknowledged records that were missing after the restart.
+   */
   String lost() {
     return metric + ".lost";
   }

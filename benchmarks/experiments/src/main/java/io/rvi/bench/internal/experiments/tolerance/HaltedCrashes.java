@@ -21,16 +21,14 @@ import java.util.concurrent.Semaphore;
  */
 record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
   /**
-   * How many times the leader is killed and restarted before the kills that are counted. With the
-   * first counted kill, this gives three stalls, so that their median tolerates one outlier.
+   * How many times the leader is killed and restarted before the counted kills begin. These kills and the first counted kill give three stalls, so the median stall tolerates one outlier.
    */
   private static final int RESTORED_LEADERS = 2;
 
   private static final double SECONDS = 21;
 
   /**
-   * The estimated number of failure detection times in a trial: two to watch the healthy cluster,
-   * one for each of five kills, and five to confirm that writes have stopped.
+   * The estimated length of a trial, in multiples of the failure detection time: two to watch the healthy cluster, one for each of five kills, and five to confirm that writes have stopped.
    */
   private static final int DETECTIONS = 12;
 

@@ -26,12 +26,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills every replica in turn, and checks after each kill whether writes resume. Writes cannot
- * resume once they have stopped or after the last replica is killed, so those kills are not
- * followed by a check.
+ * Kills the replicas one at a time, and checks after each kill whether writes resume. The check is skipped if writes have already stopped or no replica is left, because writes cannot resume then.
  */
 final class KillSequence {
-  /** The request deadline for probing which error a client gets after writes have stopped. */
+  /**
+   * The deadline of the requests that find out which error a client gets after writes have stopped.
+   */
   private static final Duration REFUSAL_MAX = Duration.ofSeconds(2);
 
   private static final int REFUSAL_ATTEMPTS = 5;
@@ -76,7 +76,7 @@ final class KillSequence {
   /**
    * Chooses the next replica to kill.
    *
-   * @param leader null if writes have stopped or only one replica is left
+   * @param leader the current leader, or null if writes have stopped or only one replica is left
    */
   private NodeId victim(@Nullable NodeId leader) {
     if (leader != null && leaderFirst && kills.isEmpty()) {
@@ -87,9 +87,7 @@ final class KillSequence {
   }
 
   /**
-   * Probes the responses to an append and a read while the leader is up but too few other replicas
-   * are. Below min.insync.replicas the leader is expected to respond, so a timeout proves nothing.
-   * Returns null if every attempt timed out.
+   * Sends an append and a read while the leader is up but too few replicas are running, and returns the responses. If min.insync.replicas is above 1, the leader is expected to respond, so a timeout proves nothing and the attempt is repeated. Returns null if all of those attempts time out.
    */
   private CrashFinding.@Nullable Refusal askWhatIsRefused(int down)
       throws InterruptedException, StartException {

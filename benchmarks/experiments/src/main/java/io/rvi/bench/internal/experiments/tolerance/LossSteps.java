@@ -14,9 +14,7 @@ import io.rvi.bench.internal.stored.plan.Rules;
  */
 record LossSteps(LossVariant variant, boolean observesRecovery) {
   /**
-   * Returns the steps of a repetition. Recovery is observed in the first repetition, because it is
-   * the only one that every flush class has. A preview skips that to save time. So do JMH
-   * benchmarks, which report no such result and are recognized by a plan without rounds.
+   * Returns the steps of a repetition. Recovery is observed only in the first repetition, because that is the only repetition that runs for every flush class. A preview run does not observe recovery, to save time. JMH benchmarks do not observe it either, because they do not report it. They are recognized by a plan that has no rounds.
    */
   static LossSteps of(Plan plan, int fork) {
     return new LossSteps(
@@ -28,8 +26,7 @@ record LossSteps(LossVariant variant, boolean observesRecovery) {
   }
 
   /**
-   * Whether the replicas that survive the worst case are restarted. Observing recovery does not
-   * require this if no disk loss is tolerated, because it would only repeat a crash trial.
+   * Whether the trial restarts the replicas that remain after the predicted number of disk losses. If the cell tolerates no disk loss, the restart is not needed to observe recovery, because it would only repeat a crash trial.
    */
   boolean revives(Cell cell) {
     return Variants.revives(variant)
@@ -37,8 +34,7 @@ record LossSteps(LossVariant variant, boolean observesRecovery) {
   }
 
   /**
-   * Whether the trial also starts a second cluster, and wipes all disks but one while its replicas
-   * are in sync.
+   * Whether the trial also starts a second cluster, and wipes all but one of that cluster's disks while its replicas are in sync.
    */
   boolean replacesDisks(Cell cell) {
     return observesRecovery && cell.replicas() > 1;

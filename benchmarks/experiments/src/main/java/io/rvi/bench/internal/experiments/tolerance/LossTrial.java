@@ -40,16 +40,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Counts the disk losses that an acknowledged record survives. One set of records is acknowledged
- * while all replicas are in sync, and another while only the smallest allowed set of replicas is
- * running. Then every replica is killed and the data directories are wiped one at a time, starting
- * with the acknowledging set. After each loss, the remaining disks are read.
+ * Counts the disk losses that an acknowledged record survives. One set of records is acknowledged while all replicas are in sync. A second set is acknowledged while only the minimum number of replicas is running; those replicas are the acknowledging set. Then every replica is killed and the data directories are wiped one at a time, starting with the acknowledging set. After each loss, the remaining disks are read.
  *
- * <p>The other replicas are excluded by killing them, which works with every topology and wiring
- * and leaves their disks intact. A directory is wiped while its replica is down, because running
- * nodes cannot tell a dead replica from a lost one until it restarts, and these never do. Restarted
- * survivors would copy records to each other. If the trial restarts them, it therefore first counts
- * the losses beyond that point, by skipping disks instead of wiping them.
+ * <p>The replicas outside the acknowledging set are excluded by killing them, which works with every topology and wiring and leaves their disks intact. A directory is wiped while its replica is down. This is equivalent to losing the disk of a running replica, because other nodes cannot tell a crash from a disk loss until the replica restarts, and the wiped replicas never restart.
+ *
+ * <p>The trial may restart the surviving replicas, which then copy records to each other. It therefore counts the effect of any further losses before that restart, by ignoring disks instead of wiping them.
  */
 public final class LossTrial {
   private static final String FULL = "loss-full";
@@ -62,7 +57,9 @@ public final class LossTrial {
    */
   private static final String PROBE = "loss-probe";
 
-  /** When replicas are killed one at a time, the others get this many detection times to react. */
+  /**
+   * The pause after each kill when replicas are killed one at a time, in multiples of the failure detection time. It lets the other replicas react.
+   */
   private static final int DETECTIONS_BETWEEN = 2;
 
   private final Cluster cluster;
@@ -79,7 +76,7 @@ public final class LossTrial {
   /**
    * Prepares a trial.
    *
-   * @param cluster a cluster whose nodes are all running; none will be afterwards
+   * @param cluster a cluster whose nodes are all running; the trial leaves them all stopped
    * @param variant how and in which order the replicas are lost
    * @param directory an existing directory for the histories
    */
@@ -133,11 +130,10 @@ public final class LossTrial {
   }
 
   /**
-   * An alternative to {@link #run}: all replicas but one follower lose their disks while they are
-   * in sync, and restart empty.
+   * Runs the disk-replacement trial, which is an alternative to {@link #run}. All replicas except one follower lose their disks while they are in sync, and restart empty.
    *
-   * @param counted the finding of the same repetition on another cluster
-   * @return that finding, with the outcome of this trial added
+   * @param counted the finding that the same repetition produced on another cluster
+   * @return a copy of {@code counted} with the outcome of this trial added
    */
   LossFinding replaceDisks(LossFinding counted)
       throws TrialException, InterruptedException, StartException, IOException {
@@ -195,7 +191,9 @@ public final class LossTrial {
     }
   }
 
-  /** The acknowledging set in the order in which it is lost. */
+  /**
+   * Returns the acknowledging replicas in the order in which they are lost.
+   */
   private List<NodeId> inOrder(List<NodeId> ackSet) {
     List<NodeId> order = new ArrayList<>(ackSet);
     if (!Variants.leaderFirst(variant)) {
@@ -266,8 +264,7 @@ public final class LossTrial {
   }
 
   /**
-   * Whether theory allows these replicas to stay unavailable. A quorum needs a majority. ISR needs
-   * either a replica that acknowledged the records or all replicas.
+   * Whether theory allows the log to stay unavailable when only these replicas are running. A majority protocol needs a majority of the replicas. ISR needs either all replicas, or one replica that acknowledged the records. With the trait {@code ELECTS_LAST_LEADER}, any missing replica may keep the log unavailable.
    */
   private boolean mayStop(List<NodeId> replicas, int losses) {
     if (Replication.of(cell) == Replication.MAJORITY) {

@@ -58,7 +58,7 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
 
   @Override
   public boolean isEarly(Plan plan, Step step) {
-    // Without shared clusters, the step also measures a load, so it cannot run early.
+    // If clusters are not shared, this step also runs a measured load, so it cannot run early.
     return step instanceof Step.CellStep
         && Repetitions.of(plan).sharesClusters()
         && !Pairing.haltsNodes(plan);

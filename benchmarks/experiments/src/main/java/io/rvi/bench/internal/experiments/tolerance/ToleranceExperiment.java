@@ -91,8 +91,7 @@ public final class ToleranceExperiment implements Experiment {
   private static final double LOSS_S = 2.5;
 
   /**
-   * The estimated number of failure detection times in a trial: one for each of two kills, and five
-   * to confirm that writes have stopped.
+   * The estimated length of a trial, in multiples of the failure detection time: one for each of two kills, and five to confirm that writes have stopped.
    */
   private static final int DETECTIONS_PER_TRIAL = 7;
 
@@ -183,9 +182,7 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * Whether a grid point's counts are only predicted, not measured. A crash leaves the page cache
-   * intact, so fsync changes no count. The default preview therefore skips the trials of additional
-   * flush classes, unless the user has asked for them.
+   * Whether the failure counts of a grid point are only predicted, not measured. A crash leaves the page cache intact, so fsync does not change the counts. The default preview therefore runs trials only for the main flush class, unless the user has asked for other classes.
    */
   private static boolean isLeftToTheory(RunConfig config, Grid.Point point) {
     return point.flush() != config.grid().mainFlush()
@@ -194,8 +191,7 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * Returns the number of coordinators that a trial starts. In this experiment, only the trials
-   * with co-located ZooKeeper have no step.
+   * Returns the number of coordinators that a trial starts. In this experiment, a trial without a plan step is always a trial with co-located ZooKeeper.
    */
   @Override
   public int coordinators(Trial trial) {
@@ -254,7 +250,7 @@ public final class ToleranceExperiment implements Experiment {
             crashRate(plan.shape().ratePerSecond(), Pairing.isInOneJvm(plan)));
     Cell cell = own.cell();
     if (Pairing.haltsNodes(plan)) {
-      // The plan lists a step for each cell, but the first cell's step does the work of all.
+      // The plan has one step per cell, but the first cell's step runs the trials of all cells.
       List<Cell> cells = CellFilter.cells(plan, step);
       return Optional.of(new HaltedCrashes(shape, cells, own.fork()).task())
           .filter(task -> cells.indexOf(cell) == 0);
@@ -306,7 +302,8 @@ public final class ToleranceExperiment implements Experiment {
 
   private static double loss(Shape shape, Cell cell, LossSteps steps) {
     boolean starts = steps.revives(cell) || Variants.triesLeftBehind(steps.variant());
-    // Restarted replicas wait if a replica that acknowledged the records is still down.
+    // Restarted replicas wait before they serve if a replica that acknowledged the records is still
+    // down.
     boolean waits =
         steps.revives(cell)
             ? Predictions.tolerance(cell).permanentLoss() > 0
@@ -320,8 +317,7 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * Estimates the seconds for the trial that replaces disks. A majority protocol stops in that
-   * trial, and confirming the stop takes a full observation window.
+   * Estimates the duration of the disk-replacement trial in seconds. A majority protocol stops accepting writes in that trial, and confirming this takes a full observation window.
    */
   private static double replacement(Shape shape, Cell cell) {
     return Estimates.start(cell, 1)

@@ -23,7 +23,9 @@ public final class ToleranceTables {
 
   private ToleranceTables() {}
 
-  /** The table of a run, which may be incomplete. */
+  /**
+   * Builds the tolerance table of a run. The run may be incomplete.
+   */
   public static ToleranceTable of(Plan plan, Findings findings) {
     DecisionTable decision = DecisionTables.of(plan, findings);
     return new ToleranceTable(

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The progress line of a repetition. A narrow terminal drops its last clauses. */
+/**
+ * Formats the progress line of a repetition. On a narrow terminal, the last clauses of the line are dropped.
+ */
 final class TrialLines {
   private TrialLines() {}
 
@@ -22,8 +24,7 @@ final class TrialLines {
   }
 
   /**
-   * Returns the progress line for several cells. It gives only the total of lost records, because a
-   * table with each cell's counts follows.
+   * Returns the progress line for several cells. It gives only the total number of lost records, because a table with each cell's counts is printed afterwards.
    */
   static String of(List<CellFinding> found) {
     List<CrashFinding> trials =

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stalls of one partition whose appends are due every 100 units, with a failure at 1,000. */
+/**
+ * Tests how the stall of one partition is measured. An append is scheduled every 100 time units, and the failure occurs at time 1,000.
+ */
 final class StallTest {
   private static final long THRESHOLD = 150;
   private static final long FAILS = -1;

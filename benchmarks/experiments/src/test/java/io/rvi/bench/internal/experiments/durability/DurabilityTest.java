@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The verdicts of durability trials follow from their findings, whether or not they match theory.
+ * Tests that the verdicts of durability trials are derived from their findings, whether or not the findings match theory.
  */
 class DurabilityTest {
   private static final Shape SHAPE =
@@ -318,7 +318,9 @@ class DurabilityTest {
     assertThat(status("C08", saying(silent, 101, 110))).isEqualTo(Status.INCONCLUSIVE);
   }
 
-  /** A copy of the finding with the lower and upper bounds on the loss that the nodes reported. */
+  /**
+   * Returns a copy of the finding in which the nodes reported these lower and upper bounds on the loss.
+   */
   private static DurabilityFinding saying(DurabilityFinding found, long least, long most) {
     DurabilityFinding.Trial trial = Objects.requireNonNull(found.trial());
     DurabilityFinding.Trial said =

@@ -14,7 +14,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the timing of power losses, and the seconds of writes that they lose. */
+/**
+ * Tests when power losses occur, and how many seconds of writes they discard.
+ */
 class WriteBacksTest {
   private static final Duration PERIOD = Duration.ofSeconds(35);
 

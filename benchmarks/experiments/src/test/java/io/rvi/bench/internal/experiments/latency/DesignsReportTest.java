@@ -62,7 +62,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The figures, findings and validity of latency at two rates, on made-up loads. */
+/**
+ * Tests the figures, findings and validity of latency measurements at two rates, using synthetic loads.
+ */
 final class DesignsReportTest {
   private static final Cell ISR = cell("isr", Flush.NONE);
   private static final Cell ISR_FSYNC = cell("isr", Flush.GROUP);
@@ -146,7 +148,7 @@ final class DesignsReportTest {
     CitedFigure tail = book(run()).find(HIGH.percentile(ISR.name(), 0.999)).orElseThrow();
 
     assertThat(tail.note()).isEqualTo("pooled over 30000 operations");
-    // The made-up times are uniform up to 2% above the median.
+    // The synthetic latencies are uniformly distributed, and the highest is 2% above the median.
     assertThat(Figures.low(tail)).isBetween(1.0199, Figures.value(tail));
     assertThat(Figures.high(tail)).isBetween(Figures.value(tail), 1.02);
   }

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The arithmetic of the shares of replication and of stalled appends. */
+/**
+ * Tests how two shares are computed: the share of the latency that replication adds, and the share of appends that stalled.
+ */
 final class SharesTest {
   private static List<Series> medians(double... ofEachRepetition) {
     return IntStream.range(0, ofEachRepetition.length)

@@ -25,7 +25,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Made-up outages, split into timer and overhead. */
+/**
+ * Tests how synthetic outages are split into the time spent waiting for a timer and the remaining overhead.
+ */
 final class OverheadsTest {
   private static final OutageEvent KILL = OutageEvent.LEADER_KILL;
 

@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A trial starts when nothing is left of earlier faults, and then at a seeded random phase. */
+/**
+ * Tests that a trial waits until the effects of earlier faults are gone, and then waits for a random time that is drawn from the seed.
+ */
 @Tag("slow")
 final class SettlingTest {
   @TempDir private Path directory;

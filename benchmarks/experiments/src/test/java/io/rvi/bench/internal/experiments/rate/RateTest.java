@@ -159,7 +159,8 @@ final class RateTest {
 
     RateFinding found = climb(plan, log);
 
-    // then no rate is missed, so the whole ladder runs, and bisection is below the first slow rate
+    // then the log sustains every rate, so all planned rates run, and the search bisects below the
+    // first rate that was slow
     assertThat(offered(found)).containsExactly(500, 1_000, 2_000, 5_000, 1_414, 1_682);
     RateTable table = table(plan, found);
     assertThat(table.sustained().get(0).rate().value()).isEqualTo(1_682);

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which trials repeat the delays with matched windows, and what is derived from them. */
+/**
+ * Tests the trials that repeat the follower delays with the same in-flight windows for both backends: when they are planned, and which figures are derived from them.
+ */
 final class MatchedWindowsTest {
   @TempDir Path bundle;
 

@@ -84,8 +84,8 @@ class CrashTrialTest {
   void shouldWatchTheHealthyClusterForTwiceTheDetectionTime() throws Exception {
     CrashFinding finding = crash(2, "in-sync", CrashVariant.IN_TURN_LEADER_FIRST, "1200ms");
 
-    // The follower is killed first, right after the healthy period. A slow machine can only make
-    // that later, so the lower bound is safe.
+    // The follower is killed first, right after the healthy period. A slow machine can only delay
+    // that kill, so asserting a lower bound is safe.
     assertThat(Objects.requireNonNull(finding.follower()).atMs()).isGreaterThanOrEqualTo(2_400);
     assertThat(finding.healthyGapNs()).isPositive();
   }

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Which repetitions find out whether service returns after disk losses. */
+/**
+ * Tests which repetitions check whether service returns after disk losses.
+ */
 final class LossStepsTest {
   private static Plan plan(String... properties) {
     return PlanDraft.plan(

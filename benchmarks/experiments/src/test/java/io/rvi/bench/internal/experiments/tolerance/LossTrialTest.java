@@ -73,7 +73,8 @@ class LossTrialTest {
   @ParameterizedTest
   @EnumSource(LossVariant.class)
   void shouldTellLostFromUnavailableInEachOrder(LossVariant variant) throws Exception {
-    // given four replicas: a majority's records survive two losses, but are no longer served
+    // given a majority protocol with four replicas, whose records survive two disk losses but can
+    // then no longer be served
     LossFinding finding = lose(cell("memory", 4, "majority"), variant);
 
     // then
@@ -98,7 +99,8 @@ class LossTrialTest {
     LossFinding.Revival revived = Objects.requireNonNull(finding.revived());
     assertThat(revived.served()).isTrue();
     assertThat(revived.lost()).isZero();
-    // The restart copied the records to the third replica, which must not raise the count.
+    // The restart copied the records to the third replica, but that copy must not raise the number
+    // of tolerated losses.
     assertThat(finding.stages())
         .extracting(LossFinding.Stage::lostLeast)
         .containsExactly(0L, 0L, 20L);

@@ -8,23 +8,22 @@ import java.util.stream.Collectors;
  * and addresses are sent as lines on its standard input, so no shell ever parses them.
  */
 final class AgentScript {
-  /** The prefix of each line that the script prints, because a login script may print others. */
+  /**
+   * The prefix of each line that the script prints. It distinguishes these lines from the output of login scripts.
+   */
   static final String MARK = "rvi: ";
 
-  /** The script prints this first on both streams, which separates its output from the login's. */
+  /**
+   * The marker that the script prints first, on both standard output and standard error. Anything before it was printed during login.
+   */
   static final String LOGGED_IN = MARK + "login";
 
   /** The prefix of the message in which the agent reports a failed stage, a cause and a remedy. */
   static final String ERROR = "error ";
 
   /**
-   * The script's input is the host's settings, then one line with a name, size and timeout for each
-   * file to cache, then an empty line, and optionally a main class to run with those files.
-   *
-   * <p>The script contains no single quote, backslash or exclamation mark, and is sent as one line,
-   * so every login shell passes it on unchanged. It detects Java 17 or later by the option {@code
-   * --enable-native-access}. Relative paths are resolved against {@code $HOME}, because a login
-   * script may have changed the working directory.
+   * The text of the script. It first reads the host's settings from its input. It then reads one line for each file to cache, with the file's name, size and timeout. An empty line ends that list, and may be followed by a main class to run with those files.
+   * <p>The script contains no single quote, backslash or exclamation mark, and is sent as one line, so every login shell passes it on unchanged. It detects Java 17 or later by the option {@code --enable-native-access}. Relative paths are resolved against {@code $HOME}, because a login script may have changed the working directory.
    */
   static final String SCRIPT =
       """
@@ -71,12 +70,14 @@ final class AgentScript {
 
   private AgentScript() {}
 
-  /** The first lines of the script's input. */
+  /**
+   * Returns the host's settings, formatted as the first lines of the script's input.
+   */
   static String settings(HostSpec host) {
     // The script replaces a leading dot with the home directory.
     String java = host.java().matches("\\w[^/]*") ? host.java() : anchored(host.java());
-    // Identify a pod by its name, because its replacement has the same name and volume but another
-    // address.
+    // Identify a pod by its name, because a replacement pod has the same name and volume but a
+    // different address.
     String owner = host.pod() == null ? "" : host.destination();
     return String.join(
         "\n", java, anchored(host.work()), host.address(), Boolean.toString(host.sudo()), owner);

@@ -17,10 +17,14 @@ import org.jspecify.annotations.Nullable;
 public final class AgentSession implements AutoCloseable {
   private static final long SETUP_MAX_S = 90;
 
-  /** A copy that is slower than this counts as stalled. */
+  /**
+   * The minimum transfer rate. A file copy that is slower than this counts as stalled.
+   */
   private static final long BYTES_PER_SECOND_MIN = 50_000;
 
-  /** The time for the remote command to clean up after its input has ended. */
+  /**
+   * The time allowed for the remote command to clean up after its input has ended.
+   */
   private static final long END_MAX_S = 30;
 
   private static final long LAST_WORDS_MAX_S = 2;
@@ -50,8 +54,7 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /**
-   * Starts the process with SIGINT ignored, because Ctrl-C reaches the whole process group and the
-   * harness needs its connections to clean up.
+   * Starts the process with SIGINT ignored. Ctrl-C reaches the whole process group, and the harness still needs its connections afterwards in order to clean up.
    */
   private static Process launch(Transport transport) throws IOException {
     List<String> line =
@@ -61,7 +64,7 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /**
-   * Copies the files that the host's cache lacks, and returns the paths of all of them there.
+   * Copies the files that are missing from the host's cache, and returns the remote paths of all the given files.
    *
    * @throws IOException with the cause and the remedy
    */
@@ -70,7 +73,8 @@ public final class AgentSession implements AutoCloseable {
     return within(
         copyMaxSeconds(bytes),
         () -> {
-          // Read before writing, to capture all output of a login that never runs the command.
+          // Read before writing, so that all output is captured even if the login never runs the
+          // script.
           expect("login");
           proxies = process.descendants().toList();
           reached = SetupStage.LOGIN;
@@ -80,8 +84,8 @@ public final class AgentSession implements AutoCloseable {
           Path cache = Path.of(expect("cache "));
           for (Upload upload : uploads) {
             long size = Files.size(upload.file());
-            // Send a timeout for the copy, because no lease protects the host before the agent
-            // starts.
+            // Send a timeout for the copy. The agent is not running yet, so its lease cannot end a
+            // stalled copy.
             say(upload.name() + " " + size + " " + copyMaxSeconds(size));
             expect("send", "have");
             if (word.equals("send")) {
@@ -150,7 +154,7 @@ public final class AgentSession implements AutoCloseable {
     try {
       return exchange.run();
     } catch (IOException e) {
-      // After a failed write, the script's last message is still unread.
+      // If a write failed, the script's last message is still unread. Read it for the diagnosis.
       if (output.ready()) {
         next();
       }
@@ -161,7 +165,9 @@ public final class AgentSession implements AutoCloseable {
     }
   }
 
-  /** Records how the process ended before killing it, because the kill would hide the cause. */
+  /**
+   * Records how the process ended, and only then kills it, because the kill would hide the cause.
+   */
   private synchronized Ending end(boolean isStalled) {
     if (ending == null) {
       Integer exitCode =
@@ -184,7 +190,9 @@ public final class AgentSession implements AutoCloseable {
     var unused = end(false);
   }
 
-  /** Explains why the agent no longer responds and what to do. For a pod, this queries the API. */
+  /**
+   * Explains why the agent no longer responds and what to do. For a pod, this queries the Kubernetes API.
+   */
   public String explainLoss() {
     Ending last = end(false);
     return Transport.of(host)
@@ -204,7 +212,9 @@ public final class AgentSession implements AutoCloseable {
     input().flush();
   }
 
-  /** Returns what follows one of the prefixes in the script's next line. */
+  /**
+   * Reads the script's next message, which must start with one of the prefixes, and returns the text after that prefix.
+   */
   private String expect(String... prefixes) throws IOException {
     next();
     for (String prefix : prefixes) {
@@ -219,7 +229,8 @@ public final class AgentSession implements AutoCloseable {
     word = "";
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       int mark = line.indexOf(AgentScript.MARK);
-      // A login script may print anything, even the script's prefix.
+      // Accept only the login marker at first, because a login script may print anything, even our
+      // script's prefix.
       if (reached == SetupStage.CONNECTION ? line.endsWith(AgentScript.LOGGED_IN) : mark >= 0) {
         word =
             reached == SetupStage.CONNECTION
@@ -234,9 +245,7 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /**
-   * Kills the process and the proxies that ssh started for jump hosts, which also releases threads
-   * that are blocked on it. The proxies are also recorded at login, because they are no longer
-   * descendants once ssh has died.
+   * Kills the process, which releases any threads that are blocked on it. Also kills the proxies that ssh started for jump hosts. Those proxies were recorded at login, because they can no longer be found as descendants once ssh has died.
    */
   public void abort() {
     List<ProcessHandle> children = process.descendants().toList();
@@ -252,7 +261,7 @@ public final class AgentSession implements AutoCloseable {
       input().close();
       process.waitFor(END_MAX_S, TimeUnit.SECONDS);
     } catch (IOException alreadyGone) {
-      // Nothing is left to wait for.
+      // The process has already exited, so there is nothing to wait for.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

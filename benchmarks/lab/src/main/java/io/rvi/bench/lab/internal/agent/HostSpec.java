@@ -11,11 +11,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Describes how to reach and use one host. An empty string leaves a value to the SSH configuration.
+ * Describes how to reach and use one host. An empty string means that the value comes from the SSH configuration.
  *
  * @param destination {@code [user@]host}, where host may be an alias in the SSH configuration
- * @param address the data address; if empty, the address on which the host accepted the SSH
- *     connection
+ * @param address the data address; if empty, the address on which the host accepted the SSH connection
  * @param work a directory that exists or can be created; rvi uses only {@code rvi-work} inside it
  * @param sudo whether link cuts may use nftables
  * @param zone the host's availability zone, or empty if it is unknown
@@ -51,7 +50,8 @@ public record HostSpec(
    * Throws {@link IllegalArgumentException}, with a message for the user, for an unusable value.
    */
   public HostSpec {
-    // ssh itself passes the destination to a shell if the configuration has a ProxyCommand.
+    // Restrict the destination's characters, because ssh passes it to a shell if the configuration
+    // has a ProxyCommand.
     require(
         destination.matches("(" + NAME + "@)?" + NAME),
         destination,
@@ -62,7 +62,8 @@ public record HostSpec(
         zone.isEmpty() || zone.matches(NAME),
         zone,
         "is not the name of a zone; use letters, digits, dots, dashes and underscores");
-    // Paths are sent as lines, and end up in a class path and in a quoted JVM option.
+    // Restrict the paths' characters, because each path is sent as a line, and ends up in a class
+    // path and in a quoted JVM option.
     for (String path : List.of(work, java)) {
       require(
           path.matches("[^\\p{Cntrl}:\"]+"),
@@ -104,7 +105,9 @@ public record HostSpec(
     }
   }
 
-  /** Reads a file from {@link #write}. */
+  /**
+   * Reads a file that was written by {@link #write}.
+   */
   public static List<HostSpec> read(Path file) throws IOException {
     return List.of(JsonMapper.shared().readValue(Files.readString(file), HostSpec[].class));
   }

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reaches a pod through {@code kubectl exec}. Most failures give kubectl the same exit code, so
- * their cause is read from the API.
+ * Reaches a pod through {@code kubectl exec}. kubectl exits with the same code for most failures, so this class asks the Kubernetes API for the cause.
  */
 record PodCommand(Pod pod) implements Transport {
   /** A process that was killed by a signal exits with this value plus the signal number. */
@@ -44,11 +43,14 @@ record PodCommand(Pod pod) implements Transport {
         .map(one -> new Failure(SetupStage.CONNECTION, one.cause(), List.of(), one.remedy()));
   }
 
-  /** Explains why kubectl itself ended, or returns empty if it only relayed the command's exit. */
+  /**
+   * Explains why kubectl itself ended. Returns empty if kubectl only passed on the exit code of the remote command.
+   */
   static Optional<Failure> ofKubectl(Ending ending) {
     Integer code = ending.exitCode();
     List<String> said = ending.sinceLogin();
-    // kubectl can exit with 0 when its stream is dropped, so only this line proves an exit.
+    // Only this message proves that the remote command exited, because kubectl can exit with 0 when
+    // its stream is dropped.
     if (said.contains("command terminated with exit code " + code)) {
       return Optional.empty();
     }

@@ -42,7 +42,9 @@ record SshCommand(HostSpec host) implements Transport {
     }
   }
 
-  /** Leaves host key checks, keys and jump hosts as the user has configured them. */
+  /**
+   * Returns the ssh command line. It does not override the user's configuration of host key checks, keys or jump hosts.
+   */
   @Override
   public List<String> line() {
     List<String> line = new ArrayList<>(List.of("ssh", "-T", "-a", "-x"));
@@ -53,7 +55,8 @@ record SshCommand(HostSpec host) implements Transport {
             // Ends ssh within a minute if the host goes silent after rvi was killed.
             "ServerAliveInterval=15",
             "ServerAliveCountMax=4",
-            // A control master would carry the user's own sessions, and rvi kills its ssh on exit.
+            // Never become a control master. The user's own sessions would then depend on this ssh
+            // process, which rvi kills on exit.
             "ControlMaster=no",
             "ClearAllForwardings=yes",
             "RemoteCommand=none")) {
@@ -82,8 +85,8 @@ record SshCommand(HostSpec host) implements Transport {
     boolean isOfSsh = ending.isExit(SSH_FAILED) || ending.isExit(NO_COMMAND);
     for (Complaint complaint : Complaint.values()) {
       List<String> said = complaint.in(errors);
-      // If the host is unreachable, report that instead. ssh only warns about a missing key file,
-      // and may then fail to connect for another reason.
+      // If the host is unreachable, report that rather than a refused login. ssh only warns about a
+      // missing key file, and may then fail to connect for another reason.
       boolean isMoot =
           complaint == Complaint.REFUSED && !Complaint.UNREACHABLE.in(errors).isEmpty();
       if (isOfSsh && !said.isEmpty() && !isMoot) {

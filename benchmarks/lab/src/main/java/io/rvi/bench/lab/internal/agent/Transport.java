@@ -4,7 +4,9 @@ import io.rvi.bench.lab.internal.kubernetes.Pod;
 import java.util.List;
 import java.util.Optional;
 
-/** A local program that runs {@link AgentScript} on a host and carries its standard streams. */
+/**
+ * A local program that runs {@link AgentScript} on a host and forwards the script's standard streams.
+ */
 interface Transport {
   static Transport of(HostSpec host) {
     Pod pod = host.pod();
@@ -17,9 +19,13 @@ interface Transport {
   /** Returns the command line that a user would type to run a shell command on the host. */
   String typed(String command);
 
-  /** Why the script did not start. */
+  /**
+   * Explains why the script did not start.
+   */
   Failure beforeLogin(Ending ending);
 
-  /** Explains why the connection broke, or returns empty if the script or agent exited itself. */
+  /**
+   * Explains why the connection broke, or returns empty if the script or the agent exited on its own.
+   */
   Optional<Failure> afterLogin(Ending ending);
 }

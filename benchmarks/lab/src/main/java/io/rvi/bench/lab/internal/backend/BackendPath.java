@@ -35,18 +35,20 @@ public final class BackendPath {
   private static final String PROPERTY = "java.class.path";
   private static final String OWN = ManagementFactory.getRuntimeMXBean().getClassPath();
 
-  // Guarded by the class lock. A replaced loader stays open, because its backends may be in use.
+  // Guarded by the class lock. A class loader is not closed when it is replaced, because its
+  // backends may still be in use.
   private static List<Path> entries = List.of();
   private static @Nullable ClassLoader loader;
 
-  // Cached because every Cell looks up its backend, and a scan opens every class path entry.
+  // The result of the last scan for backends. It is cached because every benchmark cell looks up
+  // its backend, and a scan opens every class path entry.
   private static @Nullable ClassLoader scanned;
   private static List<ServiceLoader.Provider<LogBackend>> providers = List.of();
 
   private BackendPath() {}
 
   /**
-   * Replaces the class path extension. An empty list removes it.
+   * Sets the paths that extend the class path, replacing any earlier ones. An empty list removes them all.
    *
    * @throws IOException if the paths cannot be used, in which case nothing changes
    */
@@ -79,7 +81,9 @@ public final class BackendPath {
     return load(loader == null ? Thread.currentThread().getContextClassLoader() : loader);
   }
 
-  /** The given backends, and those that the extension adds. */
+  /**
+   * Returns the given backends, plus the backends that are loaded from {@code backendPath}.
+   */
   public static synchronized List<LogBackend> addTo(Collection<LogBackend> given) {
     Map<String, LogBackend> all = new TreeMap<>();
     backends().stream()

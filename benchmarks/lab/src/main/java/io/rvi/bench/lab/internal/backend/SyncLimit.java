@@ -4,22 +4,20 @@ import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 
 /**
- * Computes how long the lab's ZooKeeper servers wait for an unresponsive ensemble member. No
- * session expires while the ensemble has no leader, so waiting longer than {@code failureDetection}
- * would prolong outages only for the backends that need ZooKeeper.
+ * Computes how long the lab's ZooKeeper servers wait for an unresponsive ensemble member. No session expires while the ensemble has no leader. A wait longer than {@code failureDetection} would therefore prolong outages, and only for the backends that need ZooKeeper.
  */
 public final class SyncLimit {
   /** The key of this limit's row in the parity sheet. */
   public static final String KEY = "zooKeeperSyncLimit";
 
   /**
-   * The limit also applies to a follower's fsync and to the election handshake, and cold JVMs on a
-   * busy machine can miss a shorter one. The ensemble would then flap, which renews every session
-   * and hides real failures.
+   * The minimum limit in milliseconds. The limit also applies to a follower's fsync and to the election handshake, which can take longer than a smaller limit in cold JVMs on a busy machine. The ensemble would then keep re-electing its leader, which renews every session and hides real failures.
    */
   private static final long MS_MIN = 500;
 
-  /** The leader counts whole ticks, so a limit of one tick could expire immediately. */
+  /**
+   * The minimum limit in ticks. The ZooKeeper leader counts whole ticks, so a limit of one tick could expire immediately.
+   */
   private static final int TICKS_MIN = 2;
 
   private SyncLimit() {}

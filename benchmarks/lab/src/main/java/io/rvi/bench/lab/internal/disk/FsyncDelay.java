@@ -8,10 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The time added to each fsync: {@code usual}, plus {@code stall} for a fraction of them.
- *
- * <p>Each wait is drawn independently, whatever the run's {@code seed}. The calibration measures
- * the delayed fsync, and stops the run if the delay has no effect.
+ * The delay that is added to fsyncs. Every fsync is delayed by {@code usual}, and a fraction of them also by {@code stall}.
+ * <p>Each delay is drawn independently, and does not depend on the run's {@code seed}. The calibration measures the delayed fsync, and stops the run if the delay has no effect.
  */
 public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
   private static final Pattern WITH_STALLS =
@@ -26,7 +24,9 @@ public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
               + " lognormal(2ms, 0.6) and, with rare stalls, 2ms + 30ms at 1%.",
           FsyncDelay::validate);
 
-  /** The size of the delay table. The rarest allowed stall, 0.01%, gets ten entries. */
+  /**
+   * The size of the delay table. At the lowest allowed stall fraction, 0.01%, ten entries are stalls.
+   */
   private static final int DRAWS = 100_000;
 
   private static final long MAX_NS = 10_000_000_000L;

@@ -67,7 +67,9 @@ public final class Fleet implements AutoCloseable {
     return "host" + (index + 1);
   }
 
-  /** Returns a coordinator's host index. Coordinators follow the last node and wrap around. */
+  /**
+   * Returns the index of a coordinator's host. Coordinators use the hosts after the last node's host, and wrap around to the first host.
+   */
   public static int coordinatorHost(int coordinator, int nodes, int hosts) {
     return (nodes + coordinator) % hosts;
   }
@@ -106,8 +108,7 @@ public final class Fleet implements AutoCloseable {
   }
 
   /**
-   * Replaces the longest names first, because a run directory's path contains both its host's root
-   * directory and its address.
+   * Replaces each key of {@code names} in the text with its value. The longest keys are replaced first, because the path of a run directory contains both the host's root directory and the host's address.
    */
   static String redact(String text, Map<String, String> names) {
     String redacted = text;
@@ -154,7 +155,7 @@ public final class Fleet implements AutoCloseable {
       try {
         var unused = host.place().host().kernel();
       } catch (LabException e) {
-        break; // The host has recorded its loss.
+        break; // The host now reports its connection as lost.
       }
     }
     return lost();

@@ -22,7 +22,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A host with a running agent. Its errors go into bundles, so they use its anonymous name. */
+/**
+ * A remote host with a running agent. Error messages refer to the host by its anonymous name, because they are written to result bundles.
+ */
 public final class RemoteHost implements AutoCloseable {
   /** The agent's main class is in the lab package because it starts the lab's servers. */
   private static final String AGENT = "io.rvi.bench.lab.HostAgent";
@@ -93,7 +95,9 @@ public final class RemoteHost implements AutoCloseable {
     return caller.loss();
   }
 
-  /** Explains a {@link #loss} and its remedy. The text names the host; keep it out of bundles. */
+  /**
+   * Explains a {@link #loss} and its remedy. The text contains the host's real name, so it must not be written to a result bundle.
+   */
   public String explainLoss() {
     isExplained = true;
     return session.explainLoss();
@@ -123,7 +127,9 @@ public final class RemoteHost implements AutoCloseable {
     return uploads;
   }
 
-  /** Disconnects, and logs any connection loss not yet explained, such as one before a run. */
+  /**
+   * Disconnects. If the connection was lost and the loss has not been explained yet, as can happen before a run, this logs the explanation.
+   */
   @Override
   public void close() {
     if (loss().isPresent() && !isExplained) {

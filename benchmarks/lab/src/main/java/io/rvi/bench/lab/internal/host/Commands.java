@@ -11,7 +11,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs the system commands that manage mounts, loop devices and network namespaces. */
 public final class Commands {
-  /** These commands take milliseconds, so one that exceeds this limit is stuck in the kernel. */
+  /**
+   * The timeout for a command. These commands take milliseconds, so one that times out is stuck in the kernel.
+   */
   private static final long WAIT_SECONDS = 20;
 
   private static final List<Path> PLACES =

@@ -34,7 +34,8 @@ public record CpuQuota(@Nullable Double cores, long throttledPeriods) {
           || !(fields[1].isEmpty() || List.of(fields[1].split(",")).contains("cpu"))) {
         continue;
       }
-      // A container may see its own cgroup as the root, so missing levels are skipped.
+      // Skip cgroup directories that do not exist, because a container may see its own cgroup as
+      // the root.
       Path root = fields[1].isEmpty() ? mount : mount.resolve("cpu");
       for (Path group = Path.of(root + fields[2]).normalize();
           group != null && group.startsWith(root);

@@ -20,10 +20,14 @@ import java.util.stream.Stream;
  * @param ioWait the time in which a CPU was idle while a task waited for disk I/O
  */
 public record CpuTicks(long stolen, long busy, long ioWait, long total) {
-  /** All counters at zero, which is also the reading if the kernel has no such statistics. */
+  /**
+   * A reading with all counters at zero. It is also returned if the kernel provides no CPU statistics.
+   */
   public static final CpuTicks ZERO = new CpuTicks(0, 0, 0, 0);
 
-  /** Steal time is the eighth column. The later ones are already included in the first two. */
+  /**
+   * The number of {@code /proc/stat} columns to read. Steal time is the eighth, and the later columns are already included in the first two.
+   */
   private static final int COLUMNS = 8;
 
   private static final int IDLE = 3;
@@ -47,8 +51,7 @@ public record CpuTicks(long stolen, long busy, long ioWait, long total) {
   }
 
   /**
-   * Sums the lines of {@code /proc/stat} for a CPU list such as {@code 0-3,8}. Uses the total of
-   * all CPUs if the file has none of those listed.
+   * Sums the lines of {@code /proc/stat} for a CPU list such as {@code 0-3,8}. If the file contains none of the listed CPUs, this uses the total of all CPUs.
    */
   static CpuTicks parse(List<String> stat, String permitted) {
     Set<String> names = new HashSet<>();

@@ -22,9 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drops packets on the ports of link proxies, using a dedicated nftables table.
- *
- * <p>The rules match only the data address and ports that rvi holds, so SSH is never affected. A
- * watchdog deletes the table if this JVM dies, and entries expire unless they are renewed.
+ * <p>The rules match only the data address and the ports that rvi has reserved, so SSH is never affected. A watchdog deletes the table if this JVM dies, and entries expire unless they are renewed.
  */
 public final class Firewall implements AutoCloseable {
   private static final int EXPIRY_S = 10;
@@ -83,7 +81,9 @@ public final class Firewall implements AutoCloseable {
     }
   }
 
-  /** Waits until the kernel has all earlier changes; throws if one failed or had no effect. */
+  /**
+   * Waits until the kernel has applied all earlier changes. Throws if a change failed or had no effect.
+   */
   void awaitApplied() {
     if (!applied.equals(wanted)) {
       CompletableFuture.runAsync(() -> apply(false), worker)
@@ -96,7 +96,9 @@ public final class Firewall implements AutoCloseable {
     }
   }
 
-  /** Clears a failure once no drops remain, so that it does not affect the next cluster. */
+  /**
+   * Clears a recorded failure if no port is still meant to drop packets, so that the failure does not affect the next cluster.
+   */
   void reset() {
     CompletableFuture.runAsync(this::recover, worker)
         .orTimeout(APPLY_MAX_S, TimeUnit.SECONDS)
@@ -106,7 +108,8 @@ public final class Firewall implements AutoCloseable {
   private void recover() {
     if (failure != null && wanted.isEmpty()) {
       failure = null;
-      // A failed change may have left entries that are missing from the applied set.
+      // Empty the kernel's sets, because a failed change may have left entries there that are not
+      // tracked in the applied set.
       write(Set.of());
     }
   }
@@ -145,11 +148,11 @@ public final class Firewall implements AutoCloseable {
   }
 
   /**
-   * Tests a drop by connecting locally. Local packets pass through the same hooks, and the counter
-   * shows that a rule blocked the attempt.
+   * Tests that a port drops packets by connecting to it locally. Local packets pass through the same nftables hooks as remote ones, and the drop counter shows that a rule blocked the attempt.
    */
   private void probe(int port) {
-    // A socket that may use a proxy can spend its whole timeout before it sends a packet.
+    // Disable proxies, because a socket that may use one can spend its whole timeout before it
+    // sends a packet.
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(address, port), PROBE_MS);
     } catch (IOException dropped) {

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The harness's only access to facilities that macOS lacks. Callers must work without them. */
+/**
+ * The single point through which the harness uses Linux facilities that macOS lacks. Callers must also work without these facilities.
+ */
 public final class Linux {
   /** Properties that turn off epoll in Netty and in Ratis's relocated copy of it. */
   static final List<String> NO_EPOLL =

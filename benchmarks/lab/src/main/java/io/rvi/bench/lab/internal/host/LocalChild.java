@@ -17,7 +17,9 @@ import java.util.concurrent.TimeoutException;
 
 /** A child process of this JVM. */
 final class LocalChild implements Child {
-  /** A JVM on a loaded host takes a while to print its first line. */
+  /**
+   * The timeout for an expected line of output. It is long because a JVM on a loaded host takes a while to print its first line.
+   */
   private static final long LINE_MAX_S = 30;
 
   private static final long KILL_MAX_S = 10;
@@ -71,7 +73,7 @@ final class LocalChild implements Child {
       for (String line = output.readLine(); line != null; line = output.readLine()) {
         last = line.startsWith("\t") ? last : line;
         if (line.startsWith(prefix)) {
-          break; // Lines before this one may be JVM notices, such as picked-up options.
+          break; // Earlier lines may be JVM notices, such as "Picked up ...".
         }
       }
       return last;

@@ -22,7 +22,9 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The local machine. It holds nothing that needs closing until a port is taken. */
+/**
+ * The local machine. An instance needs to be closed only if a port has been reserved through it.
+ */
 public final class LocalHost implements Host, AutoCloseable {
   private final InetAddress address;
   private final @Nullable Firewall firewall;
@@ -33,7 +35,9 @@ public final class LocalHost implements Host, AutoCloseable {
     this(InetAddress.getLoopbackAddress(), null);
   }
 
-  /** Creates a host whose servers listen on an address. With a firewall, cuts drop packets. */
+  /**
+   * Creates a host whose servers listen on the given address. If a firewall is given, cutting a link also drops its packets.
+   */
   public LocalHost(InetAddress address, @Nullable Firewall firewall) {
     this.address = address;
     this.firewall = firewall;

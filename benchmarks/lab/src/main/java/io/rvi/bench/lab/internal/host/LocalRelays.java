@@ -28,7 +28,9 @@ public final class LocalRelays implements Relays {
     this.firewall = firewall;
   }
 
-  /** The link behind a relay; empty if it is on another host. */
+  /**
+   * Returns the link behind a relay, or empty if the relay is on another host.
+   */
   public static Optional<Link> link(Relay relay) {
     return relay instanceof Local local ? Optional.of(local.link()) : Optional.empty();
   }
@@ -61,7 +63,9 @@ public final class LocalRelays implements Relays {
       link.shape(direction, shape);
     }
 
-    /** Silences the proxy immediately, so that a cut of many links does not wait for nft runs. */
+    /**
+     * Silences the proxy immediately and updates the firewall in the background, so that cutting many links does not wait for the nft command.
+     */
     @Override
     public void silence(Direction direction) {
       link.silence(direction);

@@ -10,7 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** JNA and Netty's epoll, which unpack a library into a directory and load it from there. */
+/**
+ * Manages the native libraries of JNA and Netty's epoll transport. Each is unpacked into a directory and loaded from there.
+ */
 public final class NativeLibraries {
   private static final String JNA_DIRECTORY = "jna.tmpdir";
 
@@ -19,8 +21,7 @@ public final class NativeLibraries {
   private NativeLibraries() {}
 
   /**
-   * Chooses JNA's directory; call it before JNA loads. JNA's own choice is below {@code user.home},
-   * which is {@code ?} for a user id without a passwd entry, so it is only the fallback.
+   * Chooses the directory in which JNA unpacks its library. Call this before JNA loads. JNA's default directory is only a fallback, because it is below {@code user.home}, which is {@code ?} for a user id without a passwd entry.
    */
   static synchronized void prepare() {
     if (!isPrepared) {
@@ -30,18 +31,22 @@ public final class NativeLibraries {
           unpackIn(temporary);
         }
       } catch (IOException e) {
-        // JNA makes its own choice, and failure() reports it if that is unusable too.
+        // JNA falls back to its default directory. If that is unusable too, failure() reports it.
       }
     }
     isPrepared = true;
   }
 
-  /** Makes JNA unpack its library in a directory, unless one has already been chosen. */
+  /**
+   * Makes JNA unpack its library in the given directory, unless a directory has already been chosen.
+   */
   public static void unpackIn(Path directory) {
     System.getProperties().putIfAbsent(JNA_DIRECTORY, directory.toString());
   }
 
-  /** Loads JNA, which pauses need, and returns the reason if that fails. */
+  /**
+   * Loads JNA, which is needed to pause processes. Returns the reason if loading fails.
+   */
   public static Optional<String> failure() {
     prepare();
     try {
@@ -53,9 +58,7 @@ public final class NativeLibraries {
   }
 
   /**
-   * Like {@link #failure}, but for a process that exits by halting. JNA deletes a library that it
-   * could not load only on a normal exit, so this method unpacks it in a temporary subdirectory and
-   * then removes that.
+   * Like {@link #failure}, but for a process that exits by halting. If JNA cannot load its library, it deletes the unpacked file only on a normal exit. This method therefore unpacks the library in a temporary subdirectory, and removes that subdirectory afterwards.
    */
   public static Optional<String> failureBelow(Path directory) throws IOException {
     Path own = Files.createTempDirectory(directory, "jna");
@@ -72,7 +75,9 @@ public final class NativeLibraries {
     }
   }
 
-  /** Whether epoll works in this process, and in nodes that unpack it below a directory. */
+  /**
+   * Whether epoll works both in this process and in nodes that unpack its native library below {@code work}.
+   */
   public static boolean hasEpoll(Path work) {
     return Linux.isAvailable() && Epoll.isAvailable() && canLoadFrom(work);
   }

@@ -29,7 +29,9 @@ import java.util.stream.IntStream;
  * port at any time. The pool uses that range only if there is no room outside it.
  */
 public final class PortPool implements AutoCloseable {
-  /** A block is large enough for a cluster, but rarely overlaps a port that is in use. */
+  /**
+   * The number of ports in a block. A block is large enough for a cluster, but small enough that it rarely includes a port that is in use.
+   */
   private static final int BLOCK_PORTS = 32;
 
   private static final int LOWEST = 10_000;
@@ -137,9 +139,7 @@ public final class PortPool implements AutoCloseable {
   }
 
   /**
-   * Probes a port by binding it without listening. A child process that another thread is starting
-   * briefly holds a copy of the socket after it is closed, and a listening copy would block the
-   * port.
+   * Tests whether a port is free by binding it without listening. If another thread is starting a child process, that process briefly keeps a copy of the socket after it is closed here. A copy of a listening socket would block the port.
    */
   private boolean isFree(int port) {
     try (Socket socket = new Socket()) {

@@ -58,7 +58,7 @@ public final class Posix {
     } catch (IOException gone) {
       return false;
     } catch (LabException e) {
-      // ps fails for a process that has ended.
+      // ps also fails if the process has ended, which is not an error here.
       if (ProcessHandle.of(pid).isPresent()) {
         throw e;
       }
@@ -66,7 +66,9 @@ public final class Posix {
     }
   }
 
-  /** Skips the process name, which is in parentheses and may itself contain parentheses. */
+  /**
+   * Returns the part of a stat line after the process name. The name is in parentheses and may itself contain parentheses.
+   */
   private static String afterName(String stat) {
     return stat.substring(stat.lastIndexOf(')') + 1).strip();
   }
@@ -124,7 +126,9 @@ public final class Posix {
     }
   }
 
-  /** All of these functions are bound at the first call, so each must also exist on macOS. */
+  /**
+   * The bindings to the C library. All of these functions are bound together at the first call, so each must also exist on macOS.
+   */
   private static final class Calls {
     static final Calls C = new Calls();
 

@@ -5,13 +5,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Waits that become part of a measured latency. macOS lengthens a timed wait by up to a quarter, so
- * outside Linux they approach their deadline in steps. Deadlines are in {@link System#nanoTime}.
+ * Precise waits, for delays that become part of a measured latency. macOS lengthens a timed wait by up to a quarter, so outside Linux each wait approaches its deadline in steps. Deadlines are {@link System#nanoTime} values.
  */
 public final class TimedWaits {
   /**
-   * A wait of up to this length is done in one step, because another wake-up would cost more time
-   * than such a wait can overrun.
+   * The longest wait that is done in a single step. For such a short wait, an extra wake-up would cost more time than the wait can overrun.
    */
   private static final long LAST_STEP_NS = 100_000;
 

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Kills a process when this JVM ends, however it ends and even if the process is paused. A shell
- * waits on a pipe that only this JVM holds open, which works on Linux and macOS alike.
+ * Kills a process when this JVM ends for any reason, even if that process is paused. The watchdog is a shell that waits on a pipe that only this JVM keeps open. This works on both Linux and macOS.
  */
 public final class Watchdog {
   private static final long END_MAX_S = 10;
@@ -40,7 +39,8 @@ public final class Watchdog {
   }
 
   private static Process start(String action, List<String> arguments) throws IOException {
-    // Ctrl-C reaches the whole process group, and must not kill the watchdog before its process.
+    // Ignore signals, because Ctrl-C reaches the whole process group and the watchdog must outlive
+    // the process that it guards.
     String script = "trap '' HUP INT TERM; read -r released || " + action;
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, "rvi-watchdog");
     shell.command().addAll(arguments);

@@ -11,18 +11,18 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The user's kubectl, bound to one cluster and namespace. It never uses the current context, which
- * may be a production cluster's and may change during a run. Its methods throw {@link
- * IllegalArgumentException} with a cause and a remedy.
+ * Runs the user's kubectl against one fixed cluster and namespace. It never uses kubectl's current context, which may point to a production cluster and may change during a run. Its methods throw {@link IllegalArgumentException} with a cause and a remedy.
  *
- * @param context empty for the cluster and the service account of the pod that rvi runs in
+ * @param context the kubectl context, or empty to use the cluster and service account of the pod that rvi runs in
  */
 public record Kubectl(String context, String namespace) {
   /** Where Kubernetes mounts a pod's credentials. */
   public static final Path SERVICE_ACCOUNT =
       Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
-  /** Checks the namespace, because kubectl reads an empty one as the context's own. */
+  /**
+   * Validates the namespace, because kubectl would replace an empty one with the context's default namespace.
+   */
   public Kubectl {
     if (!namespace.matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?")) {
       throw new IllegalArgumentException(
@@ -30,7 +30,9 @@ public record Kubectl(String context, String namespace) {
     }
   }
 
-  /** Uses the given context and namespace. In a pod, empty values can mean the pod's own. */
+  /**
+   * Creates an instance for the given context and namespace. If rvi runs in a pod, an empty context selects that pod's service account. The namespace may then be empty too, which selects that pod's namespace.
+   */
   public static Kubectl of(String context, String namespace, Path serviceAccount) {
     Path own = serviceAccount.resolve("namespace");
     if (context.isEmpty() ? !Files.isReadable(own) : namespace.isEmpty()) {
@@ -45,7 +47,9 @@ public record Kubectl(String context, String namespace) {
     }
   }
 
-  /** Builds a command line. Values are joined to their options, so none is parsed as an option. */
+  /**
+   * Builds a kubectl command line. It uses the form {@code --option=value}, so that no value is parsed as an option.
+   */
   public List<String> command(String... arguments) {
     List<String> line = new ArrayList<>(List.of("kubectl"));
     // With an empty kubeconfig, kubectl falls back to the pod's service account. Passing
@@ -68,7 +72,9 @@ public record Kubectl(String context, String namespace) {
     }
   }
 
-  /** Whether the API server explicitly denies an action. No response counts as not denied. */
+  /**
+   * Whether the API server explicitly denies an action. Returns false if the server does not respond.
+   */
   boolean denies(String verb, String resource, String... options) {
     List<String> line = command("auth", "can-i", verb, resource);
     line.addAll(List.of(options));

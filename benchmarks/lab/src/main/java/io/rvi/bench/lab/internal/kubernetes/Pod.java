@@ -49,7 +49,9 @@ public record Pod(
         "exec", "--stdin", "--container=" + container, name, "--", "sh", "-c", command);
   }
 
-  /** Asks the API why a command in this pod has failed; empty if the API knows no reason. */
+  /**
+   * Asks the Kubernetes API why a command in this pod has failed. Returns empty if the API shows no reason.
+   */
   public Optional<Trouble> trouble() {
     try {
       if (kubectl.denies("get", "pods/" + name)
@@ -66,7 +68,9 @@ public record Pod(
     }
   }
 
-  /** Determines what happened to this pod from the pod that now has its name, if there is one. */
+  /**
+   * Determines what happened to this pod by comparing it with the current pod of the same name, if there is one.
+   */
   Optional<Trouble> trouble(JsonNode now) {
     String wait = "keep drains and autoscalers off its node, and wait until it runs again";
     if (!now.at("/metadata/uid").asString("").equals(uid)) {

@@ -116,7 +116,8 @@ public final class Pods {
             .filter(ip -> !ip.contains(":"))
             .findFirst()
             .orElse("");
-    // Recent Kubernetes releases copy the node's label to the pod, so no node access is needed.
+    // Recent Kubernetes releases copy the node's zone label to the pod, in which case the node need
+    // not be read.
     String zone = zone(item);
     return new Found(pod, address, zone.isEmpty() ? zoneOfNode.apply(pod.node()) : zone);
   }
@@ -138,9 +139,7 @@ public final class Pods {
   }
 
   /**
-   * Orders pods so that each comes from the least used zone, and then from the least used node,
-   * because a run uses the first pods in the list. Zones rotate in a fixed order, largest first,
-   * because rvi assumes that a zone failure takes down the first and the fourth host together.
+   * Orders the pods so that the first ones, which a run uses, are spread out. Each next pod comes from the least used zone and, within that zone, from the least used node. The zones rotate in a fixed order, largest first, because rvi assumes that a zone failure takes down the first and the fourth host together.
    */
   static List<Found> spread(List<Found> pods) {
     List<Found> left = new ArrayList<>(pods);

@@ -24,13 +24,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** The harness's end of a connection. It is thread-safe, and never reconnects after a loss. */
+/**
+ * The harness's end of a connection to an agent. It is thread-safe, and never reconnects once the connection is lost.
+ */
 public final class RpcClient {
   private static final int HEARTBEATS_PER_LEASE = 10;
 
   /**
-   * The timeout for a call. It exceeds every operation's own timeout, such as that for starting a
-   * server.
+   * The timeout for a call. It is longer than the timeout of any remote operation, such as starting a server.
    */
   private static final long CALL_MAX_S = 600;
 
@@ -59,7 +60,8 @@ public final class RpcClient {
     this.out = out;
     this.redact = redact;
     Wire.daemons(name + "-replies").newThread(() -> receive(in)).start();
-    // Two threads, because a heartbeat blocks when the connection is silent and its buffers fill.
+    // Use two threads, so that the lease is still checked while a heartbeat is blocked on a silent
+    // connection with full buffers.
     ScheduledExecutorService timers =
         Executors.newScheduledThreadPool(2, Wire.daemons(name + "-lease"));
     long periodNs = lease.toNanos() / HEARTBEATS_PER_LEASE;

@@ -20,7 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** The agent's end of a connection. It closes all objects it returned when the lease ends. */
+/**
+ * The agent's end of a connection to the harness. When the connection's lease ends, it closes every object that it returned to the harness.
+ */
 public final class RpcServer {
   private static final int CHECKS_PER_LEASE = 20;
 
@@ -41,7 +43,9 @@ public final class RpcServer {
     this.out = out;
   }
 
-  /** Offers an object to {@link RpcClient#root}. */
+  /**
+   * Registers an object that the harness can obtain through {@link RpcClient#root}.
+   */
   public <T extends Remote> RpcServer offer(Class<T> type, T root) {
     targets.put(type.getName(), new Target(type, root));
     return this;
@@ -115,7 +119,7 @@ public final class RpcServer {
               call.arguments().get(i),
               Wire.MAPPER.constructType(method.getGenericParameterTypes()[i]));
     }
-    // The lab's interfaces are not public.
+    // This is needed because the lab's interfaces are not public.
     method.setAccessible(true);
     Object result = method.invoke(target.object(), arguments);
     if (!Remote.class.isAssignableFrom(method.getReturnType())) {

@@ -23,7 +23,9 @@ public final class Wire {
   /** The protocol version. Both ends run the same jar, but the agent still announces it. */
   public static final int VERSION = 5;
 
-  /** Either end gives up on the other after this much silence. */
+  /**
+   * The lease duration. Each end treats the connection as lost after receiving nothing for this long.
+   */
   public static final Duration LEASE = Duration.ofSeconds(10);
 
   /** The id of a heartbeat and of its echo. */
@@ -43,7 +45,7 @@ public final class Wire {
   /**
    * A method call.
    *
-   * @param target the name of a root's interface, or a reference that an earlier call returned
+   * @param target the interface name of a root object, or a reference that an earlier call returned
    */
   record Call(long id, String target, String method, List<JsonNode> arguments) {}
 
@@ -78,7 +80,9 @@ public final class Wire {
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
   private interface Typed {}
 
-  /** Jackson reads paths as values, but not as keys. */
+  /**
+   * Returns a module that reads paths as map keys. By default, Jackson reads paths only as values.
+   */
   private static SimpleModule paths() {
     return new SimpleModule()
         .addKeyDeserializer(

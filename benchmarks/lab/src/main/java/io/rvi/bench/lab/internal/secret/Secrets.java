@@ -36,8 +36,7 @@ public final class Secrets {
       Pattern.compile("(?i)(" + NAME + "[\"']?\\s*+[:=]\\s*+|[._]" + NAME + "\\h++).+");
 
   /**
-   * Matches a secret's key and value in a message. If the value is not quoted itself, it extends to
-   * the closing quote of the input that the message quotes, or to the end of the line.
+   * Matches a secret's key and value in a message. An unquoted value extends to the end of the line or, if it is part of some quoted input, to the closing quote of that input.
    */
   private static final Pattern IN_MESSAGE =
       Pattern.compile(
@@ -64,7 +63,9 @@ public final class Secrets {
     return KEY.matcher(key).find();
   }
 
-  /** Redacts lines of a user's file or command, from a secret's value to the end of the line. */
+  /**
+   * Redacts lines from a user's file or command. It hides everything from the start of a secret value to the end of the line.
+   */
   public static String inSource(String text) {
     return hide(LOGIN, hide(IN_SOURCE, text));
   }

@@ -62,9 +62,7 @@ final class ClassArchiveTraining {
   }
 
   /**
-   * Trains one backend, and returns false if that fails, as when an append misses its deadline on a
-   * busy machine. The classes loaded until then are still worth archiving, and servers load the
-   * others normally.
+   * Runs the training for one backend. Returns false if it fails, for example because an append misses its deadline on a busy machine. The classes that were loaded until then are still worth archiving, and servers load the remaining classes normally.
    */
   private static boolean attempt(Lab lab, String backend) {
     try {

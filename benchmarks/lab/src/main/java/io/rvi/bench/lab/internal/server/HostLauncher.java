@@ -6,7 +6,9 @@ import io.rvi.spi.server.ServerId;
 import io.rvi.spi.server.ServerLaunch;
 import java.nio.file.Path;
 
-/** A {@code ProcessLauncher} on another host, with arguments that can be sent there. */
+/**
+ * The remote interface to a {@code ProcessLauncher} on another host. All of its arguments can be sent over the connection to that host.
+ */
 public interface HostLauncher extends Remote, AutoCloseable {
   Server startNode(NodeFile spec) throws StartException;
 

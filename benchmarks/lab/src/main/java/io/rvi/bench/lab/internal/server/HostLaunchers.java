@@ -4,7 +4,9 @@ import io.rvi.bench.internal.host.Remote;
 import io.rvi.bench.lab.JvmSpec;
 import java.nio.file.Path;
 
-/** An agent's factory for launchers, which creates one per cluster. */
+/**
+ * A factory in the agent that creates one launcher per cluster.
+ */
 public interface HostLaunchers extends Remote {
   HostLauncher open(Path directory, JvmSpec jvm);
 }

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A server that runs as a child process. */
 public final class ProcessServer implements Server {
-  /** The queue capacity. Normally at most a response and the line before it are pending. */
+  /**
+   * The capacity of the queue of output lines. Normally, at most two lines are pending: a response and the line before it.
+   */
   private static final int LINES_MAX = 16;
 
   private static final long POLL_MS = 20;
@@ -95,7 +97,9 @@ public final class ProcessServer implements Server {
     }
   }
 
-  /** Waits until a server that prints no ready line accepts connections. */
+  /**
+   * Waits until the server accepts connections. Use this for a server that does not print a ready line.
+   */
   public void awaitOpen(Endpoint port) throws StartException {
     long deadline = System.nanoTime() + Timeouts.READY_WAIT.toNanos();
     while (!accepts(port)) {
@@ -206,7 +210,7 @@ public final class ProcessServer implements Server {
     input.write((request + "\n").getBytes(StandardCharsets.UTF_8));
     input.flush();
     ServerLine line = nextLine(wait);
-    // Skips late responses to requests that timed out.
+    // Skip late responses to earlier requests that timed out.
     while (line != null && !line.event().equals(request.split(" ", 2)[0])) {
       line = nextLine(wait);
     }

@@ -16,10 +16,14 @@ public interface Server extends Remote {
   /** Whether the server is alive, even if it is paused. */
   boolean alive();
 
-  /** Returns the status within {@link Timeouts#STATUS_WAIT}, even if the server is silent. */
+  /**
+   * Returns the status within {@link Timeouts#STATUS_WAIT}, even if the server does not respond.
+   */
   NodeStatus status();
 
-  /** Stops the server gracefully and waits. It is killed after {@link Timeouts#STOP_WAIT}. */
+  /**
+   * Stops the server gracefully and waits for it to end. The server is killed if it is still running after {@link Timeouts#STOP_WAIT}.
+   */
   void stop();
 
   /** Stops the server abruptly, as SIGKILL does, and waits until it is gone. */

@@ -16,13 +16,19 @@ import tools.jackson.core.JacksonException;
 public record ServerLine(String event, String kind, String text) {
   public static final String ASK_STATUS = "status";
 
-  /** Requests the JVM's total JIT compilation time in milliseconds; also the response's event. */
+  /**
+   * Requests the JVM's total JIT compilation time in milliseconds. The response has the same event name.
+   */
   public static final String COMPILATION = "compilation";
 
-  /** Requests a garbage collection; also the response's event. */
+  /**
+   * Requests a garbage collection. The response has the same event name.
+   */
   public static final String COLLECT = "collect";
 
-  /** Requests that the node halt while its JVM keeps running; also the response's event. */
+  /**
+   * Requests that the node halt while its JVM keeps running. The response has the same event name.
+   */
   public static final String HALT_NODE = "halt-node";
 
   /**

@@ -14,7 +14,7 @@ public final class SlowStarts {
   private SlowStarts() {}
 
   /**
-   * Runs a start, and retries it a few times if it failed to reach a service that is still running.
+   * Starts a node, and retries a few times if the node failed to reach a service that is still running.
    */
   public static <T> T retried(Attempt<T> attempt, BooleanSupplier serviceRuns)
       throws StartException {
@@ -31,7 +31,9 @@ public final class SlowStarts {
     }
   }
 
-  /** One start of the node. */
+  /**
+   * One attempt to start the node.
+   */
   public interface Attempt<T> {
     T start() throws StartException;
   }

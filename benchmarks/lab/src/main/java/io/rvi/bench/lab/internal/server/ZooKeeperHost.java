@@ -17,7 +17,9 @@ public final class ZooKeeperHost implements AutoCloseable {
   /** The maximum session timeout in ticks. It is high so that tests can use long pauses. */
   private static final int SESSION_TICKS_MAX = 10_000;
 
-  /** The time that a member may take to join and load the leader's state, for any tick length. */
+  /**
+   * The time that an ensemble member may take to join and load the leader's state. It does not depend on the tick length.
+   */
   private static final int INIT_LIMIT_MS = 20_000;
 
   private final ZooKeeperServerEmbedded server;

@@ -27,7 +27,9 @@ public record ZooKeeperSpec(
     members = List.copyOf(members);
   }
 
-  /** Describes a server that a user starts, for which no {@code failureDetection} is known. */
+  /**
+   * Creates the spec of a server that is started by a user, so that no {@code failureDetection} setting is known.
+   */
   public ZooKeeperSpec(int id, Endpoint client, List<Member> members, int tickMs, Path dataDir) {
     this(id, client, members, tickMs, SyncLimit.ticks(UNMANAGED_SYNC_LIMIT_MS, tickMs), dataDir);
   }

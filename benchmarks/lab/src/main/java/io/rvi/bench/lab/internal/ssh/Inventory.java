@@ -48,10 +48,8 @@ public final class Inventory {
   /**
    * Returns the hosts, in Ansible's order.
    *
-   * @param group the group that the user chose; if empty, the group {@code rvi}, or all hosts if
-   *     that is unambiguous
-   * @param defaults the values for anything that neither the inventory nor Ansible's configuration
-   *     sets
+   * @param group the group that the user chose; if empty, the group {@code rvi} is used if it exists, and otherwise all hosts are used unless the groups list different hosts
+   * @param defaults the values for anything that neither the inventory nor Ansible's configuration sets
    * @param directory where Ansible looks for {@code ansible.cfg}
    * @param notes receives notes about settings that are not applied
    * @throws IllegalArgumentException with the cause and the remedy
@@ -78,11 +76,13 @@ public final class Inventory {
     }
   }
 
-  /** Starts a command in the directory where it looks for {@code ansible.cfg}. */
+  /**
+   * Starts an Ansible command in the given directory, where Ansible looks for {@code ansible.cfg}.
+   */
   private static ToolRun ansible(Path directory, String... command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(List.of(command)).directory(directory.toFile());
-    // By default, Ansible only warns about a file that it cannot parse, and lists some of its
-    // hosts.
+    // Make parse errors fatal. By default, Ansible only warns about a file that it cannot parse,
+    // and lists some of the file's hosts.
     builder.environment().put("ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED", "true");
     builder.environment().put("ANSIBLE_NOCOLOR", "true");
     builder.environment().put("ANSIBLE_FORCE_COLOR", "false");
@@ -131,9 +131,11 @@ public final class Inventory {
     return hosts;
   }
 
-  /** Chooses the group without guessing, as inventories also list bastion and production hosts. */
+  /**
+   * Chooses the group of hosts to use. It fails rather than guesses, because an inventory may also list bastion and production hosts.
+   */
   private static String choose(JsonNode root, String given) {
-    // A group without hosts appears only as a child of another.
+    // Include child groups, because a group without hosts appears only as a child of another group.
     List<String> groups =
         Stream.concat(
                 root.propertyNames().stream().filter(name -> !name.equals("_meta")),
@@ -172,7 +174,9 @@ public final class Inventory {
     return names;
   }
 
-  /** The recursion terminates because Ansible rejects cyclic groups. */
+  /**
+   * Adds the hosts of a group and its descendants to {@code names}. The recursion terminates because Ansible rejects cyclic groups.
+   */
   private static void collect(JsonNode root, String group, Set<String> names) {
     root.path(group).path("hosts").forEach(host -> names.add(text(host)));
     root.path(group).path("children").forEach(child -> collect(root, text(child), names));
@@ -222,7 +226,9 @@ public final class Inventory {
         null);
   }
 
-  /** Returns the value of the first of several synonymous keys that is set. */
+  /**
+   * Returns the value of the first key that is set, or the fallback if none is. The keys are synonyms.
+   */
   private static String value(JsonNode variables, String fallback, String... keys) {
     for (String key : keys) {
       if (variables.hasNonNull(key)) {
@@ -237,8 +243,7 @@ public final class Inventory {
   }
 
   /**
-   * Returns a value as text. Ansible wraps text from an inventory plug-in in an object, which this
-   * unwraps.
+   * Returns a value as text. It unwraps the object in which Ansible wraps text that comes from an inventory plug-in.
    */
   private static String text(JsonNode node) {
     JsonNode plain = node.has("__ansible_unsafe") ? node.get("__ansible_unsafe") : node;

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** These tests do not run kubectl; {@code .ci/kubernetes} does. */
+/**
+ * Tests the commands for pods without running kubectl. The tests in {@code .ci/kubernetes} run it.
+ */
 final class PodCommandTest {
   private static final Pod POD =
       new Pod(new Kubectl("my cluster", "rvi"), "rvi-host-0", "1", "n1", "host", 0, "");

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A busy machine can only lengthen a delay, so lower bounds on times always hold. */
+/**
+ * Tests the simulated disk. Asserting a lower bound on a time is safe, because a busy machine can only lengthen a delay.
+ */
 final class SimulatedDiskTest {
   @TempDir private Path temp;
 

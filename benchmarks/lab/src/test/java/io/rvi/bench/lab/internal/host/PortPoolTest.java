@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Port reservation, against real sockets. */
+/**
+ * Tests port reservation with real sockets.
+ */
 class PortPoolTest {
   private static final Path RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
   private static final int PORTS = 100;
@@ -85,7 +87,8 @@ class PortPoolTest {
 
   @Test
   void shouldNeverGiveAPortTwiceWhilePoolsLive() throws Exception {
-    // With the same seed, both pools would take the same blocks if blocks were not locked.
+    // With the same seed, both pools would take the same blocks of ports if the blocks were not
+    // locked.
     try (PortPool first = new PortPool(new SplittableRandom(7));
         PortPool second = new PortPool(new SplittableRandom(7))) {
       Set<Endpoint> given = new HashSet<>();

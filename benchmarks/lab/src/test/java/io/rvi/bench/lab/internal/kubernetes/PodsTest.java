@@ -17,7 +17,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Parses the API's objects. These tests do not run kubectl; {@code .ci/kubernetes} does. */
+/**
+ * Tests the parsing of Kubernetes API objects without running kubectl. The tests in {@code .ci/kubernetes} run it.
+ */
 final class PodsTest {
   private static final Kubectl KUBECTL = new Kubectl("test", "rvi");
 

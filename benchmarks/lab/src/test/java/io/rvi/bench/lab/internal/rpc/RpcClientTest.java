@@ -31,7 +31,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Both ends of a connection over loopback, with a real host behind the agent's end. */
+/**
+ * Tests both ends of a connection over loopback. The agent's end uses a real host.
+ */
 final class RpcClientTest {
   private static final Duration SHORT_LEASE = Duration.ofMillis(200);
 

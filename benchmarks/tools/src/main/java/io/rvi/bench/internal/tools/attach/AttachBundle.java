@@ -32,13 +32,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The bundle of one run. It holds no address, path, command or text of a client file. */
+/**
+ * The result bundle of one run. It contains no addresses, paths or commands, and no text from a client configuration file.
+ */
 final class AttachBundle implements RawPlace {
   private final AttachConfig config;
   private final Plan plan;
   private final BundleWriter writer;
 
-  /** A closed bundle. */
+  /**
+   * The report and the verdict of a bundle that has been closed.
+   */
   record Closed(RunReport report, RunVerdict verdict) {}
 
   /** Writes the plan, the settings and the client's environment. */

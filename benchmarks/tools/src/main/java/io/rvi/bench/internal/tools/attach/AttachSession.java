@@ -33,8 +33,7 @@ public final class AttachSession implements AutoCloseable {
   private final Leftovers earlier;
 
   /**
-   * The name is not derived from the seed, because two runs with equal settings must never share a
-   * topic.
+   * The run's random name, which is part of its topic names. It is not derived from the seed, because two runs with equal settings must never share a topic.
    */
   private final String run = randomName();
 
@@ -54,7 +53,7 @@ public final class AttachSession implements AutoCloseable {
   /**
    * Creates a session, and prints any heal commands that earlier runs have left pending.
    *
-   * @param journals the directory in which runs keep what they must undo
+   * @param journals the directory in which runs record the actions that they must undo
    */
   public AttachSession(AttachConfig config, Path journals, Consumer<String> out)
       throws IOException {
@@ -92,8 +91,7 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Reads the cluster's health. Only a run with faults is refused if the cluster is not known to be
-   * healthy, because a watch does no harm.
+   * Reads the cluster's health. A run with faults is refused unless the cluster is known to be healthy. A watch is never refused, because it only observes the cluster.
    */
   private void checkHealth(Site site) throws StartException, InterruptedException {
     try {
@@ -165,8 +163,7 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Reserves the right to inject faults into each cluster. A fault on top of an earlier or
-   * concurrent one could stop a cluster.
+   * Reserves the right to inject faults into each cluster. This prevents a new fault from overlapping an unhealed or concurrent fault, which could stop the cluster.
    */
   private void reserveFaults() throws StartException, IOException {
     Set<String> reserved = new HashSet<>();
@@ -178,8 +175,8 @@ public final class AttachSession implements AutoCloseable {
                     .orElseThrow(
                         () -> refusal(site, "is failed by another run; wait for its end")));
       }
-      // Refuse the run once, because with --yes nobody may have read the warning about the pending
-      // heal.
+      // If an earlier run left a heal pending, refuse this run but not the next one. With --yes,
+      // the user may not have seen the warning about that heal.
       if (earlier.forgetHeals(site)) {
         throw refusal(site, "had a pending heal; check the cluster, and start again");
       }

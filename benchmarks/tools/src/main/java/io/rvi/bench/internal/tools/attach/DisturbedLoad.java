@@ -105,7 +105,9 @@ final class DisturbedLoad implements AutoCloseable {
     load.loop().stop();
   }
 
-  /** Asks the cluster for its state once, and ends the load if a quota delays it. */
+  /**
+   * Polls the cluster's state once, and stops the load if a quota throttles it.
+   */
   void look() throws InterruptedException {
     Optional<Disturbance.Change> change = placement.look(this::nowNs);
     noteEndedStalls();
@@ -126,8 +128,7 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Adds a stall to the timeline, unless it is a short one like those seen in the second half of
-   * the control period (the undisturbed start of the load).
+   * Adds a stall to the timeline, unless it is as short as the usual stalls. The usual stall length is learned during the second half of the control period, which is the undisturbed start of the load.
    */
   private void note(Stall stall) {
     if (stall.endNs() > beginNs) {
@@ -201,8 +202,8 @@ final class DisturbedLoad implements AutoCloseable {
         last = topic.site.cluster.health();
         isHealthUnknown = false;
       } catch (StartException e) {
-        // A watch can rely on the state of its own topic. A fault cannot, because it could harm
-        // other topics.
+        // The cluster's health is unknown. For a watch, the state of its own topic is sufficient.
+        // For a fault it is not, because the fault could harm other topics.
         isHealthUnknown = true;
         isWhole &= config.watch() != null;
       }
@@ -226,7 +227,8 @@ final class DisturbedLoad implements AutoCloseable {
     try {
       isWhole = awaitWhole(await(isDrained, max) ? max : Duration.ZERO);
     } catch (InterruptedException ctrlC) {
-      // An operator who stops waiting for a broken cluster still needs the report.
+      // Ctrl-C ends only the wait, because an operator who gives up on a broken cluster still needs
+      // the report.
       isWhole = awaitWhole(Duration.ZERO);
     }
     if (isWhole && !isDrained.getAsBoolean()) {
@@ -234,7 +236,9 @@ final class DisturbedLoad implements AutoCloseable {
     }
   }
 
-  /** Whether every partition acknowledges an append that is sent from now on. */
+  /**
+   * Waits until every partition has acknowledged an append that was sent after this call began. Returns whether that happened in time.
+   */
   private boolean awaitWrites() throws InterruptedException {
     int first = topic.ledger.next();
     var unused =
@@ -245,8 +249,7 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Like {@link #awaitWrites}, but waits first, because a command may return before it takes
-   * effect.
+   * Like {@link #awaitWrites}, but first lets one control period pass, because a fault or heal command may return before it takes effect.
    */
   private boolean awaitLastingWrites() throws InterruptedException {
     var unused = await(() -> !isRunning(), config.control());
@@ -254,7 +257,7 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Runs the fault command and then the heal command. The heal runs whatever happens in between.
+   * Runs the fault command and then the heal command. The heal command always runs, even if something fails in between.
    */
   Disturbance.Commands inject(Target.Commands commands, Journal journal, Consumer<String> steps)
       throws IOException, InterruptedException {
@@ -285,8 +288,8 @@ final class DisturbedLoad implements AutoCloseable {
       steps.accept("waiting for " + site.name() + " to acknowledge writes after the fault");
       resumed = awaitLastingWrites();
       if (resumed) {
-        // Wait for a fresh placement. Requests to a paused broker time out, so the last one may be
-        // from before the fault.
+        // Wait for a fresh view of the partition placement. Requests to a paused broker time out,
+        // so the latest view may date from before the fault.
         var unusedView = await(placement::isCurrent, config.shape().resumeMax());
       }
       absent = placement.absentReplicas();

@@ -20,8 +20,8 @@ final class Facts {
     Description cluster = site.cluster.description();
     ReplicationProtocol protocol = site.target.protocol();
     int replicas = site.config.replicas(site.target);
-    // The declared protocol counts only if the cluster reports no min ISR, because "raft" may mean
-    // KRaft, whose topics still use in-sync sets.
+    // Use the protocol that the user declared only if the cluster reports no min ISR. By "raft",
+    // the user may mean KRaft, whose topics still use ISR.
     Integer minInSync = reported.minInSync();
     boolean isMajority = protocol == ReplicationProtocol.MAJORITY && minInSync == null;
     Source ofRule = isMajority ? Source.DECLARED : Source.REPORTED;

@@ -16,9 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What one run still has to undo: a directory with a file for each topic and each pending heal. An
- * entry is on disk before its action starts, so a later run finds it after any crash. The run holds
- * a lock, so that no other run mistakes its topics for leftovers.
+ * Records the actions that one run still has to undo. The journal is a directory with one file for each topic to delete and each pending heal command. An entry is written to disk before its action starts, so that a later run finds it after any crash. The run holds a lock on its journal, so that no other run mistakes its topics for leftovers.
  */
 final class Journal implements AutoCloseable {
   private static final int VERSION = 1;
@@ -154,7 +152,9 @@ final class Journal implements AutoCloseable {
     return new Pending(Files.move(draft, directory.resolve(name + EXTENSION)), entry);
   }
 
-  /** The entries of one kind that are not undone yet. */
+  /**
+   * Returns the entries of the given kind whose actions have not been undone yet.
+   */
   List<Pending> pending(Kind kind) throws IOException {
     List<Pending> all = new ArrayList<>();
     for (Path file : entries()) {
@@ -173,7 +173,8 @@ final class Journal implements AutoCloseable {
   private Entry read(Path file) throws IOException {
     try {
       Entry entry = RunFiles.read(Files.readString(file), Entry.class);
-      // Whatever a file says, only a topic with this run's random name is ever deleted.
+      // Accept a topic entry only if the topic's name contains the run's random name, so that a
+      // damaged file can never cause another topic to be deleted.
       if (entry.version() == VERSION
           && (entry.kind() == Kind.HEAL
               || (run().matches("\\p{XDigit}{20}") && entry.text().contains(run())))) {

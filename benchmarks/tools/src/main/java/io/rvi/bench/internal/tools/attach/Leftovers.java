@@ -11,7 +11,9 @@ import java.util.function.Consumer;
 
 /** The topics and heal commands that a set of journals still lists as pending. */
 record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCloseable {
-  /** How a journal names a target, so that a user can find it again. */
+  /**
+   * Returns the label that identifies a target in a journal, so that a user can find the target again.
+   */
   static String label(Site site) {
     return "target " + site.name() + " (" + site.target.file().toAbsolutePath().normalize() + ")";
   }
@@ -39,7 +41,7 @@ record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCl
   }
 
   /**
-   * Prints each pending heal command. This needs no connection, which the fault may have broken.
+   * Prints each pending heal command. This works without a connection to the cluster, because the fault may have made the cluster unreachable.
    */
   void nameHeals() throws IOException {
     for (Pending heal : pending(Kind.HEAL)) {

@@ -28,7 +28,9 @@ import java.util.stream.IntStream;
 
 /** A fresh topic on a target, with its clients. Closing it deletes the topic. */
 final class LoadedTopic implements AutoCloseable {
-  /** How long a load waits for its last appends. This equals the default of Kafka's producer. */
+  /**
+   * How long a load waits for its last appends. This equals the default delivery timeout of Kafka's producer.
+   */
   private static final Duration DEADLINE = Duration.ofMinutes(2);
 
   private static final Duration SCAN_PATIENCE = Duration.ofSeconds(60);
@@ -95,7 +97,9 @@ final class LoadedTopic implements AutoCloseable {
     return this;
   }
 
-  /** Returns a plan that never sheds an append. The caller must end the load if a backlog grows. */
+  /**
+   * Returns a plan without a limit on the appends in flight, so that no append is dropped. The caller must end the load if a backlog grows.
+   */
   static OpenLoopPlan plan(Arrivals arrivals, Duration uncounted, Duration counted) {
     return new OpenLoopPlan(arrivals, uncounted, counted, Integer.MAX_VALUE, DEADLINE);
   }
@@ -149,13 +153,17 @@ final class LoadedTopic implements AutoCloseable {
     return wasThrottled;
   }
 
-  /** Ends the producers, and drops what they have not sent. No load may follow. */
+  /**
+   * Closes the producers, and drops the records that they have not sent. No load may be started afterwards.
+   */
   void stopWriting() {
     writers.forEach(Writer::close);
     writers.clear();
   }
 
-  /** Reads every record back, and records the result on the site. No load may follow. */
+  /**
+   * Reads every record back, and stores the result in the site. No load may be started afterwards.
+   */
   LoadFinding.Records readBack() throws InterruptedException {
     Map<Integer, Long> scanned = new HashMap<>();
     String obstacle = "reading made no progress for " + SCAN_PATIENCE.toSeconds() + " s";
@@ -170,14 +178,16 @@ final class LoadedTopic implements AutoCloseable {
     return records;
   }
 
-  /** Checks that every partition can be written and read. No load may follow. */
+  /**
+   * Checks that every partition can be written and read. No load may be started afterwards.
+   */
   void checkAccess() throws StartException, InterruptedException {
     try {
       if (scan().size() == layout.partitions()) {
         return;
       }
     } catch (StartException e) {
-      // A quota also makes requests time out.
+      // Throttling also makes requests time out. That case is reported below as a quota problem.
       if (!wasScanThrottled || e.kind() != StartException.Kind.SERVICE) {
         throw e;
       }
@@ -194,10 +204,9 @@ final class LoadedTopic implements AutoCloseable {
   }
 
   /**
-   * Appends one more record to each partition, and reads up to it. An end offset would not do: a
-   * new leader's may be stale, and the records beyond it would then look lost.
+   * Appends a marker record to each partition, and reads the partition up to that record. Reading up to the end offset would not be reliable, because a new leader may report a stale end offset, and the records beyond it would then look lost.
    *
-   * @return the start offsets of the partitions whose last record was reached
+   * @return the start offsets of the partitions whose marker record was reached
    */
   private Map<Integer, Long> scan() throws StartException, InterruptedException {
     stopWriting();

@@ -17,8 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Runs the measurements in order: latency, the rate sweep and the faults. A watch replaces all
- * three.
+ * Runs the measurements in order: latency, the rate sweep and the faults. A watch, which observes the clusters during the user's own maintenance, replaces all three.
  */
 record Measuring(
     AttachConfig config,
@@ -28,7 +27,9 @@ record Measuring(
     Consumer<String> steps,
     Consumer<String> timeline,
     Consumer<String> warnings) {
-  /** Work on one fresh topic of each site. */
+  /**
+   * A task that runs on a list of fresh topics, one for each site.
+   */
   private interface Work {
     void run(List<LoadedTopic> topics) throws StartException, IOException, InterruptedException;
   }
@@ -66,8 +67,7 @@ record Measuring(
   }
 
   /**
-   * Whether any target has failed to recover. Targets may share machines, so this stops the faults
-   * on all targets.
+   * Whether any target has failed to recover. If so, no further faults are injected into any target, because targets may share machines.
    */
   boolean isUnhealed() {
     return sites.stream()
@@ -143,8 +143,8 @@ record Measuring(
       try {
         outcome = load.inject(commands, journal, steps);
       } catch (InterruptedException e) {
-        // Warn here, because a successful heal command leaves no journal entry even if a broker is
-        // still down.
+        // Warn here, because the journal will not: a successful heal command clears its journal
+        // entry even if a broker is still down.
         warnings.accept(
             "warning: rvi did not see "
                 + topic.site.name()

@@ -17,7 +17,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Follows what a cluster reports of one topic's brokers, leaders and in-sync replicas. */
+/**
+ * Tracks the placement of one topic, that is, the brokers, leaders and in-sync replicas that the cluster reports for it.
+ */
 final class PlacementWatch {
 
   private final LoadedTopic topic;
@@ -65,8 +67,7 @@ final class PlacementWatch {
   }
 
   /**
-   * Returns the brokers that have the role for some partition in {@code from}, but not in {@code
-   * to}.
+   * Returns the brokers that have the given role for a partition in {@code from}, but no longer have it in {@code to}.
    */
   private static List<Integer> lost(
       Placement from, Placement to, Function<Partition, Set<Integer>> role) {
@@ -107,7 +108,9 @@ final class PlacementWatch {
         .orElse(-1);
   }
 
-  /** The brokers that lead no partition, so that their failure may stall nothing. */
+  /**
+   * Returns the brokers that lead no partition of the topic. A failure of such a broker may not cause a stall.
+   */
   List<Integer> unwatched() {
     return idle(topic.site, latest);
   }

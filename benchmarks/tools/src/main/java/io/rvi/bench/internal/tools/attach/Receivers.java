@@ -68,15 +68,16 @@ final class Receivers implements AutoCloseable {
     return readers.stream().anyMatch(ExistingCluster.Reader::isThrottled);
   }
 
-  /** Starts recording arrival times. At other times, records are consumed without being timed. */
+  /**
+   * Starts recording arrival times. Until this is called, records are consumed without being timed.
+   */
   void beginTiming() {
     receivedNs.clear();
     isTiming = !readers.isEmpty();
   }
 
   /**
-   * Stops recording, and returns the operations of a finished load, timed until a consumer received
-   * each record. {@code first} is the number of the load's first record.
+   * Stops recording arrival times, and returns the operations of a finished load. In the result, each operation ends when a consumer received its record. {@code first} is the number of the load's first record.
    */
   OperationLog endTiming(OpenLoop loop, int first) throws StartException, InterruptedException {
     long endNs = System.nanoTime() + RECEIPT_MAX.toNanos();
@@ -100,7 +101,9 @@ final class Receivers implements AutoCloseable {
         });
   }
 
-  /** Stops each consumer after its current poll. No consumer can create a topic. */
+  /**
+   * Tells each consumer to stop after its current poll, and does not wait for it. Consumers cannot create topics, so a late poll cannot recreate a deleted topic.
+   */
   @Override
   public void close() {
     isClosed = true;

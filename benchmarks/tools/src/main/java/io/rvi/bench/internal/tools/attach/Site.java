@@ -61,7 +61,9 @@ final class Site implements AutoCloseable {
     this.run = run;
   }
 
-  /** Connects, and writes nothing. */
+  /**
+   * Connects to a target without writing anything to it.
+   */
   static Site connect(Attachable backend, Target target, AttachConfig config, String run)
       throws StartException, InterruptedException {
     try {
@@ -72,8 +74,7 @@ final class Site implements AutoCloseable {
   }
 
   /**
-   * Checks that the run's clients can be built, and its topics created and deleted. It writes
-   * nothing.
+   * Checks that the run's clients can be built, and that its topics can be created and deleted. Nothing is written to the cluster.
    */
   void check() throws StartException, InterruptedException {
     Workload.Layout layout = Layouts.of(config.shape());
@@ -145,7 +146,9 @@ final class Site implements AutoCloseable {
     return target.prefix() + run + "-" + name() + "-";
   }
 
-  /** A topic with a name that was not used before. */
+  /**
+   * Returns the definition of a new topic, whose name has not been used before.
+   */
   ExistingCluster.Topic nextTopic() {
     return topic(++topics);
   }

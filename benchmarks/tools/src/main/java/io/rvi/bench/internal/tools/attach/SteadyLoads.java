@@ -38,12 +38,13 @@ import org.HdrHistogram.Histogram;
  */
 final class SteadyLoads {
   /**
-   * A load is stopped, to protect the cluster, once its backlog exceeds this many seconds of
-   * appends.
+   * The largest allowed backlog, in seconds of load. A load with a larger backlog is stopped to protect the cluster.
    */
   private static final int BEHIND_MAX_S = 5;
 
-  /** At low rates, one burst of arrivals must not count as a backlog. */
+  /**
+   * The minimum backlog limit, in appends. It keeps a single burst of arrivals from stopping a load with a low rate.
+   */
   private static final int BACKLOG_MIN = 100;
 
   private static final long CHECK_EVERY_MS = 100;
@@ -56,7 +57,9 @@ final class SteadyLoads {
   private long compiledMs;
   private boolean isWarm;
 
-  /** One target's slices of one repetition. */
+  /**
+   * The results of one target's time slices in one repetition.
+   */
   private record Slices(LoadedTopic topic, List<LoadResult> appends, List<LoadResult> receipts) {}
 
   SteadyLoads(AttachConfig config, RawPlace raw) {
@@ -75,8 +78,7 @@ final class SteadyLoads {
   }
 
   /**
-   * Runs one repetition of the latency measurement on these fresh topics. A target that a quota
-   * throttles gets no further load.
+   * Runs one repetition of the latency measurement on these fresh topics. Once a quota throttles a target, that target gets no further load.
    */
   void measureLatency(List<LoadedTopic> topics)
       throws StartException, IOException, InterruptedException {
@@ -220,7 +222,7 @@ final class SteadyLoads {
   }
 
   /**
-   * Offers each rate to the targets in turn. A target drops out at the first rate that it fails.
+   * Offers each rate to the targets in turn. A target drops out at the first rate that it cannot sustain.
    */
   void sweep(List<LoadedTopic> topics, RatePlan sweep) throws IOException, InterruptedException {
     List<LoadedTopic> climbing = new ArrayList<>(topics);

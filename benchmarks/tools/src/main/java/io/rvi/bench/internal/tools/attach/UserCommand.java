@@ -21,7 +21,9 @@ final class UserCommand {
 
   static final Duration TIME_MAX = Duration.ofMinutes(5);
 
-  /** What a shell reports for a process that SIGKILL ended. */
+  /**
+   * The exit code that a shell reports for a process that was killed by SIGKILL.
+   */
   private static final int KILLED = 137;
 
   /**
@@ -51,9 +53,7 @@ final class UserCommand {
   }
 
   /**
-   * Formats a command for messages: on one line, and without the values of options and variables
-   * whose names suggest a secret. Everything else is kept, because the user consents to what is
-   * shown.
+   * Formats a command for messages: on one line, and without the values of options and variables whose names suggest a secret. Everything else is kept, because the user approves the command based on this text.
    */
   static String shown(String text) {
     StringBuilder shown = new StringBuilder();

@@ -35,7 +35,9 @@ public final class BundlePair {
     return Differences.of(a.bundle(), b.bundle());
   }
 
-  /** A row for every id that either bundle has. */
+  /**
+   * Returns a row for every figure id that occurs in either bundle.
+   */
   public List<Row> rows() {
     return Stream.concat(a.figures().ids().stream(), b.figures().ids().stream())
         .distinct()
@@ -51,8 +53,7 @@ public final class BundlePair {
   }
 
   /**
-   * Whether both bundles have a measurement of a backend with the same id. Shared constants and
-   * baselines do not count.
+   * Whether at least one figure id is a backend measurement in both bundles. Shared constants and baselines do not count.
    */
   public boolean sharesMeasurement() {
     return a.figures().all().stream()

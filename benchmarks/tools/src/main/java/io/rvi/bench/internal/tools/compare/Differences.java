@@ -16,7 +16,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
-/** The conditions that two bundles do not share. */
+/**
+ * Finds the run conditions in which two bundles differ.
+ */
 final class Differences {
   private Differences() {}
 
@@ -40,11 +42,12 @@ final class Differences {
   }
 
   /**
-   * The conditions that figures depend on, by name, without those that vary from run to run anyway.
+   * Returns the conditions that affect a bundle's figures, keyed by name. Conditions that vary from run to run anyway are left out.
    */
   private static Map<String, String> conditions(Bundle bundle) throws BundleException {
     Map<String, String> conditions = new TreeMap<>();
-    // Bundles that predate these keys were run with their default values.
+    // Start with the defaults, because a bundle that predates these keys was run with their default
+    // values.
     conditions.putAll(Layouts.DEFAULTS);
     RunReport.parse(bundle, Conditions.CONFIG_PATH, Json::parse)
         .properties()
@@ -65,8 +68,8 @@ final class Differences {
 
     conditions.put("machine/cpuQuota", env.at("/machine/cpuQuota").asString("none recorded"));
 
-    // Compare the rules version too, because methods change with it, such as how stored bytes are
-    // counted.
+    // Compare the rules version too, because it determines the measurement methods, such as how
+    // stored bytes are counted.
     conditions.put(
         "plan/rules",
         RunReport.parse(bundle, RunJson.PLAN_PATH, Json::parse).path("rules").asString("1"));

@@ -25,7 +25,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a comparison reads of one bundle. */
+/**
+ * The data that a comparison reads from one of its two bundles.
+ */
 final class Side {
   private final Bundle bundle;
   private final FigureIndex figures;

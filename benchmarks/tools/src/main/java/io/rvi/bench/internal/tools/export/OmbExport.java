@@ -19,18 +19,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Exports one repetition's latency results in the format of the OpenMessaging Benchmark (OMB), for
- * the tools that read it.
- *
- * <p>As in OMB, {@code publishLatency*} is the time from the actual send in milliseconds, {@code
- * publishDelayLatency*} is the delay from the intended to the actual send in microseconds, and
- * lists have one entry per {@value #INTERVAL_S} s. Without consumers, the consumer fields are 0,
- * because OMB's chart script fails on empty lists. The warm-up is left out. Records that were not
- * committed appear only in {@code publishErrorRate}: a bundle's own percentiles count them, but
- * this format cannot.
+ * Exports one repetition's latency results in the format of the OpenMessaging Benchmark (OMB), for the tools that read it.
+ * <p>As in OMB, {@code publishLatency*} is the time from the actual send in milliseconds, {@code publishDelayLatency*} is the delay from the intended to the actual send in microseconds, and lists have one entry per {@value #INTERVAL_S} s. Without consumers, the consumer fields are 0, because OMB's chart script fails on empty lists. The warm-up is left out. Records that were not committed appear only in {@code publishErrorRate}. The bundle's own percentiles include those records, but OMB's percentiles cannot.
  */
 public final class OmbExport {
-  /** The length of a sample, the same as in OMB. */
+  /**
+   * The length of a sampling interval in seconds, which is the same as in OMB.
+   */
   static final int INTERVAL_S = 10;
 
   private static final long INTERVAL_NS = INTERVAL_S * 1_000_000_000L;
@@ -86,7 +81,7 @@ public final class OmbExport {
    * Returns the export as JSON text.
    *
    * @param file gzipped CSV of operations
-   * @param receipts the same operations timed to their receipt; read only if there are consumers
+   * @param receipts the same operations, timed until a consumer received each record; ignored if there are no consumers
    * @throws IOException if a file cannot be read or a line is malformed
    */
   public static String json(Path file, Path receipts, Subject subject, boolean isStrict)
@@ -125,7 +120,9 @@ public final class OmbExport {
     return Json.text(root);
   }
 
-  /** A record is in the backlog of every sample that ends before its receipt. */
+  /**
+   * Adds a record's end-to-end latency to its sample. The record also counts towards the backlog of every sample that ends between its send and its receipt.
+   */
   private static void addReceipt(
       OperationLines.Line line, NavigableMap<Long, Sample> samples, Subject subject) {
     long own = Math.floorDiv(line.intendedNs() - subject.warmUpNs(), INTERVAL_NS);
@@ -155,7 +152,9 @@ public final class OmbExport {
         });
   }
 
-  /** Adds one kind of latency: a list with an entry per sample, and an aggregate over all. */
+  /**
+   * Adds the fields for one kind of latency: lists with one entry per sample, and aggregates over all samples.
+   */
   private static void addLatency(
       ObjectNode root, String name, Stream<LongStream.Builder> times, boolean isMs) {
     List<long[]> samples = times.map(one -> one.build().sorted().toArray()).toList();
@@ -169,7 +168,7 @@ public final class OmbExport {
                 .forEach(one -> root.withArrayProperty(name + one.getKey()).add(one.getValue())));
     String aggregated = "aggregated" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
     for (Map.Entry<String, JsonNode> one : statistics(allUs, all, isMs).properties()) {
-      root.withArrayProperty(name + one.getKey()); // The list exists even without samples.
+      root.withArrayProperty(name + one.getKey()); // Create the list even if there are no samples.
       root.set(aggregated + one.getKey(), one.getValue());
     }
     ObjectNode quantiles = root.putObject(aggregated + "Quantiles");

@@ -1,4 +1,6 @@
-/** Writes loads in the format of the OpenMessaging Benchmark. Read {@code report.Export} first. */
+/**
+ * Exports load results in the format of the OpenMessaging Benchmark. Start with {@code report.Export}.
+ */
 @NullMarked
 package io.rvi.bench.internal.tools.export;
 

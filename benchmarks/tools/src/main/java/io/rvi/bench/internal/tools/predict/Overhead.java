@@ -62,7 +62,9 @@ public record Overhead(
     return Optional.of(new Estimate(p50, p99, p50 > p50LimitMs(load, delays)));
   }
 
-  /** The median above which more appends are in flight than the windows hold (Little's law). */
+  /**
+   * Returns the median latency above which more appends would be in flight than the windows allow (by Little's law).
+   */
   private double p50LimitMs(Load load, Delays delays) {
     // The theory models the wait when only one fetch may be in flight, but no other wait for a full
     // window.

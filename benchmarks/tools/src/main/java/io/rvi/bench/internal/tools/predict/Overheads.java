@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** Reads each cell's overhead from what a bundle stores, without touching its raw files. */
+/**
+ * Reads each cell's overhead from a bundle's stored figures, without reading its raw files.
+ */
 record Overheads(Plan plan, JsonNode parity) {
   /**
-   * Returns the overheads in the order of the table's rows. A plan has latency predictions only for
-   * the cells to which the model applies.
+   * Returns the overheads in the order of the table's rows. Cells to which the model does not apply are skipped, because the plan has no latency predictions for them.
    */
   List<Overhead> of(DecisionTable table) {
     if (Loads.delay(plan.shape()).isPresent() || Pairing.isInOneJvm(plan)) {
@@ -62,8 +63,7 @@ record Overheads(Plan plan, JsonNode parity) {
   }
 
   /**
-   * Returns a cell's replication window. A follower that fetches has one fetch in flight, unless
-   * its backend states otherwise.
+   * Returns a cell's replication window, which is the number of messages in flight to one follower. An ISR follower has one fetch in flight, unless its backend declares otherwise.
    */
   private int window(Cell cell) {
     int set = Design.of(cell).window();

@@ -37,7 +37,9 @@ record Advice(String purpose, List<String> settings) {
   /** The largest value that {@code ratePerSecond} accepts. */
   private static final int RATE_MAX = 20_000;
 
-  /** Placeholder host names. A suggested run has at most this many replicas. */
+  /**
+   * Placeholder host names. Their number is also the maximum replica count of a suggested run.
+   */
   private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");
 
   /**
@@ -56,8 +58,8 @@ record Advice(String purpose, List<String> settings) {
       subjects.add(wanted.survival().losesZone() ? Subject.ZONES : Subject.STALLS);
     }
     boolean isTimed = !subjects.isEmpty();
-    // No trial loses a zone plus one more machine, so no run can confirm a size for that
-    // requirement.
+    // No trial covers the loss of a zone plus one more machine, so no run can confirm a cluster
+    // size for that requirement.
     if (!isTimed && wanted.survival().zoneLoss() != ZoneLoss.ZONE_AND_CRASH) {
       subjects.addAll(design.evidence().missing());
     }
@@ -65,8 +67,8 @@ record Advice(String purpose, List<String> settings) {
     if (subjects.isEmpty() || sizing.replicas() > HOSTS.size()) {
       return Optional.empty();
     }
-    // Zone trials leave Kafka's controllers running, so only rvi's ISR can show that the loss of a
-    // whole zone is survived.
+    // Zone trials leave Kafka's controllers running, so only rvi's own ISR backend can show that
+    // ISR survives the loss of a whole zone.
     String backend =
         !isTimed && subjects.contains(Subject.ZONES)
             ? design.family().key
@@ -125,8 +127,9 @@ record Advice(String purpose, List<String> settings) {
           switch (subject) {
             case LATENCY -> load(wanted.load());
             case STALLS -> List.of("outageReplicas=" + sizing.replicas());
-            // Limit the partitions. At the preset's rate, more of them would hide the short stall
-            // that the shortest timer gives.
+            // Limit the number of partitions. At the preset's rate, more partitions would make it
+            // impossible to see the short stall that results from the shortest failure detection
+            // time.
             case ZONES -> List.of("partitions=" + Math.min(sizing.replicas(), 5));
             case POWER_LOSSES ->
                 List.of(
@@ -140,8 +143,7 @@ record Advice(String purpose, List<String> settings) {
   }
 
   /**
-   * Returns the settings for a latency load. Each repetition is long enough for its own p99,
-   * because a pooled p99 cannot rule out a design.
+   * Returns the settings for a latency load. Each repetition is long enough to yield its own p99, because a p99 that is pooled over repetitions cannot rule out a design.
    */
   private static List<String> load(Load load) {
     Load run = runnable(load);

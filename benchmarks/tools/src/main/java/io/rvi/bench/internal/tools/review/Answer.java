@@ -63,7 +63,9 @@ public final class Answer {
     return all.isEmpty() ? List.of() : List.of(Recommendation.table(all, wanted));
   }
 
-  /** The text that may cite figures. */
+  /**
+   * Returns the sentences of the answer that may cite figures.
+   */
   Stream<Sentence> cited() {
     return Stream.concat(
         all.stream().map(one -> one.evidence().summary()), times().items().stream());
@@ -99,8 +101,7 @@ public final class Answer {
   }
 
   /**
-   * Returns the answer for the terminal. Unlike the files, which are meant for other readers, it
-   * includes advice on further runs.
+   * Returns the answer for the terminal. It includes advice on further runs. The written files omit that advice, because they are meant for other readers.
    *
    * @param duration describes how long a run with the given settings takes
    */
@@ -136,9 +137,7 @@ public final class Answer {
   }
 
   /**
-   * Whether a data loss is relevant to this answer. Losses in the reader's own runs and losses that
-   * broke a guarantee always are. An expected loss is relevant only if Kafka had it and a power
-   * loss must be survived, because it shows why Kafka then needs fsync.
+   * Whether a data loss is relevant to this answer. A loss is always relevant if it occurred in the reader's own runs or broke a guarantee. An expected loss is relevant only if it occurred on Kafka and the reader needs to survive a power loss. In that case, the loss shows why Kafka needs fsync.
    */
   private boolean concerns(Loss loss) {
     return isAlarming(loss)

@@ -58,8 +58,8 @@ record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) 
       groups.put("Leader crashes", read.apply("leader-kill.p50"));
     }
     String timers = FigureTable.detection(all);
-    // The table gives Kafka's default timer, so the title must name the run's timer in case it
-    // differs.
+    // The review's table gives Kafka's default failure detection time, so the title must state the
+    // time that this run used, which may differ.
     String title =
         "Median write stall " + (timers.isEmpty() ? "after a failure" : "with " + timers);
     boolean hasKafka = all.stream().anyMatch(one -> Family.ISR.isProduct(one.cell()));

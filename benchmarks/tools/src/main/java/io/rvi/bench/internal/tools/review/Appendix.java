@@ -18,11 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The measurements of all designs, whether or not they are recommended.
- *
- * <p>The figures are for the measured cluster size that is nearest to three replicas. Kafka's
- * published times across zones, and its times with one request in flight, come from separate runs.
- * They are shown only beside a run with the same delay between zones, the same disk and the same
- * load.
+ * <p>The figures are for the measured cluster size that is nearest to three replicas. The published Kafka times across zones, and those with one request in flight, come from separate runs. They are shown beside another run only if both runs had the same delay between zones, the same disk and the same load.
  */
 final class Appendix {
   private final Library library;

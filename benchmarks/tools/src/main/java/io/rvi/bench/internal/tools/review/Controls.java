@@ -17,13 +17,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The input controls of the HTML page. The page holds a precomputed answer for every combination,
- * so each control offers only a few values. These include the values that the page was generated
- * for.
+ * The input controls of the HTML page. The page holds a precomputed answer for every combination, so each control offers only a few values. The offered values include those of the requirements for which the page was generated.
  */
-@SuppressWarnings("EnumOrdinal") // Released URLs use the ordinals of zone and power losses.
+@SuppressWarnings("EnumOrdinal") // Published URLs use the ordinals of ZoneLoss and PowerLoss.
 record Controls(Requirements wanted) {
-  /** Every choice of failures, by its key in {@code review.js}. */
+  /**
+   * Returns every combination of failures that the controls offer, keyed by the string that {@code review.js} uses to look it up.
+   */
   Map<String, Survival> failures() {
     Map<String, Survival> all = new LinkedHashMap<>();
     for (int zones : zones()) {
@@ -44,7 +44,9 @@ record Controls(Requirements wanted) {
     return all;
   }
 
-  /** Every choice of round trip and fsync time, in the order of the controls' options. */
+  /**
+   * Returns the requirements for every combination of round-trip time and fsync time, in the order of the controls' options.
+   */
   List<Requirements> hardware(Survival survival) {
     return roundTrips().stream()
         .flatMap(

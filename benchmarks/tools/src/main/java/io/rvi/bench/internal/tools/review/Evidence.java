@@ -25,21 +25,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The evidence that trials give for a sizing. Trials on any hardware can confirm or veto the
- * sizing, but cannot change it.
- *
+ * The evidence that trials give for a sizing. Trials on any hardware can confirm or veto the sizing, but cannot change it.
  * <p>Some trials are too weak to decide:
  *
  * <ul>
- *   <li>A count rules out nothing if it is a lower bound, has a mark, or is affected by a problem
- *       in its run.
- *   <li>A power-loss trial confirms nothing if the log could not be read back. From three replicas
- *       on, only the event {@code acker-last} confirms {@code power=one}.
- *   <li>No trial covers {@code zone+1}, and older zone trials cover only three replicas.
+ * <li>A measured number of survived failures rules out nothing if it is only a lower bound, has a warning mark, or is affected by a problem in its run.
+ * <li>A power-loss trial confirms nothing if the log could not be read back. From three replicas on, only the event {@code acker-last} confirms {@code power=one}.
+ * <li>No trial covers {@code zone+1}, and older zone trials cover only three replicas.
  * </ul>
- *
- * <p>The terminal and {@code review.md} name every design that lost records in the reader's own
- * runs, or in violation of its guarantees. The appendix names every backend that lost records.
+ * <p>The terminal and {@code review.md} name every design that lost records in the reader's own runs, or in violation of its guarantees. The appendix names every backend that lost records.
  */
 final class Evidence {
   private final Library library;
@@ -114,8 +108,8 @@ final class Evidence {
 
   private void checkCrashes(int crashes) {
     IntFunction<String> words = count -> Figures.count(count, "crash", "crashes");
-    // Use the trials that crash whole machines only if they had as many coordinators as the sizing.
-    // With fewer, writes would stop too early.
+    // Use the trials that crash whole machines only if they had at least as many coordinators as
+    // the sizing. With fewer coordinators, writes would stop after too few crashes.
     List<Reading> machines =
         Layouts.zooKeeperServers(sizing.replicas()) >= sizing.coordinators()
             ? reaching(library.machineCrashes(), crashes, words)
@@ -130,7 +124,8 @@ final class Evidence {
   }
 
   private void checkZone(Survival wanted) {
-    // Trials only lose one of three zones, so any other zone requirement rests on theory.
+    // Trials cover only the loss of one zone out of three, so any other zone requirement rests on
+    // theory.
     if (wanted.zoneLoss() == ZoneLoss.ZONE_AND_CRASH
         || !Sizing.placement(sizing.machines(), wanted.zones())
             .equals(Sizing.placement(sizing.machines(), Layouts.ZONES))) {

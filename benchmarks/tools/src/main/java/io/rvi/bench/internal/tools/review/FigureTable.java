@@ -27,9 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The measurements of each backend and flush class, at the size nearest to the usual one. A row or
- * chart of times comes from a single run, because the times of different runs must not be compared.
- * A time from a {@link Library#ofKafkaAlone run of Kafka alone} is labelled with that run.
+ * A table of the measurements of each backend and flush class, at the cluster size that is nearest to the usual three replicas. All times in one row or chart come from a single run, because the times of different runs must not be compared. The exception is a time from a {@link Library#ofKafkaAlone run of Kafka alone}, which is labelled with the name of that run.
  */
 final class FigureTable {
   private final Library library;
@@ -163,8 +161,8 @@ final class FigureTable {
             "trial",
             withKafka(crashes.isEmpty() ? ofZones : ofCrashes),
             detection(crashes.isEmpty() ? zones : crashes)));
-    // Show the longest stalls too. Otherwise a reader would expect the stalls above from a cluster
-    // with default timers.
+    // Show the longest stalls too. Otherwise a reader might assume that the stalls above also apply
+    // to a cluster with the default failure detection time.
     addLongest("crashes", "leader-kill.max");
     addLongest("falls silent", "leader-paused.max");
     times(
@@ -244,7 +242,9 @@ final class FigureTable {
     return Design.of(cell).equals(Design.of(design)) && cell.recordBytes() == design.recordBytes();
   }
 
-  /** The first reading of each design that has one. */
+  /**
+   * Returns the first reading of each design. Designs without a reading are skipped.
+   */
   private List<Reading> shown(Stream<Reading> readings) {
     List<Reading> all = readings.toList();
     return designs.stream()
@@ -252,7 +252,9 @@ final class FigureTable {
         .toList();
   }
 
-  /** Returns the first reading of each design, taken only from the first run that has any. */
+  /**
+   * Finds the first run that has a reading of any design, and returns each design's first reading from that run.
+   */
   private List<Reading> run(Stream<Reading> readings) {
     return Groups.by(readings.toList(), Reading::source).stream()
         .map(same -> shown(same.stream()))

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 
 /** The sources of a review, with the preferred ones first. */
 final class Library {
-  /** Within a rank, a run that measured more backends side by side is preferred. */
+  /**
+   * Orders sources by rank. Among sources of equal rank, the run that measured more backends side by side comes first.
+   */
   private static final Comparator<Source> PREFERRED =
       Comparator.comparingInt(Source::rank)
           .thenComparingLong(
@@ -33,8 +35,7 @@ final class Library {
   final List<ExistingCluster> existing;
 
   /**
-   * Caches the nearest latency measurement, because a page asks for the same size under many
-   * requirements.
+   * Caches the nearest latency measurement, because the HTML page looks up the same cluster size for many different requirements.
    */
   final Map<List<Object>, Sentence> nearestLatencies = new HashMap<>();
 
@@ -88,7 +89,9 @@ final class Library {
         .findFirst();
   }
 
-  /** The preferred network on which several replica counts of rvi's own backends were timed. */
+  /**
+   * Returns the preferred network among those on which rvi's own backends were measured with several replica counts and a real disk.
+   */
   Optional<Network> byReplicas() {
     return networks.stream()
         .filter(network -> !network.source().hasSimulatedDisk())
@@ -129,10 +132,7 @@ final class Library {
   }
 
   /**
-   * Returns the networks, with those most similar to the reader's network first. Published runs
-   * without fsync come last, because they lack the recommended Raft design, and the times of both
-   * protocols should come from one run. A simulation of the reader's disk is preferred to other
-   * people's real disks.
+   * Returns the networks, with those most similar to the reader's network first. Published runs without fsync come last, because they lack the recommended Raft design, and the times of both protocols should come from one run. A run that simulates the reader's disk is preferred to a run on different real disks.
    */
   List<Network> nearest(Requirements wanted) {
     return byDistance.computeIfAbsent(

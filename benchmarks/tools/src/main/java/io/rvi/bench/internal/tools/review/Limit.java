@@ -39,10 +39,10 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   }
 
   /**
-   * A time from one of the reader's own runs. It decides only limits outside its interval.
+   * A time that was measured in one of the reader's own runs. It can decide a limit only if the limit lies outside the measurement's interval.
    *
    * @param words a clause that states the time
-   * @param timerMs the failure detection time of a stall; 0 if no timer is known to shorten it
+   * @param timerMs the failure detection time with which a stall was measured, or 0 if no timeout setting is known to shorten the time
    */
   record Measured(
       CitedFigure figure, Sentence words, boolean canAdmit, boolean canReject, double timerMs) {
@@ -86,7 +86,7 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   }
 
   /**
-   * Combines theory with measurements. No measurement can meet a limit that theory rules out.
+   * Combines theory with measurements. A limit that theory rules out remains missed, whatever the measurements show.
    *
    * @param theory the theoretical verdicts, for limits from 0 upwards
    */
@@ -95,8 +95,7 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   }
 
   /**
-   * Combines theory with measured stalls. A stall rules out a design only if no shorter timer is
-   * practical.
+   * Combines theory with measured stalls. A stall rules out a design only if no shorter failure detection time is practical.
    */
   static Limit of(Map<Double, Verdict> theory, List<Measured> times, int shortestTimerMs) {
     Limit prior = new Limit(new TreeMap<>(theory));
@@ -119,7 +118,8 @@ record Limit(NavigableMap<Double, Verdict> steps) {
             .filter(one -> one.canAdmit() && Figures.high(one.figure()) <= limitMs)
             .min(Comparator.comparingDouble(Measured::timerMs));
     Optional<Sentence> within = best.map(Measured::words);
-    // A stall measured with a long timer is no evidence against a shorter timer.
+    // A stall that was measured with a long failure detection time does not show that a shorter
+    // detection time would miss the limit.
     double timerMs = Math.max(shortestTimerMs, best.map(Measured::timerMs).orElse(0.0));
     Optional<Sentence> over =
         times.stream()

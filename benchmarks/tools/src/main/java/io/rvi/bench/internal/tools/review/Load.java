@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The reader's write load, and the payload bytes that a cluster transfers and stores for it. */
+/**
+ * The write load that the reader of a review expects. It also computes the payload bytes that a cluster transfers and stores under that load.
+ */
 public record Load(double recordsPerSecond, int recordBytes) {
   /** The value used if the reader gave no load. */
   public static final Load NONE = new Load(0, 0);
@@ -74,8 +76,7 @@ public record Load(double recordsPerSecond, int recordBytes) {
   }
 
   /**
-   * Formats a byte count to three significant digits. It uses decimal units, in which networks and
-   * disks are sold.
+   * Formats a byte count to three significant digits. It uses decimal units, because networks and disks are sold in those units.
    */
   static String bytes(double count) {
     BigDecimal value = BigDecimal.valueOf(count).round(new MathContext(3));

@@ -17,11 +17,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Acknowledged records that some trial lost.
+ * A loss of acknowledged records that a trial observed.
  *
  * @param outcome a phrase such as {@code lost 12 of 300 records}, which the HTML page colours
- * @param when the failure, in words
- * @param isExcused whether its design does not promise to keep records through that failure
+ * @param when a phrase that describes the failure
+ * @param isExcused true if the design does not promise to keep records through that failure
  */
 record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
   /**
@@ -108,7 +108,7 @@ record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
   }
 
   /**
-   * Describes the records lost in all trials of an event, and whether a log then stayed offline.
+   * Describes how many records were lost across all trials of a power-loss event, and says so if a log stayed offline afterwards.
    */
   static Sentence inPowerLoss(Reading lost, DurabilityEvent event) {
     Function<String, Optional<Integer>> total =

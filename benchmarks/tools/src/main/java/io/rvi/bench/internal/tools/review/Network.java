@@ -10,22 +10,25 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * The links over which one experiment of a bundle measured times.
+ * The network over which one experiment of a bundle was measured.
  *
- * @param prefix the start of its latency metric names, before the percentile
+ * @param prefix the part of each latency metric's name that precedes the percentile
  * @param roundTripMs the round trip, including any delay that the harness added
- * @param rate the rate at which the latencies were measured, in appends per second; 0 if it is
- *     unknown
+ * @param rate the rate at which the latencies were measured, in appends per second, or 0 if it is unknown
  */
 record Network(Source source, Subject subject, String prefix, double roundTripMs, double rate) {
-  /** The round trip at which replicas start to count as distant. Zones of one region are closer. */
+  /**
+   * The round trip from which replicas count as distant. The round trip between the zones of one region is shorter.
+   */
   static final double DISTANT_MS = 5;
 
-  /** A measurement represents hardware whose times differ from its own by at most this factor. */
+  /**
+   * The largest factor by which the reader's hardware or load may differ from a run's, if that run's measurements are to apply.
+   */
   static final double TOLERANCE = 1.25;
 
   /**
-   * A difference in round trip or fsync time below this value is lost in the variation of a p99.
+   * The difference in round trip or fsync time below which two systems count as similar. A smaller difference is hidden by the normal variation of a p99.
    */
   private static final double NEGLIGIBLE_MS = 1;
 
@@ -39,8 +42,8 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   /** The networks over which a bundle measured latency. */
   static List<Network> of(Source source) {
     double ownMs = source.millis(Conditions.ROUND_TRIP);
-    // The link overhead includes the machine's own round trip. Use the larger value, because not
-    // every bundle has measured the overhead.
+    // The measured link overhead already includes the machine's base round trip. Use the larger
+    // value, because not every bundle has measured the overhead.
     double proxiedMs = Math.max(ownMs, source.millis(Conditions.LINK_OVERHEAD));
     List<Network> all = new ArrayList<>();
     source
@@ -64,7 +67,9 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return all.stream().filter(one -> !one.read("p50").isEmpty()).toList();
   }
 
-  /** The links of a bundle's crash trials, to which the harness adds no delay. */
+  /**
+   * Returns the network of a bundle's crash trials. The harness adds no delay in those trials.
+   */
   static Network ofCrashes(Source source) {
     return new Network(source, Subject.STALLS, "", source.millis(Conditions.ROUND_TRIP));
   }
@@ -73,7 +78,9 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return source.read(subject, prefix + percentile);
   }
 
-  /** The medians of the baseline under each cell's acknowledgement rule. */
+  /**
+   * Returns the median latencies of the baseline, which was measured with each cell's acknowledgement rule.
+   */
   List<Reading> baselineMedians() {
     return subject == Subject.LATENCY
         ? source.read("floor", "floor.response.p50")
@@ -81,16 +88,14 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   /**
-   * Returns these links at the run's second, higher rate. The result has no readings if the run had
-   * no second rate.
+   * Returns this network as measured at the run's second, higher rate. The result has no readings if the run had no second rate.
    */
   Network atHighRate() {
     return new Network(source, subject, "high-rate." + prefix, roundTripMs, source.highRate());
   }
 
   /**
-   * Returns this network, and also {@link #atHighRate} if the reader's rate exceeds the run's first
-   * rate.
+   * Returns this network, and also {@link #atHighRate} if the reader's rate exceeds the run's first rate by more than {@code TOLERANCE} allows.
    */
   Stream<Network> atRatesFor(Load load) {
     return load.recordsPerSecond() > rate * TOLERANCE
@@ -98,7 +103,9 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
         : Stream.of(this);
   }
 
-  /** The load under which one of its latencies was measured. */
+  /**
+   * Returns the load under which the given latency was measured.
+   */
   Load loadOf(Reading latency) {
     return new Load(rate, latency.cell().recordBytes());
   }
@@ -110,7 +117,9 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
         && roundTripMs <= source.millis(Conditions.ROUND_TRIP);
   }
 
-  /** How much these links differ from the reader's; 0 if they can represent them. */
+  /**
+   * Returns how much this network differs from the reader's network, or 0 if the two are close enough to count as equal.
+   */
   double distance(Requirements wanted) {
     if (wanted.roundTripMs() > 0) {
       double ratio = Words.rough(roundTripMs) / wanted.roundTripMs();

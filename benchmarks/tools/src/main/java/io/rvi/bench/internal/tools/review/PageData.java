@@ -19,9 +19,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON from which {@code review.js} looks up the answer to any choice of the controls. Answers
- * have most of their content in common, so each distinct value is stored once in {@code pool}, and
- * others refer to it by its index. All markup comes from the renderer, which has escaped its text.
+ * The JSON in which {@code review.js} looks up the answer for any setting of the page's controls. The answers share most of their content, so each distinct value is stored once in {@code pool} and is referred to by its index. All markup comes from the HTML renderer, which has already escaped the text.
  */
 final class PageData {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -38,8 +36,7 @@ final class PageData {
   }
 
   /**
-   * Returns the JSON text. It includes the citations of its own figures and of the figures in
-   * {@code others}, which are the rest of the page.
+   * Returns the JSON text. It includes a citation for every figure in the answers and in {@code others}, which holds the sentences from the rest of the page.
    */
   String text(Stream<Sentence> others) {
     ObjectNode root = Json.object();
@@ -80,8 +77,7 @@ final class PageData {
   }
 
   /**
-   * Returns the pool index of the conclusion for an outcome. An outcome has two bits per protocol:
-   * the value 1 means that a limit is missed, and 2 means that a limit is undecided.
+   * Returns the pool index of the conclusion for an outcome. An outcome is a bit mask with two bits per protocol. The low bit means that a limit is missed, and the high bit means that a limit is undecided.
    */
   private int choice(List<Recommendation> all, int outcome) {
     List<Recommendation> left =
@@ -98,8 +94,7 @@ final class PageData {
   }
 
   /**
-   * Returns the pool index of a sizing's times for each choice of hardware. Among the required
-   * failures, only the zone requirements affect these times.
+   * Returns the pool index of an array that holds the sizing's times for each choice of hardware. The times are cached by sizing and zone requirements, because the rest of {@code survival} does not affect them.
    */
   private int timing(Sizing sizing, Survival survival) {
     return timings.computeIfAbsent(
@@ -116,7 +111,9 @@ final class PageData {
         array(Stream.of(markup(times.opening()), steps(times.p99()), steps(times.stall()))));
   }
 
-  /** Returns the pool index of the array {@code [[lowest limit, bits of the outcome, reason]]}. */
+  /**
+   * Returns the pool index of an array with one entry per step of the limit. Each entry is {@code [lowest limit, outcome bits, reason]}.
+   */
   private int steps(Limit limit) {
     ArrayNode steps = NODES.arrayNode();
     limit

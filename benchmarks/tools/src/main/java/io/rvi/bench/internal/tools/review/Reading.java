@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A measured figure of one cell. It lacks a value only if its load missed the offered rate. */
+/**
+ * A measured figure of one cell. The figure lacks a value only if the offered rate was not sustained.
+ */
 record Reading(Source source, Cell cell, CitedFigure figure) {
   /** Kafka's default timers, which rvi overrides unless a run sets them explicitly. */
   private static final Map<String, Integer> KAFKA_TIMERS_MS =
@@ -29,7 +31,9 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return figure.value() != null;
   }
 
-  /** Another metric of the same cell and experiment. */
+  /**
+   * Returns the reading of another metric for the same cell and experiment.
+   */
   Optional<Reading> sibling(String metric) {
     return source.read(figure.id().experiment(), metric).stream()
         .filter(one -> one.cell.equals(cell))
@@ -48,7 +52,9 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.doubts(figure);
   }
 
-  /** The value and its unit, without marks. */
+  /**
+   * Returns the value and its unit as cited text, without the figure's warning marks.
+   */
   Sentence cite() {
     return cite(
         hasValue()
@@ -60,7 +66,9 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.cite(figure, text);
   }
 
-  /** The value, with a warning if it is in doubt. */
+  /**
+   * Returns the value as cited text, followed by "(unreliable)" if there are doubts about it.
+   */
   Sentence flagged() {
     return cite().say(doubts().isEmpty() ? "" : " (unreliable)");
   }
@@ -100,14 +108,15 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     }
   }
 
-  /** Whether a zone trial lost the fullest of three zones. */
+  /**
+   * Whether the zone trial took down a whole zone: of the three zones, the one with the most replicas.
+   */
   boolean lostWholeZone() {
     return source.data().rules().losesWholeZone(cell.replicas());
   }
 
   /**
-   * Returns a caveat for a count of disk losses if not every record was served afterwards, and
-   * otherwise an empty string.
+   * Returns the caveat to show beside the number of disk losses survived. It is an empty string unless records were lost or unavailable afterwards.
    */
   String outage() {
     if (sibling("permanent-loss.lost").filter(lost -> lost.count() > 0).isPresent()) {
@@ -119,8 +128,7 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
   }
 
   /**
-   * Returns why a power-loss trial that lost nothing still does not prove that the design survives
-   * the event, or empty if it does prove that.
+   * Checks whether power-loss trials that lost no records prove that the design survives the event. Returns empty if they do, and otherwise the reason why they do not.
    */
   Optional<String> flaw(DurabilityEvent event) {
     Function<String, Optional<Integer>> count =

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The main result as a picture: crashes survived and latency against the replica count. */
+/**
+ * The chart of the main result. It plots the number of crashes survived, and the latency, against the replica count.
+ */
 final class ReplicaChart {
   private static final String ID = "replicas";
   private static final String TITLE = "What each replica count survives and costs";
@@ -41,7 +43,9 @@ final class ReplicaChart {
     addTimes(TAILS, timed.read("p99"), ReplicaChart::design);
   }
 
-  /** Returns the chart, or empty if no run timed several replica counts of rvi's own backends. */
+  /**
+   * Returns the chart, or empty if no run measured the latency of rvi's own backends at several replica counts.
+   */
   static Optional<ReplicaChart> of(Library library) {
     return library
         .byReplicas()
@@ -57,7 +61,8 @@ final class ReplicaChart {
             .filter(one -> one.hasValue() && one.cell().backend().equals(family.key))
             .filter(one -> family == Family.RAFT || one.cell().minInSync() == minInSync)
             .toList();
-    // A line comes from one run: the preferred one among those that cover the most counts.
+    // Draw each line from a single run: the one that covers the most replica counts. A tie goes to
+    // the preferred run.
     List<Map.Entry<Integer, Reading>> points =
         Groups.by(measured, Reading::source).stream()
             .map(ReplicaChart::oneOfEachCount)
@@ -98,8 +103,7 @@ final class ReplicaChart {
   }
 
   /**
-   * Whether a cell belongs on the same line as {@code widest}. A run may vary min ISR or the record
-   * size, but each line shows one design.
+   * Whether a cell belongs on the same chart line as {@code widest}, the cell with the most replicas. A run may vary min ISR or the record size, but each line shows one design.
    */
   private static boolean isOnLineOf(Cell cell, Cell widest) {
     return cell.recordBytes() == widest.recordBytes()
@@ -124,8 +128,8 @@ final class ReplicaChart {
   Conclusion chart() {
     Source run = timed.source();
     LinePlot.Axis across = new LinePlot.Axis("replicas", false);
-    // State the conditions and sample size of the latency measurements only, because the crash
-    // counts hold on any machine.
+    // State the conditions and sample size of the latency measurements only, because the number of
+    // crashes survived does not depend on the machine.
     Chart ofTimes =
         new ConditionsText(run.data())
             .chart(
@@ -137,7 +141,8 @@ final class ReplicaChart {
                 Curve.readings(times).findFirst().orElseThrow().load());
     LinePlot plot = Curve.plot(Stream.concat(counts.stream(), times.stream()).toList(), across);
     plot.axis(CRASHES, new LinePlot.Axis("", false));
-    // One wide interval of a p99 would flatten the medians.
+    // Give the p99s a separate axis. On a shared axis, one wide p99 interval would flatten the
+    // curves of the medians.
     plot.axis(TAILS, new LinePlot.Axis("ms", true));
     plot.allowCurves(DESIGNS);
     plot.colourAs(List.of(Family.ISR.key, Family.RAFT.key));

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What each replica count survives and costs. Counts that no run measured come from theory. */
+/**
+ * A table that shows, for each replica count, the number of crashes survived and the median latency. Where no run measured the crashes survived, the number comes from theory.
+ */
 record ReplicaTable(Library library) {
   private static final int REPLICAS_MAX = 5;
 
   /**
-   * Returns a protocol's median latencies from the preferred run that timed several replica counts.
-   * Uses the flush class that was measured at the most replica counts. A tie goes to the class with
-   * which the protocol is usually deployed.
+   * Returns a protocol's median latencies from the preferred run that measured several replica counts. Uses the flush class that was measured at the most replica counts. A tie goes to the class with which the protocol is usually deployed.
    */
   private List<Reading> medians(Family family) {
     List<Reading> own =

@@ -29,7 +29,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Answers requirements with the evidence of some bundles, and writes the answer as documents. */
+/**
+ * A design review. It recommends clusters for the reader's requirements, using result bundles as evidence, and renders the answer as documents.
+ */
 public final class Review {
   public static final String HTML = "review.html";
   public static final String MARKDOWN = "review.md";
@@ -45,7 +47,7 @@ public final class Review {
   private static final String TITLE = "Design review: log replication";
 
   /**
-   * The headline, which follows from the protocols. The page shows the measured losses after it.
+   * The headline finding. It follows from the protocols themselves, not from a measurement. The page shows the measured record losses below it.
    */
   private static final String FINDING =
       "A follower crash stalls a partition under ISR, as in Kafka, but not under Raft. In return, Raft needs fsync. Both need five machines to survive two crashes.";
@@ -59,7 +61,9 @@ public final class Review {
     library = new Library(sources);
   }
 
-  /** Whether the sources ran no design at all. */
+  /**
+   * Whether the sources contain no measurements of any design.
+   */
   public boolean isEmpty() {
     return library.sources.stream().allMatch(source -> source.data().cells().isEmpty())
         && library.existing.isEmpty();
@@ -78,7 +82,9 @@ public final class Review {
         : Requirements.USUAL;
   }
 
-  /** The smallest clusters that meet some requirements. */
+  /**
+   * Returns the smallest clusters that meet the given requirements.
+   */
   public Answer answer(Requirements wanted) {
     return new Answer(library, wanted);
   }
@@ -86,7 +92,7 @@ public final class Review {
   /**
    * Returns the HTML page, the Markdown with its appendix, and their charts, keyed by path.
    *
-   * @param origin says when and with which command they were written
+   * @param origin a sentence that says when the files were written, and by which command
    */
   public Map<String, String> files(Requirements wanted, Sentence origin) {
     Answer answer = answer(wanted);
@@ -110,7 +116,9 @@ public final class Review {
     return files;
   }
 
-  /** Only the Markdown for a design document, and its chart. */
+  /**
+   * Returns only the Markdown file and its chart, keyed by path, for use in a design document.
+   */
   public Map<String, String> markdown(Requirements wanted, Sentence origin) {
     Answer answer = answer(wanted);
     List<Block> blocks = new ArrayList<>(List.of(lead(answer)));
@@ -163,8 +171,7 @@ public final class Review {
   }
 
   /**
-   * Returns the charts of the {@link #index} that the documentation shows, keyed by their paths
-   * relative to the index.
+   * Returns the charts from the {@link #index} page that also appear in the documentation. Each is keyed by its path relative to that page.
    */
   public Map<String, String> indexCharts() {
     Map<String, String> files = new LinkedHashMap<>();
@@ -198,8 +205,7 @@ public final class Review {
   }
 
   /**
-   * Builds the interactive form. {@code drawn} holds the points of the page's own charts, whose
-   * citations are stored in the form's data.
+   * Builds the interactive form. {@code drawn} holds the readings that the page's charts plot, so that the form's data can include their citations.
    */
   private Form form(Requirements wanted, Appendix appendix, Block box, Stream<Reading> drawn) {
     Controls controls = new Controls(wanted);

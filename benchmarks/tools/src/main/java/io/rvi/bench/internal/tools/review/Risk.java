@@ -7,10 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What can still go wrong for a cluster in the reader's zones, whether or not the reader asked.
+ * The risks that remain for a cluster placed in the reader's zones, including risks that the reader did not ask about.
  *
- * <p>For example, {@code --zones 3 --survive crashes=2} places ISR's replicas as 2+1+1 at min ISR
- * 2, so both copies of a record can be in one zone.
+ * <p>For example, {@code --zones 3 --survive crashes=2} spreads ISR's replicas over the zones as 2+1+1, with min ISR 2. A record may then have only two copies, both in the same zone.
  */
 record Risk(Sizing sizing, Survival wanted) {
   boolean survivesZone() {

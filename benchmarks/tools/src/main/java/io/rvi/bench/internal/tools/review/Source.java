@@ -29,7 +29,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A bundle that a review draws on. */
+/**
+ * A result bundle that a review uses as evidence.
+ */
 public final class Source {
   /**
    * Details that can be slow to obtain, and are therefore requested only for the figures that a
@@ -37,7 +39,7 @@ public final class Source {
    */
   public interface Details {
     /**
-     * Returns the figure with the kind of its interval filled in, which older bundles do not store.
+     * Returns the figure with its kind of interval filled in. Older bundles do not store the kind.
      */
     CitedFigure shown(CitedFigure stored);
 
@@ -116,7 +118,9 @@ public final class Source {
     return data.conditions().standing().citation();
   }
 
-  /** Whether its times can decide a limit. */
+  /**
+   * Whether this run's times can decide if a time limit is met. That requires a VALID run by the reader, on a real disk.
+   */
   boolean decides() {
     return !isPublished
         && !hasSimulatedDisk
@@ -162,7 +166,9 @@ public final class Source {
     return readings.getOrDefault(List.of(experiment, metric), List.of());
   }
 
-  /** A figure's marks, and the problems of the run that concern it. */
+  /**
+   * Returns the reasons to doubt a figure: its warning marks, and any problems of the run that affect it.
+   */
   List<String> doubts(CitedFigure figure) {
     List<String> doubts = new ArrayList<>(figure.marks().stream().map(Mark::label).toList());
     doubts.addAll(data.meanings().caveats(figure));
@@ -230,12 +236,16 @@ public final class Source {
     return fsyncMs == 0 ? "" : "fsync " + Words.ms(fsyncMs);
   }
 
-  /** The rate at which it measured latency, in appends per second; 0 if that is unknown. */
+  /**
+   * Returns the rate at which the run measured latency, in appends per second, or 0 if it is unknown.
+   */
   double rate() {
     return number("ratePerSecond").or(() -> number("jmh.ratePerSecond")).orElse(0.0);
   }
 
-  /** The second rate at which it measured latency; 0 if there was none. */
+  /**
+   * Returns the second, higher rate at which the run measured latency, or 0 if it had no second rate.
+   */
   double highRate() {
     return number("highRatePerSecond").orElse(0.0);
   }
@@ -263,8 +273,7 @@ public final class Source {
   }
 
   /**
-   * Returns the delay added in each direction. The result is empty if the delay is unknown, because
-   * it was a recorded delay whose file no longer exists.
+   * Returns the link delay that was added in each direction, or empty if it is unknown. It is unknown if the run replayed recorded delays from a file that no longer exists.
    */
   Optional<Delay> linkDelay() {
     try {
@@ -285,7 +294,9 @@ public final class Source {
         number("consumers").orElse(0.0));
   }
 
-  /** Whether another run had the same delay between zones, the same disk, clients and rate. */
+  /**
+   * Whether another run had the same delay between zones, disk, clients and rate as this one.
+   */
   boolean hasSetupOf(Source other) {
     Optional<Delay> delay = linkDelay();
     return delay.isPresent()
@@ -302,7 +313,9 @@ public final class Source {
         .or(() -> data.conditions().value("failureDetection"));
   }
 
-  /** A backend's value in the parity sheet. */
+  /**
+   * Returns a backend's value for a key in the parity sheet, the table that compares the backends' effective settings.
+   */
   Optional<String> stated(String key, String backend) {
     return data.parity().stream()
         .filter(row -> row.key().equals(key))
@@ -310,7 +323,9 @@ public final class Source {
         .findFirst();
   }
 
-  /** What a backend is, such as {@code Ratis 3.3.0, modified by rvi}. */
+  /**
+   * Returns the name of the product behind a backend, such as {@code Ratis 3.3.0, modified by rvi}.
+   */
   Optional<String> product(String backend) {
     return stated(ParityItem.IMPLEMENTATION.key(), backend)
         .map(text -> Implementations.name(backend, text))
@@ -318,8 +333,7 @@ public final class Source {
   }
 
   /**
-   * Returns {@link #product} as a sentence. For Kafka, it adds the settings that its times depend
-   * on.
+   * Returns {@link #product} as a sentence. For Kafka, the sentence also lists the settings that affect the measured times.
    */
   Optional<String> implementation(String backend) {
     String settings =

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * What a review says about the times of one cluster.
  *
- * @param opening the sentence that names the cluster and gives its nearest measurement
+ * @param opening the sentence that names the cluster and quotes the most similar measurement
  */
 record Times(Sentence opening, Limit p99, Limit stall) {
   Stream<Verdict> verdicts(Requirements wanted) {

@@ -32,7 +32,9 @@ final class Words {
     return BACKENDS.getOrDefault(cell.backend(), cell.backend());
   }
 
-  /** The backend and the flush class. */
+  /**
+   * Describes a cell's backend and flush class, such as {@code Raft with fsync}.
+   */
   static String design(Cell cell) {
     return backend(cell)
         + switch (cell.flush()) {

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what a later run may treat as leftovers. */
+/**
+ * Tests which journal entries a later run may treat as leftovers of an earlier run.
+ */
 final class JournalTest {
   private static final String RUN = "0123456789abcdef0123";
 

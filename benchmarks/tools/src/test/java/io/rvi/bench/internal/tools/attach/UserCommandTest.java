@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Shows and runs the user's commands. */
+/**
+ * Tests how the user's commands are displayed and run.
+ */
 final class UserCommandTest {
   @ParameterizedTest
   @CsvSource(

@@ -10,17 +10,17 @@ import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
 import java.util.Optional;
 
-/** Evaluates a model on its bundle's hardware with other links or disks, to check its errors. */
+/**
+ * Evaluates a latency model for a round trip or fsync time other than those of the bundle that it was fitted to. Tests use this to measure the model's errors.
+ */
 public final class Extrapolation {
   /**
-   * The jitter of a round trip, as the sigma of a lognormal. It results from two independent
-   * one-way delays with a sigma of 0.3 each, which is how the harness delays links.
+   * The jitter of a round trip, as the sigma of a lognormal distribution. The harness delays each direction of a link independently with a sigma of 0.3, and the sum of the two delays has this sigma.
    */
   private static final double ROUND_TRIP_SIGMA = 0.21;
 
   /**
-   * A negligible service time. The theory needs a value above 0, and the overhead already includes
-   * the real service time.
+   * A negligible service time. The theoretical model requires a value above 0, but the measured overhead already includes the real service time.
    */
   private static final double NO_TIME_S = 1e-9;
 
@@ -36,7 +36,7 @@ public final class Extrapolation {
   }
 
   /**
-   * The median round trip between the bundle's nodes. Shorter round trips are raised to this value.
+   * Returns the median round trip between the bundle's nodes. If a caller asks for a shorter round trip, this value is used instead.
    */
   double measuredRoundTripMs() {
     return calibration.loopback().quantileUs(0.5) / 1e3;
@@ -48,12 +48,10 @@ public final class Extrapolation {
   }
 
   /**
-   * Returns a design's latency, or empty if no overhead was measured for the design or the disk
-   * cannot sustain the rate.
+   * Returns a design's latency. The result is empty if no overhead was measured for the design, or if the disk cannot sustain the rate.
    *
-   * @param roundTripMs the median round trip between any two nodes, which varies by {@link
-   *     #ROUND_TRIP_SIGMA}
-   * @param fsyncMs the median fsync time, which has the same relative spread as the bundle's disk
+   * @param roundTripMs the median round trip between any two nodes. Its jitter is {@link #ROUND_TRIP_SIGMA}.
+   * @param fsyncMs the median fsync time. The fsync times measured in the bundle are scaled to this median.
    */
   public Optional<Estimate> latency(Design design, double roundTripMs, double fsyncMs) {
     return model

@@ -24,7 +24,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The model, fitted to the published loopback run and checked against the distance run. */
+/**
+ * Tests the latency model. It is fitted to the published loopback run and checked against the published run of the distance experiment.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LatencyModelTest {
   private static final Design ISR = new Design("isr", 3, 1, Flush.NONE, 0);
@@ -141,8 +143,8 @@ final class LatencyModelTest {
 
     assertThat(extrapolation.latency(new Design("isr", 3, 2, Flush.NONE, 0), 20, 0))
         .contains(oneFetch);
-    // Expect the round trip to the slower of two followers, whose median is the p71 of one link,
-    // plus the overhead.
+    // Expect the overhead plus the round trip to the slower of two followers. The median of the
+    // slower round trip is the p71 of a single link.
     assertThat(
             extrapolation
                 .latency(new Design("isr", 3, 1, Flush.NONE, 8), 20, 0)
@@ -170,7 +172,8 @@ final class LatencyModelTest {
     assertThat(extrapolation.latency(new Design("isr", 3, 1, Flush.EACH, 0), 1, 1)).isEmpty();
     assertThat(extrapolation.latency(new Design("kafka", 3, 1, Flush.NONE, 0), 1, 1)).isEmpty();
     assertThat(LatencyModel.fit(distance)).isEmpty();
-    // This bundle's latencies were measured over delayed links.
+    // No model can be fitted to this bundle, because its latencies were measured over delayed
+    // links.
     assertThat(LatencyModel.fit(published("20261220T125532Z-5922653b"))).isEmpty();
   }
 
@@ -181,8 +184,8 @@ final class LatencyModelTest {
         extrapolation.latency(synced, 0, 1).orElseThrow().p50Ms()
             - extrapolation.latency(synced, 0, 0.5).orElseThrow().p50Ms();
 
-    // Latency grows by slightly more than the fsync time does, because more appends find an fsync
-    // in flight.
+    // Latency grows by slightly more than the fsync time does, because more appends arrive while an
+    // earlier fsync is still running.
     assertThat(added).isBetween(0.5, 0.6);
     assertThat(extrapolation.latency(ISR, 1, 10)).isEqualTo(extrapolation.latency(ISR, 1, 1));
   }

@@ -527,7 +527,9 @@ final class ReviewTest {
         .contains("Median write stall with failure detection 600ms", "controllers spared");
   }
 
-  /** The text of a chart, whose lines may break anywhere. */
+  /**
+   * Returns the text of a chart as one line, so that assertions do not depend on where the chart wraps it.
+   */
   private static String words(@Nullable String svg) {
     return String.join(" ", Jsoup.parse(Objects.requireNonNull(svg)).select("text").eachText());
   }

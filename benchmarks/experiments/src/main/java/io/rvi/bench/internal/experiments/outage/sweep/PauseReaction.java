@@ -16,8 +16,7 @@ final class PauseReaction {
   }
 
   /**
-   * Records a poll. Polls may arrive in any order. The in-sync set of a poll without a leader is
-   * ignored, because it may be stale or empty.
+   * Records the result of a poll. Results may arrive in any order. If a poll finds no leader, its in-sync set is ignored, because that set may be stale or empty.
    */
   synchronized void see(TopicDescription.Partition partition) {
     failover |= partition.epoch() > epochBefore;

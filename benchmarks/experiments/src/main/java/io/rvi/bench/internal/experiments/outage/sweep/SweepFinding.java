@@ -41,9 +41,9 @@ public record SweepFinding(String cell, int fork, long seed, long pauseMs, List<
   /**
    * One pause of a healthy node. Times count from the start of the load.
    *
-   * @param phaseNs the seeded random wait before it
+   * @param phaseNs the seeded random wait before the pause
    * @param watchedNs when the observation ended
-   * @param stallNs the longest gap between acknowledgements until then
+   * @param stallNs the longest gap between acknowledgements during the observation
    * @param failover whether a new epoch began
    * @param eviction whether the paused node left the in-sync set while another node was the leader
    */

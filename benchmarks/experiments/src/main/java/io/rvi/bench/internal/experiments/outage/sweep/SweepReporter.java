@@ -34,8 +34,7 @@ public final class SweepReporter implements ExperimentReport {
   public static final String PAUSES = "detection-trials.csv";
 
   /**
-   * The metric name of the shortest detection time at and above which no pause caused a false
-   * alarm.
+   * The metric name for the shortest detection time that had no false alarm, provided that no longer detection time had one either.
    */
   public static final String SHORTEST = "shortest-without-alarm";
 
@@ -131,7 +130,9 @@ public final class SweepReporter implements ExperimentReport {
     return figures(rows(run));
   }
 
-  /** The figures of each row, and those that span the detection times of a cell. */
+  /**
+   * Returns the figures of each row, and the figures that summarize all detection times of a cell.
+   */
   public static List<DescribedFigure> figures(List<SweepRow> rows) {
     List<DescribedFigure> figures =
         new ArrayList<>(

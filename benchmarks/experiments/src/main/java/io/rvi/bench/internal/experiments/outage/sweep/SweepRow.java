@@ -17,11 +17,10 @@ import org.apache.commons.math3.stat.interval.ConfidenceInterval;
 import org.apache.commons.math3.stat.interval.IntervalUtils;
 
 /**
- * One role at one detection time of a cell, over all repetitions. The sample size of its figures is
- * the number of clusters; their remarks count the pauses or kills.
+ * The results of a cell for one role (leader or follower) at one detection time, over all repetitions. Each figure's sample size is the number of clusters, and its remark gives the number of pauses or kills.
  *
- * @param stall the mean of the longest gaps around the pauses
- * @param crashes the outages after this role was killed
+ * @param stall the mean over the pauses of the longest gap between acknowledgements
+ * @param crashes the outages after a node in this role was killed
  */
 public record SweepRow(
     String cell,

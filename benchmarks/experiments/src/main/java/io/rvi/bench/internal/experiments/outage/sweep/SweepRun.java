@@ -43,7 +43,9 @@ import org.jspecify.annotations.Nullable;
 final class SweepRun {
   private static final long BETWEEN_POLLS_MS = 10;
 
-  /** What is done at each detection time; {@code pauses} and {@code kills} are per role. */
+  /**
+   * The parameters of the run at each detection time. {@code pauses} and {@code kills} are counts for each role (leader and follower).
+   */
   record Spec(
       Duration pause,
       int pauses,
@@ -145,8 +147,9 @@ final class SweepRun {
       long untilNs = loop.elapsedNs() + spec.pause().toNanos();
       Clusters.evidence(paused);
       TimeUnit.NANOSECONDS.sleep(untilNs - loop.elapsedNs());
-      // Ask before the node resumes, because an evicted node can rejoin between two polls. Do not
-      // wait for the response yet, because it needs the paused node's answer.
+      // Request the topic's state before the node resumes, because an evicted node can rejoin
+      // between two polls. Do not wait for the response yet, because it needs an answer from the
+      // paused node.
       atEnd = cluster.observer().describe(TOPIC);
     } finally {
       paused.heal();

@@ -65,8 +65,7 @@ public final class AttachConfig {
           "output");
 
   /**
-   * The default values. There is only one fault trial, because rvi may be unable to see whether
-   * other topics have recovered.
+   * The default values. By default there is only one fault trial, because rvi may be unable to see whether other topics have recovered.
    */
   private static final Map<String, String> DEFAULTS =
       Map.of(
@@ -90,7 +89,9 @@ public final class AttachConfig {
           "repetitions", "1",
           "rateTime", "2s");
 
-  /** The values that skip the latency measurement, the sweep and the faults. */
+  /**
+   * For each key, the value that turns off the latency measurement, the rate sweep or the faults.
+   */
   private static final Map<String, String> OFF =
       Map.of("repetitions", "0", "rates", "none", "outageTrials", "0");
 
@@ -337,8 +338,7 @@ public final class AttachConfig {
   }
 
   /**
-   * Returns a target's replica count. The user's key overrides a driver file, which overrides the
-   * default.
+   * Returns a target's replica count. An explicit {@code replicas} setting takes precedence over the target's driver file, which takes precedence over the default.
    */
   public int replicas(Target target) {
     Integer ofDriver = target.replicas();
@@ -351,7 +351,9 @@ public final class AttachConfig {
     return (Long) value("seed");
   }
 
-  /** The preset's name, or else {@code none}. */
+  /**
+   * Returns the preset's name, or {@code none} if no preset is used.
+   */
   public String preset() {
     return values.containsKey("preset")
         ? assignment("preset").text().toLowerCase(Locale.ROOT)
@@ -362,7 +364,9 @@ public final class AttachConfig {
     return Path.of(UserPaths.expand((String) value("output"), home));
   }
 
-  /** Every key's effective text and origin. */
+  /**
+   * Returns the effective value of every key, together with its origin.
+   */
   public List<Assignment> assignments() {
     return KEYS.stream().filter(values::containsKey).map(this::assignment).toList();
   }

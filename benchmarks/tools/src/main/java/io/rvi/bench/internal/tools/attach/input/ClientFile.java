@@ -42,7 +42,9 @@ final class ClientFile {
           "sasl.oauthbearer.assertion.private.key.file",
           "sasl.oauthbearer.assertion.template.file");
 
-  /** A provider's name and path, in a reference such as <code>${file:secrets:password}</code>. */
+  /**
+   * Matches the name of a config provider and its path, in a reference such as <code>${file:secrets:password}</code>.
+   */
   private static final Pattern PROVIDED = Pattern.compile("\\$\\{([^}:]+):([^}:]+):");
 
   /**

@@ -36,7 +36,9 @@ public final class TargetsFile {
           "client", "driver", "protocol", "prefix", "fault", "heal", "classPath", "topicConfig");
   private static final Set<String> PATH_KEYS = Set.of(WorkloadKeys.FILE.key(), "output");
 
-  /** The limit is the number of distinguishable styles in a chart. */
+  /**
+   * The maximum number of targets, which is the number of distinguishable styles in a chart.
+   */
   private static final int TARGETS_MAX = 6;
 
   private final Path path;
@@ -45,7 +47,9 @@ public final class TargetsFile {
   private final List<Target> targets = new ArrayList<>();
   private final List<Input> keys = new ArrayList<>();
 
-  /** Reads the file and those that it refers to, or throws a {@link ConfigException}. */
+  /**
+   * Reads the targets file and the files that it refers to, or throws a {@link ConfigException}.
+   */
   public TargetsFile(Path path, String home, Consumer<String> notes) {
     this.path = path;
     this.home = home;
@@ -93,7 +97,7 @@ public final class TargetsFile {
   }
 
   private Target target(Entry entry, Set<String> seen) {
-    // The name becomes part of ids, topic names and directories.
+    // Restrict the name, because it becomes part of ids, topic names and directory names.
     if (!entry.key().matches("[A-Za-z0-9][\\w-]{0,39}")
         || !seen.add(entry.key().toLowerCase(Locale.ROOT))) {
       throw error(entry, "a target needs a distinct name of up to 40 letters, digits, - and _");

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Judges the measurements of existing clusters. No theory applies to them. */
+/**
+ * Judges the validity of the measurements of existing clusters. There are no theoretical predictions for these clusters.
+ */
 public final class AttachAnalysis implements Registration, ExperimentAnalysis {
   public static final String NAME = "attach";
 
@@ -41,7 +43,8 @@ public final class AttachAnalysis implements Registration, ExperimentAnalysis {
   @Override
   public void judge(RunData run, RunVerdict verdict) {
     List<Measured> targets = Measured.of(run);
-    // A maintenance usually affects only one target, and the other targets serve as its control.
+    // A maintenance counts as confirmed if it was seen on any target. It usually affects only one
+    // target, and the other targets serve as the control group.
     boolean sawAnything = StallTrial.of(run).stream().anyMatch(StallTrial::isConfirmed);
     for (Measured one : targets) {
       CellVerdict cell = verdict.cell(NAME, one.name(), one.name());

@@ -44,7 +44,9 @@ public record Disturbance(
     }
   }
 
-  /** The brokers that gave up a leadership, left an in-sync set, or entered one. */
+  /**
+   * The brokers that lost the leadership of a partition, left an ISR, or joined an ISR.
+   */
   public record Roles(
       List<Integer> formerLeaders, List<Integer> fellBehind, List<Integer> caughtUp) {}
 
@@ -64,7 +66,7 @@ public record Disturbance(
    * @param startedAt the clock time of the load's start, in ISO 8601 with an offset
    * @param healNs when the heal started; null for a watch
    * @param unwatched the brokers that led no partition at the beginning
-   * @param damage what the cluster still lacked at the end, in words; null if it recovered
+   * @param damage a description of the problems that remained at the end, or null if the cluster recovered
    * @param isHealthUnknown whether the last request for the health of all topics failed
    * @param closedNs when rvi closed its producers; 0 in version 2
    */
@@ -77,7 +79,9 @@ public record Disturbance(
       boolean isHealthUnknown,
       long closedNs) {}
 
-  /** Whether the cluster was not seen to recover. */
+  /**
+   * Whether the disturbance ended without rvi seeing the cluster recover.
+   */
   public boolean endedDegraded() {
     return commands == null ? course != null && course.damage() != null : !commands.recovered();
   }

@@ -23,7 +23,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The latency of each existing cluster, and its ratio to that of the first one. */
+/**
+ * The tables that show the latency of each existing cluster, and its ratio to the latency of the first cluster.
+ */
 record LatencyTables(List<Measured> targets) {
   static final String PART = "append";
   static final String P50 = PART + ".p50";

@@ -29,7 +29,9 @@ public final class Pauses {
     return next == null ? awakeNs : Math.min(awakeNs, next.getKey() - next.getValue());
   }
 
-  /** Whether pauses make up over a quarter of a stall, given its length with and without them. */
+  /**
+   * Whether pauses make up more than a quarter of a stall, given the stall's length with and without the pauses.
+   */
   public static boolean distort(long lengthNs, long awakeNs) {
     return 4 * awakeNs < 3 * lengthNs;
   }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param stalls the longest stall of each partition
  * @param controlNs the longest gap on any partition before the disturbance began
- * @param awakeNs the longest stall without the pauses of rvi itself
+ * @param awakeNs the longest stall, excluding the time in which rvi itself was paused
  * @param isCutShort whether writes had not resumed when the heal began
  */
 record StallTrial(
@@ -33,8 +33,7 @@ record StallTrial(
     boolean isCutShort,
     Appends.Totals appends) {
   /**
-   * The minimum length of a stall that confirms a disturbance by itself. A shorter stall may be a
-   * pause of the client.
+   * The minimum stall length that by itself confirms that a disturbance took effect. A shorter stall may be just a pause of the client.
    */
   private static final Duration CONFIRMING_STALL = Duration.ofSeconds(1);
 
@@ -118,8 +117,8 @@ record StallTrial(
             && !found.commands().resumed()
             && !found.throttled()
             && appends.longestAwakeNs(found.endNs()) > shape.resumeMax().toNanos() / 2;
-    // If only the heal ended a stall, its length just shows how long rvi waited. Cut it off at the
-    // heal, as a lower bound.
+    // If a stall lasted until the heal, its length shows only how long rvi waited before healing.
+    // Cut the stall off at the start of the heal, and treat its length as a lower bound.
     Long healNs = found.course() == null ? null : found.course().healNs();
     long untilNs = isCutShort && healNs != null ? Math.min(healNs, found.endNs()) : found.endNs();
     // Skip the first half of the control period, which includes the producer's start-up.

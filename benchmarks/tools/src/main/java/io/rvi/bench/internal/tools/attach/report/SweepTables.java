@@ -22,7 +22,9 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The rates that each existing cluster was offered, and the highest that it sustained. */
+/**
+ * The tables that show the rates that each existing cluster was offered, and the highest rate that it sustained.
+ */
 record SweepTables(List<Measured> targets) {
   static final String SUSTAINED = "sweep.sustained";
 
@@ -102,7 +104,8 @@ record SweepTables(List<Measured> targets) {
     if (length.compareTo(RateGroups.STEP_MIN) < 0 || !last.plan().carries(rate)) {
       marks.add(Mark.SHORT_STEPS);
     }
-    // If the sender was late, a rate can fail although the cluster would have sustained it.
+    // If the load generator sent late, a rate can fail although the cluster would have sustained
+    // it.
     if (!last.isHeld() && last.percentile(LoadFinding::p99).marks().contains(Mark.SENDER_LATE)) {
       marks.add(Mark.SENDER_LATE);
     }

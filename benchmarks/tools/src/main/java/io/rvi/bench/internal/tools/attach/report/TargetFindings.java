@@ -6,14 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was recorded of one existing cluster.
+ * The recorded results of one existing cluster.
  *
  * @param loads one finding for each repetition of the latency measurement
  * @param throttled whether a quota throttled the load at its first rate and thereby ended it
  * @param records the result of reading back each topic
  * @param failure why the run ended early; null if this cluster was not the cause
- * @param idle the brokers that led no partition in at least one repetition or in the sweep; null
- *     before format version 4
+ * @param idle the brokers that led no partition in at least one repetition or in the sweep; null before format version 4
  */
 public record TargetFindings(
     List<LoadFinding> loads,
@@ -23,7 +22,9 @@ public record TargetFindings(
     List<LoadFinding.Records> records,
     @Nullable String failure,
     @Nullable List<Integer> idle) {
-  /** The name of a latency repetition's file of operations, without its extension. */
+  /**
+   * The name, without extension, of the operations file of each latency repetition.
+   */
   public static final String LOAD = "latency";
 
   /** The extension of a file of operations. */
@@ -41,7 +42,9 @@ public record TargetFindings(
     }
   }
 
-  /** The path below {@code raw/} of a file of one repetition or trial. */
+  /**
+   * Returns the path, relative to {@code raw/}, of a file that belongs to one repetition or trial.
+   */
   public static String path(String target, int number, String name) {
     return RunData.place(target, number) + name;
   }

@@ -14,14 +14,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The arithmetic of stalls, and the marks of a ratio. */
+/**
+ * Tests how stalls are computed, and which warning marks a ratio gets.
+ */
 final class AttachFiguresTest {
   private static final Durability USUAL = new Durability(3, 2, false, false);
 
   private static final long FAILED = Long.MAX_VALUE;
   private static final long MS = 1_000_000;
 
-  /** Takes the times at which appends were sent and acknowledged, in pairs. */
+  /**
+   * Returns the longest stall. The arguments come in pairs: the time at which an append was sent, and the time at which it was acknowledged.
+   */
   private static Gap longest(long... times) {
     int count = times.length / 2;
     return Gap.longest(
