@@ -1,7 +1,7 @@
 package io.rvi.isr.protocol;
 
 /**
- * A prefix of the log that every electable replica holds, stored with the ISR (R23). Because the prefix is not stored on the replica's disk, it can be used to check that disk: a log that lacks the prefix is an old or damaged copy.
+ * A prefix of the log that every electable replica holds, stored with the ISR (R23). Because this description of the prefix is stored outside the replica's disk, it can be used to check that disk: a log that lacks the prefix is an old or damaged copy.
  *
  * @param end the offset after the prefix
  * @param lastEpoch the epoch of the prefix's last record, or {@link EpochHistory#NO_EPOCH} if the prefix is empty

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeWindows {
   /**
-   * A client with at most this many partitions is never limited by {@code NodeTurns}. So few partitions cannot keep enough threads busy to overload a node.
+   * A client with at most this many partitions is never limited by {@code NodeTurns}. Such a client cannot keep enough threads busy to overload a node.
    */
   private static final int PARTITIONS_FREE = 24;
 

@@ -93,7 +93,7 @@ final class RoleThreadsTest {
     closed.get();
 
     // then
-    synchronized (division) { // Waits for the role change to finish.
+    synchronized (division) { // Waits for the role change, which holds this lock.
       assertThat(roleThreads()).isEmpty();
     }
   }

@@ -20,7 +20,7 @@ public record BacklogCheck(Duration medianMax) {
   private static final int SLOWEST_FACTOR = 3;
 
   /**
-   * Returns the check for a cell. Every append must take less than half of the failure detection time, because a slower one would look like a failure.
+   * Returns the check for a cell. An append may take at most half of the failure detection time, because a slower one would look like a failure. This limit is raised to at least 300 ms, and three times the linger is added.
    */
   public static BacklogCheck of(Cell cell) {
     Duration share = CellSettings.failureDetection(cell).dividedBy(2 * SLOWEST_FACTOR);

@@ -25,7 +25,7 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   private static final int APPENDS = 10;
 
   /**
-   * Returns whether, in theory, the cluster stops serving once all replicas have restarted. With settings that may lose records, a stop is permitted but not predicted. The replicas usually serve the remaining records, even if they take long to start.
+   * Returns what the theory says about an outage that lasts after all replicas have restarted. It is excluded, unless the settings may lose records. It is then permitted but not predicted, because the replicas usually serve the remaining records, although they may be slow to start.
    */
   static StopTheory withAllBack(DurabilityEvent event, Cell cell) {
     return event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
@@ -63,7 +63,7 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /**
-   * Returns whether, in theory, the cluster stops serving reads. If a stop is permitted and appends have already stopped, it counts as predicted, so that reads need not prove it again.
+   * Returns what the theory says about an outage of reads. If appends have already stopped, a permitted outage counts as predicted, so that the reads need not prove it a second time.
    */
   static StopTheory forReads(DurabilityEvent event, Cell cell, boolean haveAppendsStopped) {
     StopTheory theory = withAllBack(event, cell);

@@ -381,7 +381,8 @@ public final class SlowRun implements PairedGroup.Member {
    * Returns an upper bound on the time that these slowdowns take when they run one after another on one cluster.
    */
   private Duration lengthMax(List<SlowLevel> some) {
-    // Each slowdown waits twice for the replicas to catch up, and once for an acknowledgement.
+    // Each slowdown waits twice for the replicas to catch up, and twice for an acknowledgement.
+    // Only one wait for an acknowledgement is counted here.
     Duration waits = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(LoadedCluster.SERVING_MAX);
     return some.stream()
         .map(level -> SlowLevels.before(plan).plus(SlowLevels.length(plan, level)).plus(waits))

@@ -69,7 +69,7 @@ final class Receivers implements AutoCloseable {
   }
 
   /**
-   * Starts recording arrival times. Until this is called, records are consumed without being timed.
+   * Starts recording arrival times. Before this call and after {@link #endTiming}, records are consumed without being timed.
    */
   void beginTiming() {
     receivedNs.clear();

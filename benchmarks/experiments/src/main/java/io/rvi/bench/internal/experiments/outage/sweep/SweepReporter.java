@@ -34,7 +34,7 @@ public final class SweepReporter implements ExperimentReport {
   public static final String PAUSES = "detection-trials.csv";
 
   /**
-   * The metric name for the shortest detection time that had no false alarm, provided that no longer detection time had one either.
+   * The metric name for the shortest detection time at and above which no pause caused a false alarm.
    */
   public static final String SHORTEST = "shortest-without-alarm";
 
