@@ -132,7 +132,7 @@ final class LayersTest {
   }
 
   /**
-   * Returns the layer of code that is not listed as a facade. The code still counts as an entry point, in the top layer, if the table lists it under "Entry points", if it is deprecated, or if its module is higher than the module that the table lists for its package.
+   * Returns the layer for a class or member that is not listed as a facade. Such code still counts as an entry point, in the top layer, if the table lists it under "Entry points", if it is deprecated, or if its module is higher than the module that the table lists for its package.
    */
   private static int unlisted(Code code) {
     int row = tabled(code.name());

@@ -3,24 +3,16 @@ package io.rvi.spi;
 import io.rvi.api.Flush;
 
 /**
- * A feature that the harness assumes a backend has, unless the backend lists the feature in {@link
- * LogBackend#missingFeatures}.
- *
- * <p>A run skips this work for a backend that lacks a feature:
+ * A feature that the harness assumes a backend has, unless the backend lists the feature in {@link LogBackend#missingFeatures}.
+ * <p>If a backend lacks a feature, a run skips the following work:
  *
  * <ul>
- *   <li>Without {@code FLUSH_NONE}, {@code FLUSH_GROUP} or {@code FLUSH_EACH}, it skips that flush
- *       class.
- *   <li>Without {@code EMBEDDED}, which no {@code ServerBackend} has, it skips everything under
- *       {@code topology=embedded}.
- *   <li>Without {@code LINK_FAULTS}, it skips latency with {@code linkDelay}, delayed or cut
- *       followers, leader isolation, {@code deployment}, and fault schedules that act on links.
- *   <li>Without {@code PLACEMENT}, it skips {@code deployment}. In other experiments, a cluster has
- *       exactly as many nodes as replicas.
- *   <li>Without {@code REMOTE_HOSTS}, it skips everything under {@code topology=hosts} or {@code
- *       topology=kubernetes}.
- *   <li>Without {@code FIXED_MEMBERSHIP}, it skips crash trials that kill replicas one by one, in
- *       clusters of more than three replicas.
+ * <li>Without {@code FLUSH_NONE}, {@code FLUSH_GROUP} or {@code FLUSH_EACH}, it skips that flush class.
+ * <li>Without {@code EMBEDDED}, which no {@code ServerBackend} has, it skips everything under {@code topology=embedded}.
+ * <li>Without {@code LINK_FAULTS}, it skips latency with {@code linkDelay}, delayed or cut followers, leader isolation, {@code deployment}, and fault schedules that act on links.
+ * <li>Without {@code PLACEMENT}, it skips {@code deployment}. In other experiments, a cluster has exactly as many nodes as replicas.
+ * <li>Without {@code REMOTE_HOSTS}, it skips everything under {@code topology=hosts} or {@code topology=kubernetes}.
+ * <li>Without {@code FIXED_MEMBERSHIP}, it skips crash trials that kill replicas one by one, in clusters of more than three replicas.
  * </ul>
  */
 public enum Feature {
@@ -46,7 +38,7 @@ public enum Feature {
    */
   FIXED_MEMBERSHIP,
   /**
-   * A node shuts down gracefully when asked to, even under load.
+   * A node exits when asked to stop, even under load.
    */
   ORDERLY_STOP;
 

@@ -11,8 +11,7 @@ public enum ParityItem {
   /** When a replica's copy counts toward a commit. */
   FLUSH(CommonSettings.FLUSH),
   /**
-   * When background fsyncs happen, which determines how much data a power loss of all replicas
-   * destroys. Reported only with flush {@code none}.
+   * The timing of background fsyncs, which determines how much data is lost if all replicas lose power. Reported only with flush {@code none}.
    */
   UNAWAITED_FSYNC("fsyncNotWaitedFor", true),
   /** How long a client waits to fill a batch. */

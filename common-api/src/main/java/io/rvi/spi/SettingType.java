@@ -46,7 +46,9 @@ public record SettingType<T>(
   public static final SettingType<String> NAME =
       new SettingType<>("a name", text -> text.toLowerCase(Locale.ROOT), Function.identity());
 
-  /** A length of time with its unit: {@code us}, {@code ms}, {@code s}, {@code min}, {@code h}. */
+  /**
+   * A length of time with its unit: {@code us}, {@code ms}, {@code s}, {@code min}, {@code h}, {@code d}.
+   */
   public static final SettingType<Duration> DURATION =
       new SettingType<>(
           "a duration with its unit (us, ms, s, min, h, d)",

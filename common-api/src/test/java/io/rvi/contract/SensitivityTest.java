@@ -12,7 +12,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks that the suite catches each planted flaw, and that the same tests pass without it. */
+/**
+ * Checks that the suite catches each planted flaw, and that the same tests pass when no flaw is planted.
+ */
 final class SensitivityTest {
   private ContractClusters clusters = EmbeddedClusters.of(new BrokenBackend(Flaw.NONE));
   private final Appends appends = new Appends(() -> clusters);

@@ -158,7 +158,7 @@ public final class IsrSettings {
   private static final long METADATA_RETRY_MS = 200;
 
   /**
-   * The request deadline is divided by this value to get how long topic creation waits for an absent node. The wait thus ends well before the client gives up.
+   * Topic creation waits for an absent node for at most the request deadline divided by this value. The wait thus ends well before the client gives up.
    */
   private static final int ABSENCE_PART = 4;
 

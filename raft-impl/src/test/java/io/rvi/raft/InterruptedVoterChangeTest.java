@@ -79,8 +79,8 @@ final class InterruptedVoterChangeTest {
     RaftServer.Division candidate = group.start(1, 1, 3);
     group.start(2, 1, 3);
     group.start(3, 1, 3).close();
-    // Node 3 fails after adding node 2 to the configuration, while it still sends to node 2 as a
-    // joining replica rather than as a voter.
+    // Node 3, the leader, adds node 2 to the configuration and then fails. Its last request still
+    // addresses node 2 as a joining replica rather than as a voter.
     group.send(1, configuration(List.of(), group.peers(1, 2, 3))).get();
     group.send(2, configuration(List.of(), group.peers(1, 2, 3)).setInitializing(true)).get();
 

@@ -68,7 +68,7 @@ final class RestoredClusterTest {
 
     restoreAll();
     LogClient reopened = cluster.connect("reopened", Map.of());
-    for (int i = 0; i < 12; i++) { // Keep a low term from revealing the restore.
+    for (int i = 0; i < 12; i++) { // Raise the term, or it would reveal the restore.
       reopened.transferLeadership("t", 0, cluster.nodes().get(i % 3)).get();
     }
 

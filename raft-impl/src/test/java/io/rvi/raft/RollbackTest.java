@@ -62,9 +62,9 @@ final class RollbackTest {
     backUp(RESTORED);
     cluster.start(RESTORED);
     awaitOnAll("old", 1);
-    // Until the restarted node has caught up, it suspects that its log was rolled back, and votes
-    // only for the newest log. That log could be on a cut-off leader that has logged the next
-    // request.
+    // Wait for the restarted node to catch up. Until then it suspects that its log was rolled back,
+    // and votes only for the candidate with the newest log. That candidate could be a cut-off
+    // leader that has logged the next request.
     await("the restarted node to catch up in all groups", () -> !nodes.isInDoubt(RESTORED));
     drop((from, to) -> from.equals(LAGGING) || to.equals(LAGGING));
     assertThat(append("old")).isEqualTo(1);

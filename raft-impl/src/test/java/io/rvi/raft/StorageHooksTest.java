@@ -23,8 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests which storage events the state machines of a partition and of the catalog report to their
- * node.
+ * Tests which storage events are reported to a node by the partition and catalog state machines.
  */
 final class StorageHooksTest {
   private final List<Long> truncations = new CopyOnWriteArrayList<>();

@@ -89,7 +89,7 @@ final class BundleList {
   }
 
   /**
-   * Prints each group, sorted by bundle name. If several bundles share a name, the first one listed is the one that commands select by that name.
+   * Prints each group, sorted by bundle name. If several bundles share a name, the bundle that the name resolves to is listed first.
    */
   void print(Terminal terminal) {
     groups.forEach(

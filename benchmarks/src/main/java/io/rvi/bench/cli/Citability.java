@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides before a run whether the times that it measures can be cited, and which settings would make them citable.
+ * Decides in advance whether a run's measured times can be cited, and which settings would make them citable.
  */
 final class Citability {
   private Citability() {}

@@ -67,8 +67,8 @@ final class Cli {
       }
       return commandLine.execute(arguments.toArray(new String[0]));
     } catch (RuntimeException | Error e) {
-      // picocli sends an Exception to ErrorReporter, but not an Error such as a missing class.
-      // Report those here.
+      // picocli passes exceptions to ErrorReporter, but does not pass errors such as a missing
+      // class. Report such errors here.
       return new ErrorReporter(terminal).report(e, arguments.contains(VERBOSE));
     }
   }

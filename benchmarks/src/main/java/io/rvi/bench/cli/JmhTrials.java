@@ -47,8 +47,8 @@ final class JmhTrials {
    * because its figures are then missing.
    */
   private static String measure(TrialContext context, Shape shape, Cell cell) {
-    // JMH's lock prevents concurrent JMH runs on one host. rvi does not need it, because its runs
-    // share neither ports nor directories.
+    // JMH's lock prevents concurrent JMH runs on one host. The lock is not needed here, because
+    // rvi's runs share neither ports nor directories.
     System.setProperty("jmh.ignoreLock", "true");
     Testbed testbed = context.lab().testbed();
     Plan.Extra place = new Plan.Extra(NAME, cell, 0);

@@ -28,8 +28,8 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
   }
 
   private boolean hasResults(RunVerdict verdict) {
-    // An installation check shows no times, so it can hide the results if the only problems affect
-    // times. If there is any other problem, the results must be shown.
+    // An installation check shows no times, so it can omit the results if every problem affects
+    // only times. If there is any other problem, the results must be shown.
     return !isInstallationCheck()
         || verdict.failure().isPresent()
         || verdict.problems().stream()

@@ -68,8 +68,8 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
 
   @Override
   public synchronized void iteration(BenchmarkParams benchmark, IterationParams kind, int number) {
-    // Detect the first iteration of a fork. Ignore a benchmark without measurement iterations,
-    // which runs only to warm up the fork, as with -wmb.
+    // Detect the first iteration of a fork. Ignore benchmarks that have no measurement iterations,
+    // because they run only to warm up the fork, as with -wmb.
     if (number == 1
         && benchmark.getMeasurement().getCount() > 0
         && (kind.getType() == IterationType.WARMUP || benchmark.getWarmup().getCount() == 0)) {

@@ -178,7 +178,7 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /**
-   * Returns the names of the command-line options that were given to set the number of forks, or the number or length of iterations.
+   * Returns the names of the fork and iteration options that appear on the command line. These options set the number of forks, and the number or length of iterations.
    */
   private Set<String> typedCounts() {
     Map<String, Optional<?>> options =

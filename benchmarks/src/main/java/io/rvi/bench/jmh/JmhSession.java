@@ -374,7 +374,7 @@ final class JmhSession {
   private void print(List<String> summary) {
     out.println();
     summary.forEach(out::println);
-    // Repeat the warnings beside the results, because they may have scrolled off the screen.
+    // The warnings may have scrolled off the screen, so repeat them beside the results.
     warnings.forEach(warning -> out.println("warning: " + warning));
   }
 

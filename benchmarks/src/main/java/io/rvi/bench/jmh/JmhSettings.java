@@ -90,7 +90,7 @@ final class JmhSettings {
   }
 
   /**
-   * Returns the cells that use min ISR as the user gave it. Replica counts for which min ISR was {@linkplain Combinations#fitted lowered} are left out.
+   * Returns the cells whose min ISR has the value that the user gave. Replica counts for which min ISR was {@linkplain Combinations#fitted lowered} are left out.
    */
   private static List<Cell> withGivenMinInSync(List<Cell> cells, String settings) {
     int largestLowered =

@@ -17,7 +17,7 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
 /** Rejects the JMH options that would make a benchmark's figures misleading. */
 final class OptionChecks {
   /**
-   * The benchmarks that run a whole trial per call and report only means. Their results stay correct if one iteration runs several trials.
+   * The benchmarks that run a whole trial per call and report only averages. Their results stay correct if one iteration runs several trials.
    */
   private static final Set<String> AVERAGED =
       Set.of(

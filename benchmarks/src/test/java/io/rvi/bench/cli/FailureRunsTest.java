@@ -176,7 +176,7 @@ final class FailureRunsTest {
     Bundle bundle = verified();
     // The first 200 records are written before the write-back, so they survive. Take the number of
     // acknowledged records from the trial, not from the figure all.acked. That figure omits the
-    // records that were acknowledged during the power cut, although they count as lost.
+    // records that were acknowledged during the power cut, although those records count as lost.
     DurabilityFinding.Trial trial =
         Objects.requireNonNull(
             RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).durability().get(0).trial());

@@ -60,7 +60,7 @@ final class GuideCommandsTest {
   }
 
   /**
-   * Only plans the README's example. Producing its sample table needs clusters, so {@code .ci/install readme} checks the table.
+   * Checks only the plan for the README's example. Producing the README's sample table needs clusters, so {@code .ci/install readme} checks the table.
    */
   @Test
   void shouldPlanTheReadmesQuestion() throws IOException {

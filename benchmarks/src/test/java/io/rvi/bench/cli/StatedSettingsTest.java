@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the table that {@code cite} prints states every configuration key that can change a figure.
+ * Checks that every configuration key that can change a figure appears in the table printed by {@code cite}.
  */
 final class StatedSettingsTest {
   /**

@@ -53,8 +53,8 @@ final class NewExperimentTest {
         .contains("7 records", "1 trial on 1 cluster", "3 replicas", "one append at a time");
     assertThat(rvi.run(0, "show " + id + "#" + FIGURE)).contains("Records in a fresh topic");
     rvi.run(0, "verify " + id);
-    // Without the experiment on the class path, verify cannot recompute the figure. That is the
-    // only reason for this failure, because the checksums still match.
+    // Without the experiment on the class path, verify cannot recompute the figure. The checksums
+    // still match, so that is the only reason for this failure.
     assertThat(new Rvi(temp, List.of()).run(8, "verify " + id)).contains("derived/curves.json");
   }
 }

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Calls a benchmark that has layout parameters, in the same order as JMH does. */
+/**
+ * Tests a benchmark that has layout parameters, by calling its methods in the same order as JMH does.
+ */
 final class LayoutParamsTest {
   @TempDir private Path directory;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Kills the harness of a fault campaign halfway, while nodes, mounts and networks exist and the load is running. Everything that the harness leaves behind must be gone once the next harness has started.
+ * Kills the harness of a fault campaign halfway, while nodes, mounts and networks exist and the load is running. Everything that the harness leaves behind must be gone by the time the next harness has started, at the latest.
  */
 @Tag("clusters")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -149,8 +149,8 @@ class KilledHarnessTest {
           .noneMatch(pid -> ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isPresent());
       assertThat(Mounts.under(run)).isEmpty();
       assertThat(NetworkNames.ofRun(run)).isEmpty();
-      // The base directory may remain: the harness that created it removes it only if that harness
-      // was not killed.
+      // An empty base directory may remain. The harness that created it normally removes it, but a
+      // killed harness cannot.
       assertThat(run.getParent())
           .satisfiesAnyOf(
               base -> assertThat(base).doesNotExist(), base -> assertThat(base).isEmptyDirectory());

@@ -35,7 +35,7 @@ final class StoredData {
   private static final int RECORDS = 60;
 
   // The ZooKeeper address. Ports are fixed here because Raft logs store the addresses of their
-  // peers. They are below the range that PortPool uses.
+  // peers. The ports are below the range that PortPool uses.
   private static final Endpoint ZOOKEEPER = new Endpoint("127.0.0.1", 9470);
 
   private final Map<NodeId, Endpoint> peers = new TreeMap<>();

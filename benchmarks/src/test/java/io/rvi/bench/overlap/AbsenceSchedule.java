@@ -137,7 +137,7 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Keeps a link cut for a while and checks progress twice. The second check catches a node that starts to disturb the others only after its timeout has expired.
+   * Leaves a cut in place for a while and checks progress twice. The second check catches a node that starts to disturb the others only after its timeout has expired.
    */
   private void lasting(Fault.Cut cut) {
     check(inject(cut, 0));

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BitFlips {
   /**
-   * The number of records by which the load's readers must be ahead of the damaged record. This keeps the readers out of the damaged segment, because they treat a storage error as a bug.
+   * The number of records by which the load's readers must be ahead of the damaged record. The readers must stay out of the damaged segment, because they treat a storage error as a bug.
    */
   private static final int READER_LEAD = 3 * Layout.SEGMENT_BYTES / Layout.RECORD_BYTES;
 

@@ -205,7 +205,7 @@ final class Outages implements AutoCloseable {
   }
 
   /**
-   * Checks that a node is still alive before it is killed. Otherwise the restart after the kill would hide an earlier crash.
+   * Checks that a node is still alive before it is killed. Without this check, the restart after the kill would hide an earlier crash.
    */
   private void requireAlive(NodeId node) {
     cluster

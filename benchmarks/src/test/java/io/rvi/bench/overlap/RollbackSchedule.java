@@ -23,7 +23,7 @@ final class RollbackSchedule {
   private static final int COMMIT_STORED_MS = 1_500;
 
   /**
-   * A wait that outlasts the timers of both backends, which limit how long they wait for a replica that may have a newer log.
+   * A wait that outlasts the timers of both backends. These timers limit how long a backend waits for a replica that may have a newer log.
    */
   private static final int TIMERS_MS = 8_000;
 
@@ -52,7 +52,7 @@ final class RollbackSchedule {
     INBOUND_REFUSED,
     OUTBOUND_REFUSED,
     /**
-     * A one-way cut between the owner and the lagging node. No other link is cut, because no request is answered across a one-way cut.
+     * A one-way cut between the owner and the lagging node. The owner's links to the other nodes are spared, because no request is answered across a one-way cut.
      */
     ONE_WAY_CUT
   }

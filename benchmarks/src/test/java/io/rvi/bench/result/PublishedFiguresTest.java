@@ -170,8 +170,8 @@ final class PublishedFiguresTest {
         Matcher link = TITLED_LINK.matcher(row.get(i));
         if (load.find() && link.find()) {
           String rate = load.group().replace(",", "");
-          // Also accept "operations", which JMH benchmarks count because they can read as well as
-          // append.
+          // Also accept "operations". JMH benchmarks use that unit, because they can read as well
+          // as append.
           assertThat(basis(link.group(2)).conditions(figure(link.group(2))))
               .containsAnyOf(rate, rate.replace("appends", "operations"));
         }

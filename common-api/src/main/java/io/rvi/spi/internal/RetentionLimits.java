@@ -73,8 +73,7 @@ public record RetentionLimits(long bytesMax, long ageMsMax, long ageMsMin) {
   }
 
   /**
-   * Extends a type to accept Kafka's notation: -1 for no limit, and numbers without a unit. A bare
-   * 0 is rejected, because it would retain nothing in Kafka but everything here.
+   * Extends a type to accept Kafka's notation: -1 for no limit, and numbers without a unit. A bare 0 is rejected, because in Kafka it means "retain nothing", whereas here it would mean "retain everything".
    */
   private static <T> SettingType<T> limit(SettingType<T> type, String unit) {
     return new SettingType<>(

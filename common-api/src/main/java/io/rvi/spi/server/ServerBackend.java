@@ -20,7 +20,7 @@ import java.util.Set;
  */
 public interface ServerBackend extends LogBackend {
   /**
-   * The name of the port on which a node serves clients. The addresses in {@link io.rvi.spi.ClientSpec#nodes} connect to this port.
+   * The name of the port on which a node serves clients. The addresses in {@link io.rvi.spi.ClientSpec#nodes} lead to this port.
    */
   String CLIENT_PORT = "client";
 
@@ -41,8 +41,7 @@ public interface ServerBackend extends LogBackend {
   ServerLaunch launch(ServerSite site) throws StartException;
 
   /**
-   * Whether {@link #launch} returns a {@link Program.Jvm}. Run plans need to know this before the
-   * program is installed.
+   * Whether {@link #launch} returns a {@link Program.Jvm}. The plan for a run needs this information before the program is installed.
    */
   default boolean runsOnJvm() {
     return true;

@@ -8,13 +8,12 @@ import java.util.function.Consumer;
 /** Holds the appends that are not in a batch yet, oldest first, and decides how to batch them. */
 final class AppendQueue {
   /**
-   * Two appends go into separate batches if their deadlines differ by more than the request timeout
-   * divided by this value.
+   * Two appends go into separate batches if their deadlines differ by more than the request deadline divided by this value.
    */
   private static final int DEADLINE_SPREAD = 10;
 
   /**
-   * The minimum batch size, in payload bytes, when the queued appends are split across several requests.
+   * When the queued appends are spread over several requests, the spreading never lowers a batch's size limit below this many payload bytes.
    */
   private static final int SHARE_BYTES_MIN = 16 << 10;
 

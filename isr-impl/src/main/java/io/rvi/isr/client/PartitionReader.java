@@ -27,7 +27,7 @@ final class PartitionReader {
   private static final long HIGH_WATERMARK_ONLY = -1;
 
   /**
-   * Extra bytes that a read requests for batch headers, so that it returns as much payload as the caller asked for.
+   * The bytes added to a read's size limit to make room for batch headers, so that the read returns as much payload as the caller asked for.
    */
   private static final int OVERHEAD_BYTES = 4 << 10;
 

@@ -11,8 +11,7 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains the ephemeral znode that shows this node to be alive, and ensures that the current session owns it.
- * <p>If the znode already exists, its owner decides what happens:
+ * Maintains the ephemeral znode that shows this node to be alive, and ensures that the current session owns it. <p>If the znode already exists, the next step depends on which session owns it:
  *
  * <ul>
  * <li>If the current session owns it, an earlier request has succeeded and nothing is left to do.

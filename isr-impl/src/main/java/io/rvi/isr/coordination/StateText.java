@@ -111,7 +111,8 @@ final class StateText {
         ? new Placement(
             nodes(fields.text(TARGET)),
             nodes(fields.text(LEAVING)),
-            // This field lists the ids of reassignment requests. Older states lack it.
+            // This field lists the ids of reassignment requests. It is missing from states that
+            // were stored before requests had ids.
             fields.has(WISHES) ? wishes(fields.text(WISHES)) : List.of())
         : null;
   }

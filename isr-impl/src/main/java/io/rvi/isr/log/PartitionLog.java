@@ -101,7 +101,7 @@ public final class PartitionLog {
   }
 
   /**
-   * Returns the base offset of the shortest run of newest segments whose total size is at least {@code bytes}. Returns the start offset if the whole log is smaller than that.
+   * Counts back from the newest segment until the segments total at least {@code bytes}, and returns the base offset of the oldest segment counted. Returns the start offset if the whole log is smaller than that.
    */
   public long tailOffset(long bytes) {
     return chain.tailOffset(bytes);

@@ -192,7 +192,9 @@ final class SegmentChain {
     return segments.get(gone).baseOffset();
   }
 
-  /** Closes and drops the sealed segments that end at or before an offset; returns their files. */
+  /**
+   * Closes and drops the sealed segments that end at or before an offset, and returns their files.
+   */
   List<Path> forgetBefore(long offset) throws IOException {
     List<Path> files = new ArrayList<>();
     while (segments.size() > 1 && segments.get(1).baseOffset() <= offset) {

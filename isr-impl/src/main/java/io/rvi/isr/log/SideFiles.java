@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * Writes a log's side files (the checkpoint and the epochs file) and its indexes, one at a time, on a pool thread. It enforces two ordering rules:
  *
  * <ul>
- * <li>The epoch history is made durable before a recovery point that covers the batches it was built from. Recovery skips the batches below the recovery point.
+ * <li>The epoch history is made durable before any recovery point that covers the batches from which the history was built, because recovery skips the batches below the recovery point.
  * <li>A truncation is made durable before an epoch history that lacks the truncated epochs. If the process is killed between the two steps, this order can be broken. Recovery then corrects the history from the log.
  * </ul>
  */

@@ -137,9 +137,9 @@ public final class WatchedDisk implements Disk {
     try {
       work.run();
     } catch (IOException e) {
-      // Two errors do not count as write errors. A closed channel is not the disk's fault, because
-      // truncation or retention may close a segment during its fsync. A failed delete loses no
-      // data.
+      // Two kinds of failure do not count as write errors. A closed channel is not the disk's
+      // fault, because truncation or retention may close a segment during its fsync. A failed
+      // delete loses no data.
       if (!(e instanceof ClosedChannelException) && !what.equals("delete")) {
         writeError = what + " " + where + " failed: " + e.getMessage();
       }
@@ -209,7 +209,7 @@ public final class WatchedDisk implements Disk {
   }
 
   /**
-   * A file on the watched disk. Closing the file writes nothing, so that operation is not watched, and it works even after the disk has been marked as failed.
+   * A file on the watched disk. Closing the file writes nothing, so {@code close} is not watched and works even after the disk has been marked as failed.
    */
   private final class WatchedFile implements DiskFile {
     private final Path path;

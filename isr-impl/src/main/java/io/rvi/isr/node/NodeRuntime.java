@@ -32,7 +32,7 @@ final class NodeRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(IsrNode.class);
 
   /**
-   * The number of disk threads. It allows two concurrent fsyncs of different logs, plus one write of a log's metadata files.
+   * The number of disk threads. Three threads allow two concurrent fsyncs of different logs, plus one write of a log's metadata files.
    */
   private static final int DISK_THREADS = 3;
 
@@ -202,7 +202,8 @@ final class NodeRuntime {
       Membership leaving = membership;
       if (leaving != null) {
         leaving.reportCommitted();
-        // Leaving blocks, so it cannot run on the loop, and the disk threads may be stuck.
+        // Leave the cluster on a new thread. The call blocks, so it cannot run on the event loop.
+        // It cannot use the disk threads either, because they may be stuck.
         thread("leave", leaving::end).start();
       }
     }

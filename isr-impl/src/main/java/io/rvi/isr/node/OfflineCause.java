@@ -18,7 +18,7 @@ final class OfflineCause {
           + " which may lose acknowledged records";
 
   /**
-   * The explanation for a missing ZooKeeper connection. It mentions restoring ZooKeeper as a possible cause, because a server refuses a client that has seen newer transactions than the server itself.
+   * The explanation for a missing ZooKeeper connection. The text mentions a restore from a backup as a possible cause, because a ZooKeeper server refuses a client that has seen newer transactions than the server has.
    */
   static final String NO_ZOOKEEPER =
       "no connection to ZooKeeper, so neither leaders nor in-sync sets can change: start and connect ZooKeeper, or restart this node if ZooKeeper was restored from a backup";

@@ -70,7 +70,7 @@ public record FetchRequest(
   }
 
   /**
-   * Whether this request is a probe. An elected replica sends a probe to ask up to which offset the recipient knows its log to be committed (R26). A node whose version does not support probes refuses a probe as a misdirected fetch, because the sender is the epoch's leader.
+   * Whether this request is a probe. An elected replica sends a probe to ask for the end of the records that the recipient knows to be committed (R26). The sender is the epoch's leader, so a node whose version does not support probes refuses the request as a misdirected fetch.
    */
   public boolean isProbe() {
     return correlationId < 0;

@@ -147,7 +147,7 @@ final class FollowerState {
   }
 
   void tick(long nowMs) {
-    alone = false; // So a slow fsync delays the next fetch by one tick at most.
+    alone = false; // Limits the wait for a slow fsync to one tick.
     if (awaited != NONE && nowMs - awaitedSinceMs >= config.times().fetchTimeoutMs()) {
       awaited = NONE;
     }
@@ -177,8 +177,8 @@ final class FollowerState {
       fetch(replica, awaited, false, out);
       fetched++;
     }
-    // Send at most two fetches per turn: one acknowledges the response, and the other adds a fetch
-    // to the pipeline if it is not full yet.
+    // Send at most two fetches per turn. The first acknowledges the response, and the second
+    // deepens the pipeline if the pipeline is not full yet.
     while (learned && fetched < 2 && mayFetchAhead()) {
       fetch(replica, fetches.next(), true, out);
       fetched++;

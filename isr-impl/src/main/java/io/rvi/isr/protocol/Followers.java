@@ -142,7 +142,7 @@ final class Followers {
   }
 
   /**
-   * Subtracts the time for which the leader itself was paused from every follower's lag.
+   * Reduces every follower's lag by the time for which the leader itself was paused.
    */
   void forgive(long pausedMs) {
     byNode.values().forEach(progress -> progress.forgive(pausedMs));

@@ -14,7 +14,7 @@ final class HighWatermark {
   private HighWatermark() {}
 
   /**
-   * Returns the offset below which all members have the records, or -1 if any member's offset is unknown.
+   * Returns the lowest of the members' {@code counted} offsets, or -1 if any member's offset is unknown.
    *
    * @param members the maximal ISR; not empty
    * @param counted returns the offset up to which a member's log counts towards a commit, or -1 if it is unknown

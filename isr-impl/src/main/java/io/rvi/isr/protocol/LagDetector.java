@@ -46,7 +46,7 @@ final class LagDetector {
   }
 
   /**
-   * Subtracts the time for which the leader itself was paused from the follower's lag.
+   * Reduces the follower's lag by the time for which the leader itself was paused.
    */
   void forgive(long pausedMs) {
     caughtUpMs += pausedMs;

@@ -37,8 +37,8 @@ final class LeaderState {
   // The latest confirmation round for linearizable reads, sent in fetch responses.
   private long round;
   private boolean roundBegunThisTurn;
-  // Whether to check, after the current batch of events, if the ISR needs to change. A busy leader
-  // skips the check for most batches.
+  // Whether the leader must check for a needed ISR change after the current batch of events. A busy
+  // leader usually skips the check.
   private boolean review = true;
   private long lastTickMs;
 

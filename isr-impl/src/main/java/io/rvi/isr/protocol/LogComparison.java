@@ -77,7 +77,7 @@ final class LogComparison {
   }
 
   /**
-   * Whether the elected replica must compare logs before it leads. It must if its log or the state in ZooKeeper may be out of date, or if the election may have been unclean. An unclean election lists the other candidates as eligible, so a non-empty eligible list may indicate such an election.
+   * Whether the elected replica must compare logs before it leads. A comparison is needed if the replica's log or the state in ZooKeeper may be out of date, or if the election may have been unclean. An unclean election lists the other candidates as eligible, so a non-empty eligible list may indicate such an election.
    */
   boolean isNeeded() {
     boolean inDoubt = log.isInDoubt() || lacksCommitted() || mayBeUnclean();
@@ -204,8 +204,8 @@ final class LogComparison {
             reports.computeIfPresent(
                 node, (same, report) -> reaches(fetch, report) ? report : null));
     // Ignore reports from earlier epochs, because a later leader has kept all surviving records of
-    // those epochs. The remaining records of those epochs were deliberately discarded, and a
-    // replica that still has them halts.
+    // those epochs. Any record that this later leader did not keep was deliberately discarded, and
+    // a replica that still has such a record halts.
     long firstEpoch = Math.max(log.lastEpoch(), prefix == null ? 0 : prefix.leaderEpoch());
     reports.values().removeIf(report -> report.epoch() < firstEpoch);
     // Before an unclean election can discard records, a write erases the stored prefix. Until a new

@@ -287,7 +287,7 @@ final class PartitionControl {
   }
 
   /**
-   * Returns how many leader replacements in a row did not help. A replacement did not help if nothing has been committed since then, and the ISR was too small again within {@code soonMs}. This applies even if a log comparison has handed leadership back to the replaced leader.
+   * Returns how many leader replacements in a row did not help. A replacement did not help if nothing has been committed since that replacement, and the ISR was too small again within {@code soonMs}. This applies even if a log comparison has handed leadership back to the replaced leader.
    */
   int futileReplacements(PartitionState state, long soonMs) {
     Replacement last = replacement;

@@ -62,11 +62,9 @@ public interface ReplicationRules {
   }
 
   /**
-   * Whether a follower may join the ISR (R7). The follower must reach the start of the leader's
-   * epoch as well as the high watermark, because a new leader's high watermark may be stale
-   * (KAFKA-7128).
+   * Whether a follower may join the ISR (R7). The follower must reach the start of the leader's epoch as well as the high watermark, because a new leader's high watermark may be stale (KAFKA-7128).
    *
-   * @param counted the follower's counted offset
+   * @param counted the offset up to which the follower's log counts towards a commit
    * @param highWatermark the leader's high watermark
    * @param epochStart the leader's log end when it became leader
    * @param keepsUp whether the follower has recently caught up with the leader

@@ -77,7 +77,7 @@ final class Restoration {
   }
 
   /**
-   * Proposes a recovery state if one is needed. Runs after each batch of events while the replica neither leads nor follows.
+   * Proposes a recovery state if one is needed. Runs after each batch of events, unless the replica is leading, following, comparing logs or shutting down.
    */
   void settle(Member self, long nowMs, Effects out) {
     VersionedState stored = newest;
@@ -117,7 +117,7 @@ final class Restoration {
   }
 
   /**
-   * Whether this replica should claim leadership of the recovery. It should if its log's rank is higher than the stored rank. It also should if the stored rank describes storage that this node has since lost, because the ranking must then start again.
+   * Whether this replica should claim leadership of the recovery. Returns true if the rank of its log is higher than the stored rank. Also returns true if the stored rank describes storage that this node has since lost, because the ranking must then start again.
    */
   private boolean takesOver(PartitionState state, Member self) {
     boolean replaced =

@@ -155,7 +155,7 @@ final class Actor implements ReplicaView {
   }
 
   /**
-   * Passes the event to the state machine, followed by a limited number of the events that result from it.
+   * Passes an event to the state machine, and then passes a limited number of the resulting events.
    */
   void handle(ReplicaEvent event, long nowMs) {
     next.add(event);

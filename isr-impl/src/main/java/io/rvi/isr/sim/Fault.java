@@ -29,8 +29,7 @@ public enum Fault {
   /** A replica falls a little behind, then leadership moves. */
   LAG_AND_MOVE,
   /**
-   * Leadership moves to a replica that lacks the newest records. It then returns to a replica that
-   * did not notice the move, while messages from both epochs are still in flight.
+   * Leadership moves to a replica that lacks the newest records. Leadership then returns to a replica that did not notice the move, while messages from both epochs are still in flight.
    */
   AWAY_AND_BACK,
   /**

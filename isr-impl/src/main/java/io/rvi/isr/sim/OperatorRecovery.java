@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Simulates an operator who enables unclean elections to recover an offline partition, once or twice, and then disables them again. A minority of the nodes, called <em>late</em> nodes, miss the recovery and return with records that the recovery discarded. The other nodes must keep the recovered log and accept writes, no matter when the late nodes return or die, and no matter how the other nodes restart.
+ * Simulates an operator who recovers an offline partition once or twice by enabling unclean elections, and afterwards disables them again. A minority of the nodes, called <em>late</em> nodes, miss the recovery and return with records that the recovery discarded. The other nodes must keep the recovered log and accept writes, no matter when the late nodes return or die, and no matter how the other nodes restart.
  */
 final class OperatorRecovery {
   private static final int RESTARTS_MAX = 5;
@@ -85,7 +85,7 @@ final class OperatorRecovery {
    */
   private void loseRecords(int keepers) {
     if (random.percent(70)) {
-      write(); // So the late nodes' extra records are in an epoch known to all logs.
+      write(); // The late nodes' extra records then belong to an epoch that all logs have.
     }
     List<List<SimDisk>> copies = healthy.stream().map(node -> node.copyStorage(false)).toList();
     write();
@@ -159,7 +159,8 @@ final class OperatorRecovery {
         (state.prefix() == null && state.electable().count() == 1)
             || (leader.isAlive() && leader.config().uncleanElection());
     if (!mayReadmit && late.contains(leader) && !leader.isKeptDown()) {
-      // Kill the late leader at the worst moment, before the other nodes have copied its records.
+      // The leader is a late node. Kill it at the worst moment, before the other nodes have copied
+      // its records.
       leader.keepDown();
       world.after(random.between(0, 15), () -> cluster.kill(leader));
     }

@@ -299,8 +299,8 @@ final class SimController {
     if (partition.stored().state().placement() != null) {
       partition.replicas().forEach(this::look);
     }
-    // The controller always sees the change. It sees it either promptly, or so late that later
-    // changes may be merged with it.
+    // The controller always sees the change, either promptly or so late that the change may be
+    // merged with later ones.
     long lateMs = world.random().percent(50) ? 0 : world.random().between(50, COALESCED_MAX_MS);
     world.after(lateMs, () -> lookAsController(partition));
   }

@@ -201,7 +201,7 @@ final class SimDisk {
   }
 
   /**
-   * Simulates a power loss by discarding the unflushed batches from a random one onward. Torn batches and gaps need no simulation, because recovery keeps only the longest valid prefix (R15). The start offsets of epochs are flushed separately, so they may now lie beyond the log end.
+   * Simulates a power loss by discarding a random number of unflushed batches from the end of the log. Torn batches and gaps need no simulation, because recovery keeps only the longest valid prefix (R15). The start offsets of epochs are flushed separately, so they may now lie beyond the log end.
    */
   void losePower(SimRandom random, UUID identityAfter) {
     long lost = random.between(durableEnd, end);
@@ -258,7 +258,7 @@ final class SimDisk {
   }
 
   /**
-   * Records that the replica may be eligible for election although it lacks records below {@code offset}.
+   * Notes that the replica may be eligible for election even though it lacks some records below {@code offset}.
    */
   void mayLack(long offset) {
     endBeforeRollback = Math.max(endBeforeRollback, offset);

@@ -154,14 +154,14 @@ final class SimNode {
   }
 
   /**
-   * Records that this node has committed records that the other nodes lose in a recovery by unclean election.
+   * Marks this node as holding committed records that the other nodes lose in a recovery by unclean election.
    */
   void holdGivenUpRecords() {
     holdsGivenUpRecords = true;
   }
 
   /**
-   * Whether this node has committed records that the other nodes lost in a recovery by unclean election. If so, its replicas may halt rather than truncate (R4).
+   * Whether this node holds committed records that the other nodes lost in a recovery by unclean election. If so, its replicas may halt rather than truncate (R4).
    */
   boolean holdsGivenUpRecords() {
     return holdsGivenUpRecords;
@@ -198,7 +198,7 @@ final class SimNode {
   void start(Member registered, ReplicaConfig config, ControllerConfig controllerConfig) {
     self = registered;
     this.config = config;
-    controller = new ControllerCore(controllerConfig, List.of()); // It creates no topics.
+    controller = new ControllerCore(controllerConfig, List.of()); // No topics are ever created.
     int born = life;
     for (SimReplica replica : replicas) {
       replica.readAtRegistration();

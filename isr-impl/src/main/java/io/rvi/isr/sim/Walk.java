@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Walk {
   private static final long REST_MAX_MS = 3_000;
-  // An unreachable replica can make recovery wait up to three times: when the leader compares logs,
-  // when the next leader compares logs after a handover, and in the controller.
+  // An unreachable replica can cause up to three recovery waits: one when the leader compares logs,
+  // one when the next leader compares logs after a handover, and one in the controller.
   private static final int RECOVERY_WAITS_MAX = 3;
   private static final long PENDING_RESTART_MAX_MS = 250;
   private static final long REST_STEP_MS = 100;

@@ -312,7 +312,7 @@ public final class Connection {
   }
 
   /**
-   * Starts a liveness check. It closes the connection if requests are in flight and the peer stays silent for too long, even though it was pinged after half of the allowed time. Such a peer is dead, paused or unreachable.
+   * Starts a liveness check. The check closes the connection if requests are in flight and the peer stays silent for too long, despite a ping that is sent after half of the allowed time. Such a peer is dead, paused or unreachable.
    *
    * @param silenceNanosMax the longest silence allowed; detection takes up to a quarter longer
    */

@@ -31,7 +31,7 @@ final class ConnectionLimits {
   static final long STALL_NANOS_MAX = 10_000_000_000L;
 
   /**
-   * The maximum time that a client may take to send one frame, in multiples of {@link #STALL_NANOS_MAX}. The limit applies even while bytes keep arriving, because an incomplete frame ties up shared memory. Frames from nodes have no such limit, so that any record can be replicated over any link.
+   * The maximum time that a client may take to send one frame, in multiples of {@link #STALL_NANOS_MAX}. The limit applies even while bytes keep arriving, because an incomplete frame ties up memory that all connections share. Frames from nodes have no such limit, so that any record can be replicated over any link.
    */
   static final int FRAME_STALLS_MAX = 6;
 

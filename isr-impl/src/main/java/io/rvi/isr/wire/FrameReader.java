@@ -52,7 +52,9 @@ final class FrameReader {
     /** Handles a frame. Its payload is valid only during the call, unless it is retained. */
     void accept(Frame frame) throws WireFormatException;
 
-    /** Whether the sink accepts more frames. It does not after it has closed its connection. */
+    /**
+     * Whether the sink accepts more frames. Returns false once the sink has closed its connection.
+     */
     boolean open();
   }
 

@@ -202,7 +202,7 @@ public final class Transport implements AutoCloseable {
             if (loop.inEventLoop()) {
               end.run();
             } else {
-              loop.execute(end); // If descriptors ran out, this runs off the loop.
+              loop.execute(end); // The listener runs off the loop if file descriptors run out.
             }
           }
         });

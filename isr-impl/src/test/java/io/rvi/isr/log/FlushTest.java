@@ -303,7 +303,8 @@ class FlushTest {
 
   @Test
   void shouldFlushWhatWasCutJustBeforeItStops() throws Exception {
-    // given a truncation whose flush is queued behind a checkpoint whose callback has not run yet
+    // given a checkpoint whose callback has not run yet, and a truncation whose flush is queued
+    // behind that checkpoint
     TestLog log = idle();
     log.log().checkpoint(1);
     assertThat(log.runPooled()).isTrue();

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs seeded random histories of appends, flushes, truncations, checkpoints, kills, power losses
- * and disk faults. After each restart, the log must hold every record that was durable, and no
- * record that was never written to it.
+ * Runs seeded random histories of appends, flushes, truncations, checkpoints, kills, power losses and disk faults. After each restart, the log must hold every record that was durable, and may hold only records that were written to it.
  */
 class PowerLossTest {
   private static final Path DIRECTORY = Path.of("/data/p");

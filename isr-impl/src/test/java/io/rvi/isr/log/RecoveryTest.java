@@ -153,7 +153,7 @@ class RecoveryTest {
   }
 
   /**
-   * A zeroed segment header loses no records, because it can be rebuilt from the file name and the batches after it are intact.
+   * No records are lost when a segment header is zeroed. The header can be rebuilt from the file name, and the batches that follow the header are intact.
    */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -75,7 +75,9 @@ final class SimulatedDisk implements Disk {
     failOnce = onlyOnce;
   }
 
-  /** Limits the free space. A write that does not fit writes as much as fits and then fails. */
+  /**
+   * Limits the free space. A write that exceeds the free space stores as many bytes as fit, and then fails.
+   */
   synchronized void fillUp(long bytesLeft) {
     bytesFree = bytesLeft;
   }

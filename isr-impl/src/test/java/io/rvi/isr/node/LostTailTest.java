@@ -135,7 +135,7 @@ class LostTailTest {
   }
 
   /**
-   * When the node that missed a recovery comes back. That node still has the records that the recovery discarded.
+   * The point at which the node that missed a recovery comes back. That node still has the records that the recovery discarded.
    */
   enum Return {
     BEFORE_THE_OTHERS_RESTART,

@@ -221,7 +221,7 @@ class NodeStorageTest {
     }
     UUID after = startAndKill();
 
-    // then the id changes only once, because nothing was acknowledged under the new one
+    // then the id changes only once, because nothing was acknowledged under the new id
     assertThat(after).isNotEqualTo(before);
     assertThat(startAndKill()).isEqualTo(after);
   }

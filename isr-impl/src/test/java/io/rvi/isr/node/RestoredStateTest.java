@@ -154,8 +154,9 @@ final class RestoredStateTest {
         LoggedMessages logged = new LoggedMessages()) {
       create(cluster, 3);
       Backup zooKeeper = Backup.of(cluster.zooKeeper.directory(), backups);
-      // Advance ZooKeeper's transaction id far beyond the backup. Otherwise the commit reports that
-      // the nodes write could bring the restored server back up to the last id that they saw.
+      // Advance ZooKeeper's transaction id far beyond the backup. Otherwise the nodes, by writing
+      // their commit reports, could advance the restored server to the last transaction id that
+      // they saw.
       cluster.zooKeeper.write(100);
       moveLeadership(cluster);
 
@@ -325,7 +326,7 @@ final class RestoredStateTest {
   }
 
   /**
-   * What prevents the node that has the only copy of some committed records from supplying them.
+   * The fault that keeps a node from supplying committed records of which it has the only copy.
    */
   enum Hindrance {
     NO_INBOUND,

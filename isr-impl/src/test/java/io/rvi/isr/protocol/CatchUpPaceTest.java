@@ -38,7 +38,7 @@ final class CatchUpPaceTest {
   }
 
   /**
-   * Checks that the follower stops pausing between fetches when it gains too little on the leader. At a fixed pace it would never catch up with fast producers.
+   * Checks that the leader stops delaying its fetch responses when the follower is catching up too slowly. At a fixed pace, the follower would never catch up with fast producers.
    */
   @Test
   void shouldNotRestWhenItWouldGainTooLittle() {

@@ -317,7 +317,7 @@ final class LogComparisonTest {
   }
 
   /**
-   * Elects node 1 and lets the other nodes report their logs. Node 2 has 70 records. If {@code committed} is 0, node 3 has 50 records, like node 1. Otherwise it has 55.
+   * Elects node 1 and lets the other nodes report their logs. Node 2 has 70 records. If {@code committed} is 0, node 3 has 50 records, like node 1. Otherwise node 3 has 55.
    */
   private static Driver compared(Driver replica, Member second, long committed) {
     PartitionState state =

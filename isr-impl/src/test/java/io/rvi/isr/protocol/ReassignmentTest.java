@@ -357,7 +357,7 @@ final class ReassignmentTest {
   }
 
   /**
-   * Checks that the state of a recreated topic with the same name is ignored (Z12). The versions of such a topic restart at 0, so only the topic id tells it from the old topic.
+   * Checks that the state of a recreated topic with the same name is ignored (Z12). The versions of such a topic restart at 0, so only the topic id distinguishes the new topic from the old one.
    */
   @Test
   void shouldIgnoreAStateOfAnotherTopicOfTheSameName() {

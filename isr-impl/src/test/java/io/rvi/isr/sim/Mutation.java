@@ -6,7 +6,7 @@ import java.util.List;
  * Small source edits that remove one rule of the protocol.
  *
  * @param id the id of the removed rule in the list of necessary rules
- * @param foundBy the fastest {@link MutantProbe} query that detects it
+ * @param foundBy the fastest {@link MutantProbe} query that detects the mutation
  * @param rule a description of the changed behavior
  */
 record Mutation(String id, String foundBy, String rule, List<Edit> edits) {

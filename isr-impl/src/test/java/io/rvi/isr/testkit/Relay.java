@@ -112,7 +112,7 @@ public final class Relay implements AutoCloseable {
   }
 
   /**
-   * Closes the connections to clients. While requests are held back, their connections to the target stay open.
+   * Closes the connections to clients. The connections to the target stay open for as long as their requests are held back.
    */
   public void dropClients() {
     clients.forEach(this::close);

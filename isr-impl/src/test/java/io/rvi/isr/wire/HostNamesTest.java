@@ -74,8 +74,7 @@ class HostNamesTest {
     // when
     lookup = host -> InetAddress.getByName("192.0.2.2");
 
-    // then a later lookup returns the new address (already the next lookup, unless that lookup is
-    // slow)
+    // then a later lookup returns the new address (the very next lookup does, unless it is slow)
     Eventually.until(() -> "the new address", () -> resolve().equals("192.0.2.2:7000"));
   }
 

@@ -199,7 +199,8 @@ class StalledPeerTest {
     FrameReader first = reader(room, true);
     first.read(frame(new SessionMessage.Ping(), 900_000).readSlice(250_000));
 
-    // when another client and a node start sending long frames, then only that client is rejected
+    // when a second client and a node start sending long frames, then only the second client is
+    // rejected
     ByteBuf beginning = frame(new SessionMessage.Ping(), 900_000).readSlice(200_000);
     assertThatThrownBy(() -> reader(room, true).read(beginning.duplicate()))
         .isInstanceOf(WireFormatException.class)

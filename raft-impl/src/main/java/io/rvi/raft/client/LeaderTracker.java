@@ -90,12 +90,12 @@ final class LeaderTracker {
   private long termSeen;
 
   /**
-   * The nodes that have not yet answered a search query. They are not queried again, so that queries do not pile up on a silent node.
+   * The nodes that have a search query in flight. Such a node is not queried again until that query completes, so that queries do not pile up on a silent node.
    */
   private final Set<NodeId> asked = new HashSet<>();
 
   /**
-   * The nodes that claim to lead in a stale term, and for which a check is in flight to see whether a majority confirms that claim.
+   * The nodes that claim to lead in a stale term and are currently being asked whether a majority confirms that claim.
    */
   private final Set<NodeId> confirming = new HashSet<>();
 
@@ -318,7 +318,7 @@ final class LeaderTracker {
   }
 
   /**
-   * Fails the search if a majority confirms a leader whose term is lower than one that this client has seen. Usually such a leader has just been deposed, and no majority confirms it. If a majority does, that majority has forgotten the later term, and the search would never end.
+   * Fails the search if a majority confirms a leader whose term is lower than one that this client has seen. Usually such a leader has just been deposed, and no majority confirms it. If a majority does confirm it, that majority has forgotten the later term, and without this check the search would never end.
    */
   private void checkForRollback(NodeId node) {
     if (search == null || !confirming.add(node)) {

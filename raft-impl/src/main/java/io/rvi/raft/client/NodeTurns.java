@@ -22,7 +22,7 @@ final class NodeTurns {
   private final Set<Turn> waiting = new LinkedHashSet<>();
 
   /**
-   * The number of turns that are granted or in use. A partition waits in the queue only while this number has reached the limit.
+   * The number of turns that are granted or in use. A partition waits in the queue only while the limit allows no further turn.
    */
   private int held;
 
@@ -39,7 +39,7 @@ final class NodeTurns {
   }
 
   /**
-   * Creates an instance with no limit yet. The node counts as overloaded when a response takes more than {@code tolerance} longer than usual.
+   * Creates an instance with no limit yet. The node counts as overloaded when a response time exceeds the usual one by more than {@code tolerance}.
    */
   NodeTurns(Duration tolerance, BooleanSupplier mayLimit) {
     this.toleranceNanos = tolerance.toNanos();
@@ -133,7 +133,7 @@ final class NodeTurns {
     }
 
     /**
-     * Releases the turn because its batch has received no response, and raises the limit by one. This keeps a stalled partition from blocking the others. If the whole node has stopped responding, it also lets all partitions notice that soon.
+     * Releases the turn because its batch has received no response, and raises the limit by one. This keeps a stalled partition from blocking the others. If the whole node has stopped responding, releasing the turn also lets the other partitions notice the silence soon.
      */
     void stalled() {
       synchronized (NodeTurns.this) {

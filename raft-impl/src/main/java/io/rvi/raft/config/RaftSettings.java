@@ -130,7 +130,7 @@ public final class RaftSettings {
           "Whether many groups share heartbeats, pace retries and stretch timeouts. Not a Ratis key.");
 
   /**
-   * The transport setting. Reading it alone gives only a default, because {@link #requiredTransport} decides which transport is required.
+   * The transport setting. Its value serves only as a default. Use {@link #requiredTransport} to find out which transport is required.
    */
   static final Setting<Transport> TRANSPORT =
       Setting.of(

@@ -37,7 +37,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 public final class NodeLink {
 
   /**
-   * A minimum log index that every replica has reached. A stale read that passes this index is served whatever the replica's state.
+   * A minimum log index that every replica has reached. A stale read with this minimum is served regardless of the replica's state.
    */
   private static final long ANY_INDEX = -1;
 

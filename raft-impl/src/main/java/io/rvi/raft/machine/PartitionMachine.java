@@ -71,7 +71,7 @@ public final class PartitionMachine extends BaseStateMachine {
   /**
    * Replaces the oldest segments with a snapshot, and has Ratis delete them. Blocks on the disk.
    *
-   * @param expired the segments to delete, which must be closed and applied. The first one must have directly followed the latest snapshot when the segments were chosen.
+   * @param expired the segments to delete, which must be closed and applied. At the time when they were chosen, the first segment must have been the one directly after the latest snapshot.
    */
   public void purge(List<SegmentFile> expired, RaftServer.Division replica) throws IOException {
     SnapshotBuilder builder = new SnapshotBuilder(snapshots.latest());
@@ -198,7 +198,7 @@ public final class PartitionMachine extends BaseStateMachine {
   }
 
   /**
-   * Answers a query once leadership has been confirmed. The confirmation arrives on a network thread, which must not block. A status query may have to read the log, so it runs on the reader pool, as record reads always do.
+   * Answers a query once leadership has been confirmed. The confirmation arrives on a network thread, which must not block. A status query may have to read the log, so the query runs on the reader pool, like every read of records.
    */
   private CompletableFuture<Message> answerConfirmed(GroupView view, Query query) {
     try {

@@ -102,12 +102,12 @@ final class CommitPoint {
     if (get().getIndex() >= index) {
       TermIndex before = current == null ? null : LogHistory.entryAt(current, index - 1);
       known.set(Objects.requireNonNullElse(before, Standing.NO_ENTRY));
-      store(); // The file must not name a truncated entry.
+      store(); // A truncated entry in the file would prove no commit.
     }
   }
 
   /**
-   * Returns the current commit point, and never blocks on the disk. The local log always holds that entry, because Ratis commits no entry before the local log has written it.
+   * Returns the current commit point, and never blocks on the disk. The local log has already written that entry, because Ratis commits no entry before then.
    */
   TermIndex get() {
     RaftServer.Division current = replica;
@@ -137,7 +137,8 @@ final class CommitPoint {
       out.write(encode(entry));
       stored = entry;
     } catch (IOException e) {
-      LOG.debug("storing {}: {}", file, e.toString()); // The log's writer reports a failed disk.
+      // Reporting a failed disk is left to the log's writer.
+      LOG.debug("storing {}: {}", file, e.toString());
     }
   }
 

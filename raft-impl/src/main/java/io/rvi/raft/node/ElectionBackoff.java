@@ -24,7 +24,7 @@ final class ElectionBackoff {
   private final long configuredMs;
 
   /**
-   * The cap on the upper bound of the first-election timeout, which is twice the regular maximum election timeout. Ratis picks each round's timeout at random between the bounds. At this cap, many rounds last long enough for their vote requests to complete or time out.
+   * The cap on the upper bound of the first-election timeout. The cap is twice the regular maximum election timeout. Ratis picks each round's timeout at random between the bounds. At this cap, many rounds last long enough for their vote requests to complete or time out.
    */
   private final long limitMs;
 

@@ -72,7 +72,7 @@ final class ElectionGuard {
   private final Map<RaftGroupId, String> obstacles = new ConcurrentHashMap<>();
 
   /**
-   * The groups that the node's status currently reports as unable to elect a leader. Used only on the guard's thread.
+   * The names of the repairs that the last poll reported as blocked, one for each offline group. Used only on the guard's thread.
    */
   private Set<String> reported = Set.of();
 
@@ -126,7 +126,7 @@ final class ElectionGuard {
     if (objection.isPresent()) {
       return OptionalLong.of(Math.max(objection.get().term(), replica.getInfo().getCurrentTerm()));
     }
-    // Report skipped peer logs only if the candidate can get this vote. When pre-votes are
+    // Report the skipped peer logs only if the candidate can get this vote. When pre-votes are
     // disabled, a request can also come from a candidate that Ratis is about to refuse.
     if (peerLogs.isInDoubt()
         && !request.getPreVote()
@@ -159,7 +159,7 @@ final class ElectionGuard {
   }
 
   /**
-   * Records the commit points that a peer has sent. A local replica that is not open yet is skipped, and receives its commit point with the next notice.
+   * Records the commit points that a peer has sent. A local replica that is not open yet is skipped, and learns the peer's commit point from the next notice.
    */
   void receive(CommitNotice notice) {
     skipped.returned(notice.sender());
@@ -222,8 +222,8 @@ final class ElectionGuard {
   }
 
   Standing standing(RaftGroupId group) {
-    // An unopened replica counts as PLANNED only if it cannot have lost entries, which is known
-    // only for an initial voter's replica.
+    // An unopened replica counts as PLANNED only if it cannot have lost entries. Only an initial
+    // voter's replica is known to be complete before it is opened.
     Standing unopened =
         localReplicas.mayHaveLostEntries(group) ? Standing.ABSENT : Standing.PLANNED;
     return localReplicas.isOpening(group)

@@ -3,8 +3,7 @@ package io.rvi.raft.node;
 import java.time.Duration;
 
 /**
- * Counts the terms in which a replica was leader but committed nothing. From that count it derives a factor that lengthens the time for which the replica, as leader, waits for a majority before stepping down.
- *
+ * Counts the terms in which a replica was leader but committed nothing. A leader steps down if it has no majority for some time, and this class derives from the count a factor that lengthens that time.
  * <p>On a slow link, heartbeats queue behind a large entry. The leader steps down and is elected again, and the follower rejects the entry because it was sent in an earlier term. Without a longer wait, that repeats for ever. Times are monotonic. Not thread-safe.
  */
 final class FutileTerms {

@@ -20,16 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the other nodes' reports about one group, and decides which candidates the local replica may support.
- *
  * <p>If a peer has reported an entry as <b>committed</b>, any candidate that lacks the entry is refused. The refusal stands even if the peer falls silent, and only a later report from that peer can lift it. This rule never blocks a majority of intact replicas, because such a majority always has a member with that entry.
- *
- * <p>A replica that was opened from disk may be an older copy of itself, and so may have forgotten entries that it acknowledged and votes that it cast. The replica is <i>in doubt</i> until it has caught up with a leader. Until then it compares each candidate's log with the logs of the peers that respond and could lead. A report need not be fresh, because anything that the replica has forgotten had reached the peers before the replica was opened.
+ * <p>A replica that was opened from disk may be an older copy of itself, and so may have forgotten entries that it acknowledged and votes that it cast. The replica is <i>in doubt</i> until it has caught up with a leader. Until then it compares each candidate's log with the log of every responsive peer that could lead. A report need not be fresh, because anything that the replica has forgotten had reached the peers before the replica was opened.
  *
  * <ul>
  * <li>If a peer's log is merely <b>newer</b>, its extra entries may have been acknowledged, but usually they are uncommitted. The replica <i>defers</i> to that peer: it refuses the candidate for a limited time, which is long enough for a healthy peer to win. This timer pauses while the peer leads, and restarts whenever entries arrive.
  * <li>If a peer's log is <b>unknown</b>, the replica waits a limited time for the peer's report.
  * </ul>
- *
  * <p>All nodes are asked, because an older copy may not know the current voters. Times are monotonic. Thread-safe.
  */
 final class PeerLogs {
@@ -48,7 +45,7 @@ final class PeerLogs {
   static final Duration FRESH = Duration.ofMillis(500);
 
   /**
-   * The minimum time between two restarts of the waits that are caused by the same {@code Arrival}. Without this limit, a peer that keeps crashing would extend the waits each time it returns.
+   * The minimum time before the same {@code Arrival} may restart the waits again. Without this limit, a peer that keeps crashing would extend the waits each time it returns.
    */
   static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
 
@@ -324,7 +321,7 @@ final class PeerLogs {
   }
 
   /**
-   * Finds a peer whose log proves that a sole voter's log, which ends at {@code last}, is an older copy. A peer that was added as the second voter is proof only if its log ends in a later term. Within the same term, it may simply have entries that the sole voter sent but never flushed. Such entries cannot be from a later term, because a leader changes the voters only after a commit in its own term.
+   * Finds a peer whose log proves that a sole voter's log, which ends at {@code last}, is an older copy. A peer that was added as the second voter is proof only if its log ends in a later term. Within the same term, that peer may simply have entries that the sole voter sent but never flushed. Such entries cannot be from a later term, because a leader changes the voters only after a commit in its own term.
    */
   synchronized Optional<NodeId> supersedingSoleVoter(TermIndex last) {
     return newerThan(

@@ -426,8 +426,8 @@ public final class RaftNode implements LogNode {
     localReplicas.giveUp(group);
     failedGroups.add(group);
     if (group.equals(Names.catalog(spec.cluster()))) {
-      // Without the catalog, give up all other groups too. Clients find leaders through the
-      // catalog, so they could not reach the leaders on this node.
+      // The catalog replica has failed, so give up all other groups too. Clients find leaders
+      // through the catalog, so they could not reach the leaders on this node.
       for (RaftServer.Division open : localReplicas.open()) {
         localReplicas.giveUp(open.getMemberId().getGroupId());
         failedGroups.add(open.getMemberId().getGroupId());

@@ -163,7 +163,7 @@ final class UnreadableLogs {
   }
 
   /**
-   * Whether a scan of the replica's files has confirmed that they are damaged.
+   * Whether a replica is marked as damaged, either because scans of its files have confirmed the failure or because the replica was rejected before it was opened.
    */
   boolean isDamaged(GroupEntry entry) {
     Failure failure = failures.isEmpty() ? null : failures.get(entry.id(spec.cluster()));
@@ -175,7 +175,7 @@ final class UnreadableLogs {
   }
 
   /**
-   * Whether a replica is damaged and can safely be replaced. Another replica must be the leader, and no voter change may be pending. There must also be at least two other replicas, and all of them must have just reported that they are in sync. Most of a damaged log is still intact, so the log is not deleted while there are fewer healthy copies than that.
+   * Whether a replica is damaged and can safely be replaced. Another replica must be the leader, and no voter change may be pending. There must also be at least two other replicas, and all of them must have just reported that they are in sync. Most of a damaged log is still intact, so the log is not deleted unless those healthy copies exist.
    */
   boolean isReplaceable(GroupEntry entry, Row row) {
     Failure failure = failures.isEmpty() ? null : failures.get(entry.id(spec.cluster()));

@@ -51,8 +51,7 @@ final class LeadershipRounds {
   }
 
   /**
-   * Whether a round that has already begun is certain to end. That is not so if the leader has just
-   * stopped its appenders or has not yet started them, because no reply or stop event would arrive.
+   * Whether a round that has already begun is certain to end. A round may never end if the leader has just stopped its appenders or has not yet started them, because neither a reply nor a stop event would arrive.
    */
   private boolean canEnd(RaftServer.Division division) {
     Set<RaftPeerId> asked;

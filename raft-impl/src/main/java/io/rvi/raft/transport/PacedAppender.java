@@ -77,7 +77,7 @@ final class PacedAppender extends GrpcLogAppender {
   private volatile boolean triggered;
 
   /**
-   * Whether, since its last successful reply, the follower has reported a log that ends before its match index.
+   * Whether, since its last successful reply, the follower has reported a log that ends before the follower's match index.
    */
   private final AtomicBoolean reportedLess = new AtomicBoolean();
 

@@ -53,7 +53,7 @@ public final class DirectReplies {
   }
 
   /**
-   * Replaces a connection's stub with one that has the interceptor, because Ratis offers no hook into its channels. This method is idempotent, because groups share a connection.
+   * Replaces a connection's stub with one that has the interceptor, because Ratis offers no hook into its channels. This method must be idempotent, because groups share a connection.
    */
   private static void intercept(PrivateField<?> member, Object connection) {
     @SuppressWarnings("unchecked") // A stub's methods return stubs of its own class.

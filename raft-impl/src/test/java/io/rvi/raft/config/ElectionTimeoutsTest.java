@@ -13,7 +13,7 @@ final class ElectionTimeoutsTest {
   private static final int TRIALS = 40_000;
 
   /**
-   * How long the followers run before the crash, in maximum election timeouts. The warm-up keeps their sleeps from being aligned.
+   * How long the followers run before the crash, as a multiple of the maximum election timeout. The warm-up keeps their sleeps from being aligned.
    */
   private static final double WARM_UP = 40;
 

@@ -30,7 +30,9 @@ final class GroupMonitorTest {
   private static final NodeId ONE = new NodeId(1);
   private static final long WAIT_MAX_S = 30;
 
-  /** An upper bound on closing the monitor. It is far below the test's own wait limit. */
+  /**
+   * The maximum time that closing the monitor may take. This time is far below the test's own wait limit.
+   */
   private static final Duration END_MAX = Duration.ofSeconds(5);
 
   private final CountDownLatch hanging = new CountDownLatch(1);

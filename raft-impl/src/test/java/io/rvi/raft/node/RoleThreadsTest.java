@@ -112,8 +112,8 @@ final class RoleThreadsTest {
             return super.getInt(name, defaultValue);
           }
         };
-    // Use a long election timeout, but a short one for the first election. An idle leader wakes
-    // once per election timeout, and would then fail on its closed log.
+    // Use a long election timeout, because an idle leader wakes once per timeout and would then
+    // fail on its closed log. Only the first election has a short timeout.
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, TimeDuration.ONE_MILLISECOND);
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, TimeDuration.ONE_SECOND);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_MINUTE);

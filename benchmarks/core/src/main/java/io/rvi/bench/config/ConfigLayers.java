@@ -59,7 +59,7 @@ final class ConfigLayers implements HostKeys.Values {
   static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
 
   /**
-   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The default run ({@link #FIRST_LOOK_NODES}) adds three nodes of each backend that run with fsync.
+   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The default run ({@link #FIRST_LOOK_NODES}) adds three more nodes per backend, which run with fsync.
    */
   private static final int BRIEF_NODES = 10;
 
@@ -236,7 +236,8 @@ final class ConfigLayers implements HostKeys.Values {
         isUsers(RunKeys.TOPOLOGY) && value(RunKeys.TOPOLOGY) == Topology.PROCESSES;
     if (preset == Preset.BRIEF
         && !(isRun && !wantsProcesses && fitsOneJvm(preset, all, BRIEF_NODES))) {
-      // Separate processes need more CPU time for each append, and minutes to warm up.
+      // Use the rate and warm-up limit of the quick preset, because separate processes need more
+      // CPU time for each append and take minutes to warm up.
       texts.remove(OneJvm.KEY.key());
       for (Setting<?> key : List.of(RunKeys.RATE_PER_SECOND, RunKeys.WARMUP_MAX)) {
         texts.put(key.key(), Preset.QUICK.texts().getOrDefault(key.key(), key.defaultText()));

@@ -33,8 +33,8 @@ final class UpstreamDefaults {
    */
   static final Map<String, String> RATIS =
       Map.ofEntries(
-          // Ratis acknowledges after an fsync unless unsafe-flush is enabled. The class "none" runs
-          // too, so that this preset still produces the same result ids as before.
+          // Ratis acknowledges after an fsync unless unsafe-flush is enabled. The flush class
+          // "none" runs too, so that this preset still produces the same result ids as before.
           Map.entry("flush", "group, none"),
           Map.entry("raft.appender.eager", "false"),
           Map.entry("raft.appender.shared", "false"),

@@ -91,7 +91,7 @@ final class WorkloadFile {
   /**
    * Reads a file and reports its invalid values to {@code problems}.
    *
-   * @param override given a key, returns the name of the key or JMH parameter that the user set for it, if any. The user's value overrides the file
+   * @param override if the user has set the given key, returns the name of the key or JMH parameter through which it was set. The user's value overrides the file
    * @param partitions the partition count to use if the file sets none or its count is overridden
    */
   WorkloadFile(

@@ -98,8 +98,8 @@ public enum DurabilityEvent {
     boolean othersKeep =
         this == FOLLOWER
             || this == LEADER
-            // ACKER_LAST is safe only if min ISR is above 1. At min ISR 1, only the last replica to
-            // fail may lead, and that replica has lost power.
+            // Without fsync, ACKER_LAST is safe only if min ISR is above 1. At min ISR 1, only the
+            // last replica to fail may lead, and that replica has lost power.
             || ((this == ACKER_WITH_LAGGARDS || (this == ACKER_LAST && cell.minInSync() > 1))
                 && Replication.of(cell) == Replication.IN_SYNC_SET
                 && !cell.has(Cell.Trait.ELECTS_LAST_LEADER));

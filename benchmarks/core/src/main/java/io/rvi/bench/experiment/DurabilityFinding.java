@@ -43,7 +43,7 @@ public record DurabilityFinding(
    * @param nodesCountCut all records that replicas reported truncating, which is an upper bound on the loss; null if {@code nodesCountLost} is null
    * @param remarks other observations, such as a replica that refused to start
    * @param lostSeconds the time from sending the first lost record to acknowledging the last one, or 0 if none was lost. It is null if power was not cut, and in bundles older than rules version 5
-   * @param heldBefore the number of records that each victim reported shortly before it lost power. All of those records were acknowledged. The map is empty if no node lost power, and before rules version 11
+   * @param heldBefore the number of records that each victim reported holding shortly before it lost power. All of those records were acknowledged. The map is empty if no node lost power, and before rules version 11
    * @param resumedMs the time until the first acknowledgement, counted from the start of the restart that let writes resume. It is null if there was none, and before rules version 11
    */
   public record Trial(

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The conditions during a load. They show whether anything other than the log affected the load's figures.
+ * The conditions during a load. They show whether anything other than the log under test affected the load's figures.
  *
  * @param measuredNs the time from the start of the measured part to the end of its last operation
  * @param senderRealTime whether the sender's thread had real-time priority

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cells get a load test and how often, if that differs from the rest of the plan. It can differ because estimating an interval for a percentile takes more fresh clusters than counting the crashes survived.
+ * Which cells get a load test and how often, if that differs from the rest of the plan. A separate scope is useful because estimating an interval for a percentile takes more fresh clusters than counting the crashes survived does.
  *
  * @param cells the names of the cells that get a load test
  * @param repetitions the number of fresh clusters per cell, 1 or more

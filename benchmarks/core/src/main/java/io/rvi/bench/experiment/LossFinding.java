@@ -82,7 +82,7 @@ public record LossFinding(
   }
 
   /**
-   * The result of restarting some replicas, either while the others stay down or with empty disks.
+   * The result of restarting some replicas. Either they restart while the others stay down, or they restart with empty disks.
    *
    * @param losses the number of directories wiped before the restart
    * @param served whether the replicas served the log to its end. With empty disks, they must also have acknowledged an append

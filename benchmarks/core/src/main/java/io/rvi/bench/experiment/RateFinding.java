@@ -32,7 +32,7 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
   }
 
   /**
-   * Whether no rate that the plan asks for was left out.
+   * Whether the sweep includes every rate that the plan asks for.
    *
    * @deprecated use {@code rvi verify}
    */

@@ -27,7 +27,7 @@ public record RatePlan(
   static final double BOUND_QUANTILE = 0.99;
 
   /**
-   * The divisor that gives the unmeasured start of a load, which is its first third.
+   * A load's length divided by this number is the length of its unmeasured start.
    */
   private static final int UNCOUNTED_PART = 3;
 

@@ -4,7 +4,9 @@ package io.rvi.bench.experiment;
 public enum RungVerdict {
   /** The cluster kept up with the rate, and the p99 was within its bound. */
   HELD,
-  /** The cluster kept up, but too many appends were slow or failed for the p99 bound. */
+  /**
+   * The cluster kept up, but it missed the p99 bound because too many appends were slow or failed.
+   */
   ABOVE_BOUND,
   /** The cluster did not keep up with the rate, or the consumers fell behind. */
   MISSED;

@@ -39,17 +39,17 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   public static final String PROCESSOR = "processor";
 
   /**
-   * The name of the fact that gives the calibrated round-trip time between nodes.
+   * The name of the fact that gives the calibrated round-trip time between nodes. Its value is a duration, such as {@code 40us}.
    */
   public static final String ROUND_TRIP = "median round trip";
 
   /**
-   * The name of the fact that gives the measured overhead of a delayed link, which is the round-trip time minus the injected delay.
+   * The name of the fact that gives the measured overhead of a delayed link, which is the round-trip time minus the injected delay. Its value is a duration, such as {@code 40us}.
    */
   public static final String LINK_OVERHEAD = "round trip beyond the link delay";
 
   /**
-   * The name of the fact that gives the calibrated fsync time.
+   * The name of the fact that gives the calibrated fsync time. Its value is a duration, such as {@code 500us}.
    */
   public static final String FSYNC = "median fsync";
 

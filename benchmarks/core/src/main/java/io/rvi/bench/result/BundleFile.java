@@ -34,7 +34,7 @@ record BundleFile(String path, long bytes, String sha256) {
   }
 
   /**
-   * Hashes every file that belongs in the manifest. Desktop files such as {@code .DS_Store} are included only if they are in {@code listed}. That exception exists because release 0.1.0 put them in the manifest if they appeared during a run.
+   * Hashes every file that belongs in the manifest. Desktop files such as {@code .DS_Store} are included only if they are in {@code listed}. A manifest may list such files because release 0.1.0 included any that appeared during a run.
    */
   static List<BundleFile> scan(Path directory, Collection<String> listed) throws IOException {
     return scan(directory, listed, path -> true);

@@ -145,7 +145,7 @@ public final class BundleIndex {
   }
 
   /**
-   * Removes the superseded markers of these bundles, and writes both lists.
+   * Removes the markers that declare these bundles superseded, and writes both lists.
    *
    * @throws IllegalArgumentException when a bundle is not in this index
    */

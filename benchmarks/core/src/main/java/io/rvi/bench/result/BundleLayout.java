@@ -22,7 +22,7 @@ final class BundleLayout {
   static final String SCHEMA_NAME = "rvi-bundle";
 
   /**
-   * The format version of new bundles. Version 2 added warning marks on figures, warm-up data and a rules version.
+   * The format version of new bundles. Version 2 added warm-up data, a rules version, and warning marks on figures.
    */
   static final int SCHEMA_VERSION = 2;
 

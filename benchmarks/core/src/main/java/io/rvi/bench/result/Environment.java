@@ -164,7 +164,7 @@ public final class Environment {
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       return process.exitValue() == 0 ? text.strip() : "";
     } catch (IOException | URISyntaxException e) {
-      return ""; // No git, or the code is not in a file. The caller adds a note.
+      return ""; // git is missing, or the code location is not a file. The caller adds a note.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return "";

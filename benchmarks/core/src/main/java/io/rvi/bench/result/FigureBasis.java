@@ -25,7 +25,7 @@ public final class FigureBasis {
   private static final String PARITY = "config/parity.json";
 
   /**
-   * Maps the units in which JMH reports survived failures to the words that are displayed.
+   * Maps JMH's units for the number of failures survived to the words that are displayed.
    */
   private static final Map<String, String> PLAIN_UNITS =
       Map.of("kills", "crashes", "losses", "disk losses");

@@ -24,7 +24,9 @@ public final class FigureFiles {
   /** The path of the CSV file in a bundle. */
   public static final String CSV_PATH = "derived/figures.csv";
 
-  /** The path of the figures that charts are drawn from, which supplement the main figures. */
+  /**
+   * The path of the JSON file with the chart figures. These supplement the main figures, and the charts are drawn from them.
+   */
   public static final String CURVES_JSON_PATH = "derived/curves.json";
 
   /** The path of the chart figures as CSV. */

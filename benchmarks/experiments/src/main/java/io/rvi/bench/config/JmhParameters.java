@@ -147,8 +147,7 @@ public final class JmhParameters {
   }
 
   /**
-   * Returns the configured values of each JMH parameter. Settings given on the command line go
-   * after the configured settings.
+   * Returns the configured values of each JMH parameter. In the {@code settings} parameter, settings from the command line belong after the configured ones.
    */
   public Map<String, List<String>> values() {
     return Map.copyOf(values);

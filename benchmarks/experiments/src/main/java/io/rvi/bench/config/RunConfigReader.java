@@ -71,7 +71,7 @@ public final class RunConfigReader {
     layers.checkBackends(problems);
     layers.share(layers.value(RunKeys.BACKEND), problems);
     FaultSchedule faults = ReleasedFields.faults(layers, problems);
-    // Combinations are checked only once every value is valid by itself.
+    // Check combinations of values only if every value is valid by itself.
     problems.throwIfAny();
     List<Deviation> deviations = new ArrayList<>(layers.deviations());
     int hosts = hosts(layers, deviations);
@@ -290,7 +290,7 @@ public final class RunConfigReader {
   }
 
   /**
-   * Returns the start of the error message for a rejected default value. A default has no source line, so the message points to the conflicting key that the user set. That key is found by testing whether the default is accepted without it.
+   * Returns the start of the error message for a rejected default value. A default has no source line, so the message points to the conflicting key that the user set. A key conflicts if removing it makes the default acceptable.
    */
   private static String cause(
       ConfigLayers layers, RunConfig config, LogBackend backend, String refused) {

@@ -70,7 +70,7 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
   }
 
   /**
-   * The highest rate that a cell sustained in every repetition. Each cluster either sustained this rate, or skipped it and sustained a higher one.
+   * The highest rate that a cell sustained in every repetition. Each cluster either sustained this rate, or was not offered it and sustained a higher one.
    *
    * @param rate the highest sustained rate. It is missing if no rate was sustained, or if the rate had too few appends for a p99. It is a lower bound if no higher rate failed.
    * @param next the next higher rate that was tried, which at least one cluster did not sustain

@@ -51,7 +51,7 @@ public final class Rederivation {
   }
 
   /**
-   * Returns one message per difference, which names the file that differs. The list is empty if the bundle has no findings.
+   * Returns one message per difference. Each message names the file that differs. The list is empty if the bundle has no findings.
    *
    * @throws BundleException if a file cannot be read
    */

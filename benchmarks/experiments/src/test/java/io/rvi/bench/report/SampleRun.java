@@ -248,7 +248,7 @@ public final class SampleRun {
   }
 
   /**
-   * Returns rate searches that go up to the first rate that is not sustained, and then take one bisection step.
+   * Returns rate searches that go up to the first rate that the backend cannot keep up with, and then take one bisection step.
    */
   private ArrayNode climbs(BundleWriter writer) throws IOException {
     ArrayNode climbs = Json.object().putArray("rate");

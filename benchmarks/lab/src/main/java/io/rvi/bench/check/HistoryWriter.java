@@ -33,7 +33,7 @@ public final class HistoryWriter implements AutoCloseable {
   static final byte[] MAGIC_FIRST = "rvi-history-1\n".getBytes(StandardCharsets.US_ASCII);
 
   /**
-   * The capacity of the queue, which is about one second of heavy load. This absorbs a short disk stall and takes a few MiB at most.
+   * The capacity of the queue. It holds about one second of events under heavy load, which absorbs a short disk stall and takes a few MiB at most.
    */
   private static final int QUEUE_MAX = 1 << 16;
 

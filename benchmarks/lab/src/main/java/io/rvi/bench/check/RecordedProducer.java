@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A producer that records its appends in the history. Use one instance per client and log, from a single thread, because sequence numbers follow the call order. Close the producer before the history, so that in-flight appends are recorded too. The log may contain their records.
+ * A producer that records its appends in the history. Use one instance per client and log, from a single thread, because sequence numbers follow the call order. The log may contain the records of in-flight appends, so close the producer before the history to record those appends too.
  */
 public final class RecordedProducer implements AutoCloseable {
   private final ReplicatedLog log;

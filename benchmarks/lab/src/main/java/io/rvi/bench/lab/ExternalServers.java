@@ -53,7 +53,7 @@ final class ExternalServers {
   }
 
   /**
-   * Lists the servers that have a role. The number of coordinators is taken from the configured number of ZooKeeper servers.
+   * Lists the servers that have the given role. The number of coordinators is taken from the configured number of ZooKeeper servers.
    */
   List<ServerId> servers(ServerId.Role role) {
     int coordinators = backend.hasCoordinators() ? spec.services().zooKeeperServers() : 0;

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * Names a run's namespaces, bridges and veth devices. Each name begins with a token derived from the run's directory, so cleanup can find them by name. It does not rely on a stored list, which a killed harness might not have written.
+ * Names a run's namespaces, bridges and veth devices. Each name begins with a token derived from the run's directory, so cleanup can find them by name. Cleanup therefore needs no stored list, which a killed harness might not have written.
  */
 final class NetworkNames {
   /** Where iproute2 keeps named namespaces. */

@@ -90,7 +90,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
   }
 
   /**
-   * Returns a launcher whose servers all die with this JVM, even if they are paused. It is meant for hosts on which no later run may clean up.
+   * Returns a launcher whose servers all die with this JVM, even if they are paused. It is meant for hosts where there may be no later run to clean up.
    */
   static ProcessLauncher guarded(Path directory, JvmSpec jvm) {
     ProcessLauncher launcher =
@@ -280,8 +280,8 @@ final class ProcessLauncher implements Launcher, HostLauncher {
     // Quote the path, because -Xlog would treat a colon in it as a separator.
     line.add(
         "-Xlog:gc*,safepoint:file=\"" + directory.resolve(name + GC_LOG_SUFFIX) + "\":uptime,tags");
-    // Native libraries are unpacked into the temporary directory. Put it inside the cluster's
-    // directory, so that they are deleted with the cluster.
+    // Put the temporary directory inside the cluster's directory, so that the native libraries that
+    // are unpacked there are deleted with the cluster.
     line.add("-Djava.io.tmpdir=" + directory.resolve("tmp"));
     return line;
   }

@@ -46,8 +46,8 @@ final class StaleResources {
     try {
       return RunDirectory.ProcessRecord.read(run.resolve(RunDirectory.OWNER)).isAlive();
     } catch (IOException unreadable) {
-      // The process that owns the run may not have written its pid file yet, but the directory's
-      // name also contains its pid.
+      // The process that owns the run may not have written the owner file yet, but its pid is also
+      // in the directory's name.
       return pidInName(run).isPresent() && ProcessHandle.of(pidInName(run).getAsLong()).isPresent();
     }
   }

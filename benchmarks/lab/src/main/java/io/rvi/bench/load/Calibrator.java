@@ -44,7 +44,7 @@ public final class Calibrator {
   }
 
   /**
-   * Creates a calibrator that measures fsyncs as a server on the given simulated disk would experience them.
+   * Creates a calibrator that measures the fsync times that a server would see on the given simulated disk.
    */
   public Calibrator(Path directory, int recordBytes, Duration each, SimulatedDisk disk) {
     this.disk = disk;
@@ -144,7 +144,7 @@ public final class Calibrator {
         served.getOutputStream().write(record);
       }
     } catch (IOException e) {
-      // The client has either finished measuring or will report the failure itself.
+      // Either the client has finished measuring, or it will report the failure itself.
       return;
     }
   }

@@ -110,7 +110,7 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   }
 
   /**
-   * Whether the load missed its target rate or overflowed, so that its latencies reflect a growing queue.
+   * Whether the load missed its target rate or overflowed. In either case, its latencies reflect a growing queue.
    */
   public boolean saturated() {
     double due = intended() * 1e9 / plan.measured().toNanos();

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The longest gap between consecutive acknowledgements in an open loop. Only gaps from the last acknowledgement before an event onwards are considered. The resolution is the interval between operations. The maximum latency cannot be used to measure an outage, because the client's deadline caps it and operations may fail fast.
+ * The longest gap between consecutive acknowledgements in an open loop. The search for that gap starts at the last acknowledgement before an event. The resolution is the interval between operations. The maximum latency cannot be used to measure an outage, because the client's deadline caps it and operations may fail fast.
  *
  * @param eventNs the time of the event, since the start of the load
  * @param fromNs the time of the acknowledgement before the gap

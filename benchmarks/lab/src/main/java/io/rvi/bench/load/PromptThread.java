@@ -26,7 +26,7 @@ final class PromptThread implements LoadClock.Promptness {
   private static final int SCHED_OTHER = 0;
 
   /**
-   * The flag that prevents new threads from inheriting the real-time priority, such as threads that a client starts during an append.
+   * The flag that prevents new threads from inheriting the real-time priority. A client may start such threads during an append.
    */
   private static final int SCHED_RESET_ON_FORK = 0x40000000;
 
@@ -66,8 +66,8 @@ final class PromptThread implements LoadClock.Promptness {
 
   @Override
   public void close() {
-    // Restore the timer slack, because new threads and processes inherit it, which would give some
-    // nodes more precise timers.
+    // Restore the timer slack. New threads and processes inherit it, so some nodes would otherwise
+    // get more precise timers than others.
     if (exact && !slack(DEFAULT_SLACK)) {
       LOG.warn("the sender's thread, and what it starts, keep their exact timers");
     }

@@ -17,7 +17,7 @@ public record Rounds(List<LoadResult> results) {
   private static final Duration SHORT_ROUND = Duration.ofMillis(600);
 
   /**
-   * If there are many short rounds, the saturation check ignores the slowest ones, but at most one round in this many.
+   * If there are many short rounds, the saturation check ignores the slowest ones, up to 1/n of all rounds, where n is this value. With exactly four short rounds, it still ignores one.
    */
   private static final int IGNORED_PART = 5;
 

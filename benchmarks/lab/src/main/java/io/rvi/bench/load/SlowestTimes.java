@@ -38,7 +38,7 @@ public record SlowestTimes(
   }
 
   /**
-   * Returns only the slowest times, which are the part that is stored in a finding. Verifying a result bundle applies the same rule.
+   * Returns only the slowest times, which are the ones that a finding stores. Result bundles are verified against this same rule.
    */
   public SlowestTimes stored() {
     int kept = (int) Math.min(responseNs.size(), operations / KEPT_PART + 2);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the checker on long histories. The test uses a million appends. {@link #main} accepts any number of appends and prints the time of each phase. Use it to verify the claim that 10 million appends take 60 s and 1 GiB.
+ * Runs the checker on long histories. The test uses a million appends. {@link #main} accepts any number of appends and prints the time of each phase. Use it to verify the claim that checking 10 million appends takes 60 s and 1 GiB.
  */
 final class CheckerScaleTest {
   private static final int PRODUCERS = 8;

@@ -16,7 +16,7 @@ final class EmbeddedMemoryContractTest extends LogContract {
   @TempDir static Path base;
 
   /**
-   * The cluster factory, which is created once per test. An in-memory directory can be read only by the backend instance that wrote it.
+   * The cluster factory. It is created only once per test, because an in-memory directory can be read only by the backend instance that wrote it.
    */
   private @Nullable ContractClusters clusters;
 

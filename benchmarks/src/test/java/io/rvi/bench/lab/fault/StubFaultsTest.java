@@ -119,8 +119,8 @@ class StubFaultsTest {
 
   @Test
   void shouldCallATrialVoidWhoseFaultDidNotLand() {
-    // Pause the traffic, so that the slow link has nothing to delay. Only the other nodes connect
-    // to n4.
+    // Only the other nodes connect to n4, so pausing the traffic between nodes leaves n4's slow
+    // link with nothing to delay.
     traffic.pause();
     try {
       FaultOutcome outcome =

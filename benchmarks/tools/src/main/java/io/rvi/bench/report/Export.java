@@ -91,7 +91,7 @@ public final class Export {
   }
 
   /**
-   * Returns the source name, with a suffix if the bundle is invalid or incomplete. The file itself needs this warning, because it outlives the one on the terminal. The warning goes in the source name, because that is the only text that all formats share.
+   * Returns the source name, with a suffix if the bundle is invalid or incomplete. An exported file needs its own warning, because the file outlives the terminal output. The warning goes in the source name, which is the only text that all formats share.
    */
   private static String label(Bundle bundle) {
     if (bundle.validity() != Validity.INVALID) {

@@ -29,9 +29,7 @@ import org.apache.ratis.util.JavaUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections to nodes, on the transport that the settings require. If they require none, it
- * uses the transport that each node speaks, so that a client of an older cluster needs no new
- * setting. Thread-safe.
+ * Opens connections to nodes, on the transport that the settings require. If the settings require none, the dialer uses the transport that each node speaks, so that a client of an older cluster needs no new setting. Thread-safe.
  */
 public final class Dialer {
   /**
@@ -91,7 +89,7 @@ public final class Dialer {
   }
 
   /**
-   * Returns the transport that the given nodes use, or empty if none of them answers. This method blocks. If the answers differ, the result is gRPC, because a node that answers over TCP may itself have been wiped and have forgotten the cluster's transport.
+   * Returns the transport that the given nodes use, or empty if none of them answers. This method blocks. If the answers differ, the result is gRPC, because a node that answers over TCP may have been wiped and may therefore have forgotten the cluster's transport.
    */
   public static Optional<Transport> detect(Collection<Endpoint> nodes) {
     NetworkThread network = NetworkThread.shared();

@@ -26,8 +26,7 @@ public final class LogHeap {
   private static final long RESERVED_BYTES = 16 << 20;
 
   /**
-   * The ratio of a follower's limit to a leader's limit. A follower must accept every entry that a
-   * leader with the same heap has logged, or reads would stop.
+   * The ratio of a follower's limit to a leader's limit. If a follower and its leader have the same heap size, the follower must accept every entry that the leader has logged, or reads would stop.
    */
   private static final double FOLLOWER_MARGIN = 1.1;
 

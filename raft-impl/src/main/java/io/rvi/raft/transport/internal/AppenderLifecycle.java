@@ -36,8 +36,8 @@ public final class AppenderLifecycle {
   public void start(Runnable begin) {
     if (!isBootstrapping() && !followerIsVoter()) {
       // A leader that is elected while a node is being removed completes the removal but keeps that
-      // node's appender. It could then never add the node again. So call restart, which for a
-      // non-voter only removes the appender.
+      // node's appender. The leader could then never add the node again. To prevent that, call
+      // restart, which only removes the appender if the follower is a non-voter.
       appender.getLeaderState().restart(appender);
       return;
     }

@@ -20,8 +20,7 @@ public final class RoutineAppends {
   private static final int ROLL_TASKS = 2;
 
   /**
-   * The number of unwritten entries that is sure to fit in the queue, including the entries of the
-   * new message.
+   * The largest number of unwritten entries that are guaranteed to fit in the queue. The entries of the new message count towards this number.
    */
   private final long backlogMax;
 

@@ -206,7 +206,7 @@ public final class KafkaSettings {
   }
 
   /**
-   * Returns the configuration that rvi would set if the user gave no native keys. The keys are named as native keys, so producer keys have their prefix.
+   * Returns the configuration that rvi would set if the user gave no native keys. Each key is written as a user would write it, so producer keys start with {@code producer.}.
    */
   static Map<String, String> derived(Settings settings) {
     Map<String, String> texts = new TreeMap<>();

@@ -51,7 +51,7 @@ public final class RatisBackend implements ServerBackend {
   private static final int DEFAULT_WINDOW = 8;
 
   /**
-   * The estimated heap use per log entry. It covers the offset index, and twice the heap that the {@code raft} backend needs, because Ratis also logs metadata entries.
+   * The estimated heap use per log entry. Ratis also logs metadata entries, so the estimate is twice what the {@code raft} backend needs, plus the space for the offset index.
    */
   private static final int HEAP_BYTES_PER_ENTRY = 1000;
 

@@ -65,7 +65,7 @@ public final class FlushChoices {
   }
 
   /**
-   * Returns the flush classes of the run that the user chose for a backend. If the user chose none, it returns only the run's first flush class.
+   * Returns the flush classes that the user chose for a backend and that are part of the run. If there are none, returns only the run's first flush class.
    */
   public static List<Flush> orFirst(RunConfig config, String backend) {
     // Ignore a preset's choices, which are meant only for that preset's own experiments.

@@ -17,8 +17,7 @@ public final class SharedFile {
   private SharedFile() {}
 
   /**
-   * Returns the bytes of a valid file unchanged. If the file may hold a secret, returns a listing
-   * of its keys and values with the secrets hidden instead.
+   * Returns the bytes of a valid file unchanged. If the file may hold a secret, it instead returns a listing of the file's keys and values in which the secrets are hidden.
    */
   public static byte[] of(ConfigFile file) {
     List<Input> inputs = Input.of(file);

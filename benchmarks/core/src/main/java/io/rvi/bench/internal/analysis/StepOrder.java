@@ -43,7 +43,7 @@ public final class StepOrder {
   }
 
   /**
-   * Returns the steps for the plan's cells and their baselines, followed by the steps of each experiment. Under rules that run failure trials first, those steps then move to the front. The order for a given seed must never change.
+   * Returns the steps for the plan's cells and their baselines, followed by the steps of each experiment. If the plan's rules run failure trials first, the steps of those trials are then moved to the front. The order for a given seed must never change.
    */
   public static List<Step> of(Plan plan) {
     StepOrder order = new StepOrder(plan);

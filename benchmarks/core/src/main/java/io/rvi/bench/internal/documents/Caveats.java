@@ -110,8 +110,7 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Returns the caveats of these figures as short phrases, for the sentence that states the
-   * figures.
+   * Returns the caveats of these figures as short phrases, for use in the sentence that reports the figures.
    */
   public List<String> of(List<CitedFigure> figures) {
     Set<String> words = new LinkedHashSet<>();

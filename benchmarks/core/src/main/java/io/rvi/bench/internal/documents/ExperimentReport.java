@@ -50,7 +50,7 @@ public interface ExperimentReport {
   default void check(RunData run, RawCheck check) {}
 
   /**
-   * Returns regular expressions for the paths of the files that a figure is derived from. The list is empty for another experiment's figure. It may omit files of the figure's cell that are named after the experiment.
+   * Returns regular expressions for the paths of the files that a figure is derived from. The list is empty for another experiment's figure. It need not include a file that belongs to the figure's cell and is named after the experiment.
    */
   default List<String> sources(FigureId id) {
     return List.of();

@@ -74,7 +74,7 @@ public final class SettingPhrases {
           "allow");
 
   /**
-   * The keys that do not affect the figures themselves. A preset only sets other keys, and {@code jmh} adds a separate result. The other keys are paths. The run's conditions describe the disk and the backends, rather than their paths.
+   * The keys that do not affect the figures themselves. The key {@code preset} only sets other keys, and {@code jmh} adds a separate result. The remaining three are paths, and the run's conditions describe the disk and the backends instead of their paths.
    */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("preset", "jmh", "backendPath", "output", "work");

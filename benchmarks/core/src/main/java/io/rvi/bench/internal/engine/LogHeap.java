@@ -18,7 +18,7 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
   public static final double BATCHES_PER_SECOND_MAX = 1_000;
 
   /**
-   * The usable share of the heap. It is the share of the old generation, where all long-lived objects end up.
+   * The usable share of the heap. It is the share that the old generation takes, because all long-lived objects end up there.
    */
   private static final double USABLE_HEAP_SHARE = 2.0 / 3;
 

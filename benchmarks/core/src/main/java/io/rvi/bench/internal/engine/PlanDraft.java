@@ -195,7 +195,7 @@ public final class PlanDraft {
   }
 
   /**
-   * Returns the configured cell, followed by one variant of it for each other min ISR value in the key {@code minInSync}.
+   * Returns the configured cell, followed by its {@code variants} with other min ISR values. Those values come from the key {@code minInSync} or from the backend's settings.
    */
   public List<Cell> designs(Cell configured) {
     Map<String, Cell> byName = new LinkedHashMap<>(Map.of(configured.name(), configured));
@@ -382,8 +382,7 @@ public final class PlanDraft {
   }
 
   /**
-   * Rejects the plan if a backend that the user named has no cell. A backend that only a preset
-   * named may be left out with a note.
+   * Rejects the plan if a backend that the user named has no cell. If only a preset named the backend, it may be left out with a note.
    */
   private void requireNamedBackends(List<Cell> cells) {
     if (cells.isEmpty() || !config.origin(RunKeys.BACKEND).isUsers()) {

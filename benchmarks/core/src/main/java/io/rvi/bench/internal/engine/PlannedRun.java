@@ -52,7 +52,7 @@ public record PlannedRun(
   public static final double REHEARSAL_S = 15;
 
   /**
-   * Replaces the address of an external ZooKeeper in a bundle. It is well-formed but never resolves (RFC 6761).
+   * The placeholder that replaces the address of an external ZooKeeper in a bundle. The placeholder is well-formed but never resolves (RFC 6761).
    */
   private static final String EXTERNAL_ZOOKEEPER = "external.invalid:2181";
 

@@ -284,7 +284,7 @@ public final class DecisionTables {
   }
 
   /**
-   * Returns the fewest disk losses survived in any trial, because a tolerance must hold every time. A trial is left out if it neither lost a record nor reached the last replica, because it gives only a lower bound.
+   * Returns the fewest disk losses survived in any trial, because a tolerance must hold every time. A trial that ended before it lost a record or reached the last replica is left out, because such a trial gives only a lower bound.
    */
   private static DecisionTable.Tolerance permanentLoss(
       int theory, List<LossFinding> losses, ToIntFunction<LossFinding> measure) {

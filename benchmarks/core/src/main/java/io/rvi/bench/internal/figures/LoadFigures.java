@@ -70,7 +70,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   }
 
   /**
-   * Returns the figure with the marks of the loads that it summarizes.
+   * Adds the marks of the summarized loads to a figure, and returns the result.
    */
   public Figure marked(
       Figure figure, List<LoadFinding> loads, Function<LoadFinding, List<Mark>> marks) {

@@ -26,7 +26,7 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   public static final int REPETITIONS_MIN = CitingRule.MEASUREMENTS_MIN;
 
   /**
-   * One in this many rounds is trimmed from each end of the sorted values, so that a stall does not dominate the mean.
+   * The divisor for trimming: the number of rounds divided by this value is dropped from each end of the sorted values, so that a stall does not dominate the mean.
    */
   private static final int TRIMMED_PART = 5;
 
@@ -82,8 +82,7 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * Returns the ratio with its interval, or empty unless the interval was computed across
-   * repetitions.
+   * Returns the ratio with its interval if that interval was computed across repetitions, and otherwise empty.
    */
   public Optional<Interval> acrossRepetitions() {
     Double low = figure.low();

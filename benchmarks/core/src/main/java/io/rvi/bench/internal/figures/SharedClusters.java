@@ -37,8 +37,7 @@ public record SharedClusters(Plan plan) {
   }
 
   /**
-   * Whether {@code guest} can run in the JVMs of a cell that was under load. This requires that a
-   * saturation load has compiled the code for high rates, and that links are not delayed.
+   * Whether {@code guest} can run in the JVMs of a cell that was under load. This requires that a saturation load has made the JVMs compile the code for high rates, and that links are not delayed.
    */
   public boolean hosts(Cell loaded, Cell guest) {
     return Rules.of(plan).reusesLatencyJvms()

@@ -13,7 +13,7 @@ import org.apache.commons.math3.stat.StatUtils;
  * Computes means of trials that share clusters. With few trials, a bootstrap interval is too narrow, so it is widened to Student's t interval. Each array holds the trials of one cluster, and none is empty.
  *
  * @param seed the seed of the bootstrap
- * @param widens whether the interval is widened; false for the rules versions that stored the plain bootstrap interval
+ * @param widens whether the interval is widened; false for the versions of the rules that stored the plain bootstrap interval
  */
 public record TrialMeans(long seed, boolean widens) {
 

@@ -108,7 +108,7 @@ public final class CellVerdict {
   }
 
   /**
-   * Adds a problem for lost records, for unfinished read-backs and for replicas that dropped out, even if no figure has the corresponding mark.
+   * Records lost records, unfinished read-backs and replica dropouts as problems, even if no figure has the corresponding mark.
    *
    * @param what a plural noun for the loads, such as "repetitions"
    */

@@ -135,7 +135,7 @@ public final class Catalog {
   }
 
   /**
-   * Returns the current bundles. The user's VALID bundles come first, then the published VALID bundles, and then the rest. Within each group, the newest comes first.
+   * Returns the current bundles, with the VALID bundles before the others. Within each of these two groups, the user's bundles come before the published ones, and then newer bundles come before older ones.
    */
   public List<Entry> current() throws BundleException {
     return entries().stream().filter(Entry::isCurrent).toList();

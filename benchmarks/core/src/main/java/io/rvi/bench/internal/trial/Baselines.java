@@ -240,8 +240,8 @@ public final class Baselines {
     faults.delay(level.followers(), new Delay.Constant(level.millis() * 1_000_000));
     LoadResult paced = baseline.paced(arrivals, length, () -> {});
     faults.delay(level.followers(), Delay.NONE);
-    // Let the delayed bytes drain, so that they do not delay the next slowdown's measurement. They
-    // may still be in flight, because a majority does not wait for them.
+    // Let the delayed bytes drain, or they would hold up the next slowdown's measurement. Some may
+    // still be in flight, because a majority acknowledges without waiting for them.
     Thread.sleep(SlowLevels.addedRoundTripMs(level));
     return paced;
   }

@@ -84,7 +84,7 @@ final class DropoutDetector {
   }
 
   /**
-   * Whether more descriptions are needed to decide if a replica dropped out, because it was missing from the latest one.
+   * Whether more descriptions are needed to decide if a replica dropped out. This is the case if a replica was missing from the latest description and no dropout has been found yet.
    */
   synchronized boolean awaitsResponse() {
     return dropouts.isEmpty()

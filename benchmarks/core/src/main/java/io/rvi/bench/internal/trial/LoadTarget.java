@@ -66,7 +66,7 @@ public interface LoadTarget extends PairedGroup.Member {
   default void settle() throws StartException, TrialException, IOException, InterruptedException {}
 
   /**
-   * Restores the target's replicas and leaders. Called before the slices and before the bursts, because any target's warm-up can saturate the CPUs for long enough to move a leader.
+   * Restores the target's replicas and leaders. Called before the slices and before the bursts, because any target's warm-up can saturate the CPUs for so long that a leader changes.
    */
   default void level() throws TrialException, IOException, InterruptedException {}
 

@@ -183,7 +183,7 @@ final class LoadWatch {
     cpuNs += roundCpuNs;
     collectorNs += (end.collectorMs() - startCollectorMs) * NS_PER_MS;
     // For the harness, also pass the CPU time of the whole process. The sender thread has ended by
-    // now, so the per-thread times omit it.
+    // now, so its time is missing from the per-thread times.
     for (String name : processes.keySet()) {
       addCpuTime(name, end.threads().get(name), name.equals(JvmPauses.HARNESS) ? roundCpuNs : 0);
     }

@@ -152,7 +152,7 @@ final class ReadBack {
   }
 
   /**
-   * Whether retention may have deleted records. No record is older than the load, so the load's age is used for all of them. The log's size is treated as unbounded. It cannot be derived from the records, because Raft also logs every resent batch.
+   * Whether retention may have deleted records. No record is older than the load, so the load's age is used as the age of every record. The log's size is treated as unbounded, because it cannot be derived from the records: Raft also logs every resent batch.
    */
   private boolean mayHaveExpired() {
     long ageNs = System.nanoTime() - beganNs;

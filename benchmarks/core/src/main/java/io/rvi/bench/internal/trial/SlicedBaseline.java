@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SlicedBaseline {
   /**
-   * When judging whether the baseline sustained the rate, a slice is treated as at least this long. In a shorter slice, even a real overload would cause no more queueing delay than a single fsync does.
+   * The minimum slice length that is assumed when judging whether the baseline sustained the rate. In a shorter slice, even a real overload would cause no more queueing delay than a single fsync does.
    */
   private static final Duration JUDGED_MIN = Duration.ofMillis(500);
 

@@ -112,8 +112,7 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /**
-   * Appends a record with a unique stamp. If records were identical, a read-back would mistake the
-   * next record for a lost one.
+   * Appends a record with a unique stamp. If records were identical, a read-back would not notice that the next record had taken a lost record's offset.
    */
   private CompletableFuture<Appended> appendStamped(
       int producer, int partition, long index, long number) {

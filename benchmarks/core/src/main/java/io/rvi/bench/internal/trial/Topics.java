@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Creates topics on a cluster that has just started. Failed requests are retried, which is harmless. The nodes may still be discovering each other, and on a busy machine that takes longer than one request's deadline.
+ * Creates topics on a cluster that has just started. Failed requests are retried, because the nodes may still be discovering each other, and on a busy machine that takes longer than one request's deadline. Retrying is harmless.
  */
 public final class Topics {
   /**

@@ -30,7 +30,7 @@ public final class Payloads {
   }
 
   /**
-   * Returns the record for a stamp. The record starts with the stamp in big-endian order, or with only its low bytes if the record is shorter than the stamp. The array is valid until the calling thread's next call.
+   * Returns the record for a stamp. The record starts with the stamp in big-endian order, or with only the stamp's low bytes if the record is shorter than the stamp. The array is valid until the calling thread's next call.
    */
   public byte[] stamped(long stamp) {
     byte[] record = buffer.get();

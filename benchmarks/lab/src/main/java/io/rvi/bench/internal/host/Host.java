@@ -22,7 +22,7 @@ public interface Host extends Remote {
   Relays relays(long seed);
 
   /**
-   * Runs a harness class that depends only on the JDK in a new JVM. That JVM never outlives the harness.
+   * Runs a harness class in a new JVM, which never outlives the harness. The class must depend only on the JDK.
    */
   Child startJvm(List<String> flags, String mainClass, List<String> arguments) throws IOException;
 

@@ -177,7 +177,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
     }
 
     /**
-     * Waits for a node to recover from a stall by itself. An immediate restart would hide whether it can.
+     * Waits for a node to recover from a stall by itself. An immediate restart would hide a failure to recover.
      */
     private void awaitRecovery(NodeId node) {
       long deadline = System.nanoTime() + RECOVERY_MAX.toNanos();

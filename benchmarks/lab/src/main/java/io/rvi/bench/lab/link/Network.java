@@ -23,8 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Network implements AutoCloseable {
   /**
-   * The number of event loops. One could handle the traffic, but then a busy link would delay all
-   * the others.
+   * The number of event loops. A single loop could handle the traffic, but then a busy link would delay all the other links.
    */
   private static final int LOOPS = 2;
 

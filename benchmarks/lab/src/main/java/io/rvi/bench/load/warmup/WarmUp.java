@@ -23,7 +23,7 @@ public final class WarmUp {
   private static final long FIRST_LOAD_OPERATIONS = 60_000;
 
   /**
-   * The number of operations that warm JVMs must run after their nodes were replaced. Some code may run only with the new nodes' settings, and it still has to reach C2's highest threshold.
+   * The number of operations that warm JVMs must run after their nodes were replaced. The new nodes' settings can exercise code that has not run before, and that code still has to reach C2's highest threshold.
    */
   private static final long RENEWED_NODES_OPERATIONS = 15_000;
 

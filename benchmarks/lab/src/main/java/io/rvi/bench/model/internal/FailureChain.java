@@ -141,7 +141,7 @@ record FailureChain(List<Machine> machines, int write, int election) {
   /** Lists the possible next events, before the protocol reacts to them. */
   private static List<Transition> transitions(State state, Rates rates) {
     List<Transition> out = new ArrayList<>();
-    // A replaced disk can be rebuilt only while a full replica is running to copy from.
+    // A replaced disk is rebuilt by copying from a full replica, so such a replica must be running.
     double rebuild = state.count(Machine::canLead) > 0 ? rates.rebuild() : 0;
     for (Machine machine : state.machines()) {
       if (machine.condition() == Condition.REBUILDING) {

@@ -27,7 +27,7 @@ public record Quorums(int replicas, int witnesses, int write, int election) {
   }
 
   /**
-   * Returns the number of failures that these quorums tolerate. The result allows for the leader being among the crashed nodes, and for witnesses not keeping old records.
+   * Returns the number of failures that these quorums tolerate. The result takes into account that the leader may be among the crashed nodes, and that witnesses do not keep old records.
    */
   Tolerance tolerance() {
     int spareCopies = fullReplicas() - 1;

@@ -232,8 +232,7 @@ final class ForecastSimulationTest {
   }
 
   /**
-   * Returns the rate of brief crashes. It is zero for a quorum protocol, where they only cause
-   * failovers, which are not simulated.
+   * Returns the rate of brief crashes, or zero for a quorum protocol. Under such a protocol, brief crashes cause only failovers, which are not simulated.
    */
   private static double restarts(SimulatedCluster cluster, Failures failures) {
     double rate = 1 / failures.crashInterval() - 1 / failures.mttf();

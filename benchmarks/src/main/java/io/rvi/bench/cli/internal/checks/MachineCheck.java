@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Calibrates the machine before a run: fsync time, loopback round trip and scheduling hiccups. */
 public final class MachineCheck {
   /**
-   * The maximum length of each of the three measurements, except in the {@code standard} and {@code full} presets. Including the harness's overhead, the three take 2 s in total.
+   * The maximum length of each of the three measurements in a short calibration, which all presets except {@code standard} and {@code full} use. Including the harness's overhead, the three measurements take 2 s in total.
    */
   private static final Duration SHORT = Duration.ofMillis(300);
 

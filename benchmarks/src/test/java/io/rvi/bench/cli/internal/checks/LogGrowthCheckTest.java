@@ -32,7 +32,9 @@ final class LogGrowthCheckTest {
 
   @TempDir private Path temp;
 
-  /** A million entries of 440 bytes each fill two thirds of a heap of 629.4 MiB. */
+  /**
+   * At 440 bytes per entry, a million entries fill two thirds of a heap of 629.4 MiB.
+   */
   @ParameterizedTest
   @CsvSource({
     "nodeHeap=629MiB, '1,000,000', 630",

@@ -71,8 +71,8 @@ final class Attach {
             ProcessHandle.current().info().command().orElse("java"),
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
-            // Without a launcher name, the commands that rvi suggests would list every jar in the
-            // output.
+            // Set a launcher name. Otherwise each command that rvi suggests in its output would
+            // list every jar.
             "-Drvi.launcher=rvi",
             "-cp",
             classPath,

@@ -99,7 +99,7 @@ final class AttachSecuredTest {
 
     // Lengthen the run, because the comparison needs both clusters to sustain the rate. In the
     // preset's two seconds, a cold broker or one short stall of a shared machine is enough to miss
-    // it.
+    // that rate.
     String output = rvi.smoke(ExitCode.FINE, "-P producers=2 -P warmup=5s -P duration=20s");
 
     assertThat(output)

@@ -10,8 +10,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the bytes of one connection into frames. At the first malformed one it reports an {@link
- * IOException} to the pipeline, and discards everything after it.
+ * Splits the bytes of one connection into frames. At the first malformed frame, the decoder reports an {@link IOException} to the pipeline and discards all further bytes.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
   /** The start of HTTP/2's preface, which a gRPC client sends first. */

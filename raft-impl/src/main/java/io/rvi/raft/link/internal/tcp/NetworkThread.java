@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NetworkThread {
   /**
-   * The limits on a connection's unsent bytes. A connection counts as full once it exceeds the upper limit, and until it has drained to the lower limit.
+   * The limits on a connection's unsent bytes. A connection counts as full from when its unsent bytes exceed the upper limit until they have drained to the lower limit.
    */
   private static final WriteBufferWaterMark UNSENT_BYTES =
       new WriteBufferWaterMark(512 << 10, 1 << 20);

@@ -52,7 +52,7 @@ final class AppendMessages {
   /**
    * Builds a message from entries that were read from the log before this call.
    *
-   * @param announced the commit index to announce to the follower, which must have been read before this call
+   * @param announced the commit index to announce to the follower. The index must have been read before this call.
    * @throws IllegalStateException if the term has ended. A later leader may then have replaced the entries or raised the commit index.
    */
   AppendEntriesRequestProto build(

@@ -42,7 +42,7 @@ final class Pipeline {
   private int heartbeatsInFlight;
 
   /**
-   * How many messages have failed, or have been refused without moving the next index, since the follower last accepted entries.
+   * The number of backoffs since the follower last accepted entries. A backoff follows a failure, or a refusal that does not move the next index.
    */
   private int failures;
 

@@ -180,7 +180,7 @@ final class TcpAppender extends LogAppenderBase {
   void tick() {
     FollowerInfo follower = getFollower();
     // Report the follower's commit index once per tick and not per reply. No append waits for this
-    // report, and it would double the cost of handling a reply.
+    // report, and reporting per reply would double the cost of handling a reply.
     getLeaderState().onFollowerCommitIndex(follower, followerCommit);
     commitAtTick = getRaftLog().getLastCommittedIndex();
     boolean announcesCommit = !sentSinceTick && pipeline.isIdle() && commitSent < commitAtTick;

@@ -23,7 +23,7 @@ import org.apache.kafka.server.config.AbstractKafkaConfig;
 /** The entry point into Kafka's class loader. */
 public final class Adapter implements KafkaAdapter {
   /**
-   * Matches the keys whose values are class names but are declared as strings. Kafka loads these classes only at startup. Remote storage keys are excluded, because their classes have separate class paths.
+   * Matches the keys that name classes but are declared as strings, which means that Kafka loads those classes only at startup. Remote storage keys are excluded, because their classes have separate class paths.
    */
   private static final String NAMES_CLASSES =
       ".*metrics?\\.reporters|interceptor\\.classes|(?!remote\\.).*\\.class(\\.name)?";

@@ -16,7 +16,7 @@ final class AttachLogin {
   private static final String FILES = "org.apache.kafka.sasl.oauthbearer.allowed.files";
 
   /**
-   * The OAuth allow-list system properties that the user has not set. This class changes only these lists.
+   * The system properties for OAuth allow-lists that the user has left unset. This class never changes a list that the user has set.
    */
   private static final List<String> UNSET =
       Stream.of(URLS, FILES).filter(list -> System.getProperty(list) == null).toList();

@@ -162,7 +162,7 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Returns the cluster's feature level, or null if it is unknown. The feature level stands in for the Kafka version, which no request returns. KRaft clusters report it.
+   * Returns the cluster's feature level, or null if it is unknown. No request returns a broker's Kafka version, so the feature level that KRaft clusters report is used instead.
    */
   private static @Nullable String version(Admin admin) throws InterruptedException {
     try {

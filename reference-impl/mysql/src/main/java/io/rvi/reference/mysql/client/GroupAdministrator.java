@@ -26,7 +26,7 @@ final class GroupAdministrator {
   private static final Duration POLL = Duration.ofMillis(250);
 
   /**
-   * The timeout of a statement. It is long because a server that leaves a group without a majority must wait for MySQL's own timeouts.
+   * The timeout of a statement. It is long because, if a group has lost its majority, a server that leaves the group must wait for MySQL's own timeouts.
    */
   private static final Duration STATEMENT_MAX = Duration.ofMinutes(2);
 

@@ -113,8 +113,8 @@ public record BackendSupport(LogBackend backend) {
       return Optional.of(
           "needs a local JVM for each node; set topology=processes or remove the key");
     }
-    // An agent delays fsyncs by intercepting them, and it may miss the way in which a third-party
-    // backend syncs.
+    // The agent that delays fsyncs must intercept them, and a third-party backend may sync in a way
+    // that the agent does not intercept.
     boolean isBuiltIn =
         Objects.equals(backend.getClass().getClassLoader(), LogBackend.class.getClassLoader());
     return isBuiltIn && !has(Trait.NATIVE)

@@ -207,7 +207,7 @@ public final class ConditionMarks {
   }
 
   /**
-   * Returns a warning if a hypervisor, a quota or other programs withheld CPU time. A shortage that the load's own CPU use explains causes no warning.
+   * Returns a warning if a hypervisor, a quota or other programs withheld CPU time. There is no warning if the load's own CPU use explains the shortage.
    *
    * @param judgesSteal false if the load may cause steal time itself
    */
@@ -344,8 +344,7 @@ public final class ConditionMarks {
   }
 
   /**
-   * Returns the marks for a latency at this quantile that follow from the load's warm-up, audit and
-   * conditions.
+   * Returns the marks that the load's warm-up, audit and conditions cause for a latency at this quantile.
    */
   public static List<Mark> ofConditions(LoadFinding load, double quantile) {
     return Mark.union(

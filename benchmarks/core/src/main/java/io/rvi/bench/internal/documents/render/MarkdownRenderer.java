@@ -25,7 +25,7 @@ public final class MarkdownRenderer extends Renderer {
       Pattern.compile("[\\\\`*_{}\\[\\]|~]|^[#+=-]|(?<=^\\d{1,9})[.)](?= )");
 
   /**
-   * The maximum number of id patterns listed for a column. A column with more patterns shows one example id instead.
+   * The maximum number of id patterns that are listed for a column. If a column has more patterns, one example id is shown instead.
    */
   private static final int ID_FORMS_MAX = 2;
 

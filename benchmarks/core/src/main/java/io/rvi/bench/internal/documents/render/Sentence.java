@@ -100,7 +100,7 @@ public final class Sentence {
   /**
    * Appends a line of small print.
    *
-   * @param brief the text that formats other than HTML show in parentheses instead; may be empty
+   * @param brief the text to show in parentheses instead if the format is not HTML; may be empty
    */
   public Sentence label(String text, String brief) {
     return add(Kind.LABEL, text, brief);

@@ -113,8 +113,7 @@ record Design(
   }
 
   /**
-   * Describes the min ISR. If it is a majority at every replica count, it is called "min ISR
-   * majority", so that those designs share one column.
+   * Describes the min ISR. If the min ISR is a majority at every replica count, it is called "min ISR majority", so that the designs for all those counts share one column.
    */
   String minIsr(List<Design> all) {
     List<Design> raised =

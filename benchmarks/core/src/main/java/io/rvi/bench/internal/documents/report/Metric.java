@@ -115,7 +115,7 @@ final class Metric {
   }
 
   /**
-   * Makes this warning list only the names of the designs, without their values.
+   * Omits the values from this warning, so that it lists only the names of the designs.
    */
   Metric withoutValues() {
     showsValues = false;

@@ -147,8 +147,8 @@ public final class Metrics {
     row(LOST + after, id + ".lost").lostRecords();
     row(OFFLINE + after, id + ".served")
         .beside(" of ", id + ".restarts")
-        // A log that lost records does not count as served even if it is available, so warn only if
-        // none were lost.
+        // A log that lost records does not count as served even if it is available, so warn about
+        // unavailability only if no records were lost.
         .warnIf(
             one ->
                 one.differsFromCompanion()
@@ -260,7 +260,7 @@ public final class Metrics {
         .caveat(
             "Each backend is one implementation, so a difference in latency reflects its code as well as its protocol.");
     // Show the baseline only if it ran over the same links as a measured design. The ratio to the
-    // baseline exists only in that case.
+    // baseline exists only in that case. JMH baselines are always shown.
     Predicate<Reading> isComparable =
         one ->
             one.figure().id().experiment().equals("jmh")

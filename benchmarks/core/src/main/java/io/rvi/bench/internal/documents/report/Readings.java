@@ -179,8 +179,8 @@ final class Readings {
         .flatMap(known -> readings.stream().map(one -> known.meanings().basis(one.figure())))
         .flatMap(basis -> Stream.ofNullable(basis.sample()))
 
-        // Skip a sample that is larger than the number of trials run. That number can be too low,
-        // because callers of the released entry points pass no findings.
+        // Skip a sample that is larger than the number of trials that were run. The number of
+        // trials can be too low, because callers of the released entry points pass no findings.
         .filter(sample -> sample.size() <= sample.outOf())
         .map(Sample::words)
         .distinct()

@@ -217,7 +217,7 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Records the interruption, and returns a writer for a bundle with only the finished trials' files. If the bundle was closed after the loss of a host, it may already have been cited, so it is left unchanged and the run continues in a copy.
+   * Records the interruption, and returns a writer for a bundle with only the finished trials' files. A bundle that was closed after the loss of a host may already have been cited. Such a bundle is left unchanged, and the run continues in a copy.
    *
    * @param notes receives a note on the files that are removed from the bundle
    */

@@ -76,7 +76,7 @@ final class KeptFiles {
   }
 
   /**
-   * Removes every file from the bundle that was not written by finished work, and reports the removed files to {@code notes}.
+   * Removes from the bundle every file that does not belong to finished work, and reports the removed files to {@code notes}.
    */
   void clearOthers(Path bundle, Consumer<String> notes) throws IOException {
     removeUnfinished(bundle, notes);

@@ -51,7 +51,7 @@ public final class FigureIndex {
   }
 
   /**
-   * Returns the values that the parameters varied by a command had for this figure, such as {@code linger=5ms}.
+   * Returns this figure's values for the parameters that a command varied, such as {@code linger=5ms}.
    */
   public Optional<String> variant(CitedFigure figure) {
     return Optional.ofNullable(variants.get(figure.id()));

@@ -45,7 +45,7 @@ public final class Measurement {
   long pooled;
 
   /**
-   * Whether the description of a figure's sample states how many of all trials contributed to the figure.
+   * Whether the description of a figure's sample states how many trials contributed to the figure, out of all that were run.
    */
   boolean showsShare;
 
@@ -120,7 +120,7 @@ public final class Measurement {
   }
 
   /**
-   * Makes each figure state how many of the trials it is based on, if it is not based on all of them.
+   * Makes a figure that is based on only some of the trials state how many trials it is based on.
    */
   public Measurement showingShare() {
     showsShare = true;

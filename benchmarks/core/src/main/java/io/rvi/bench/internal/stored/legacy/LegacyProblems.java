@@ -76,7 +76,7 @@ public final class LegacyProblems {
   }
 
   /**
-   * Builds the text for the released method {@code Standing.summary}. That method has only the reasons as text, and not the problems.
+   * Builds the text for the released method {@code Standing.summary}. That method has no {@code Problem} objects, so it must work from the text of the reasons.
    */
   public static String summary(Validity validity, List<String> reasons) {
     List<Matcher> marks = reasons.stream().map(MARK::matcher).filter(Matcher::matches).toList();

@@ -10,7 +10,7 @@ import java.util.Map;
 /** Helpers for the layout of a load: its partitions, producers and consumers. */
 public final class Layouts {
   /**
-   * The phrase that explains why the baseline, the predictions and the claims about latency apply only to the default layout.
+   * The reason that is given when the baseline, the predictions and the claims about latency do not apply to a layout.
    */
   public static final String SINGLE_ONLY =
       "applies only to one partition with one producer and no consumer";

@@ -29,7 +29,7 @@ public final class Loads {
   private static final int BURST = 10;
 
   /**
-   * The maximum number of rounds at saturation. It is low because the pipeline needs time to fill in each round.
+   * The maximum number of rounds at saturation. It is low because each round needs time to fill the pipeline.
    */
   private static final int THROUGHPUT_ROUNDS_MAX = 3;
 

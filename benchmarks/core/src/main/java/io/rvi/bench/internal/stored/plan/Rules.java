@@ -3,8 +3,7 @@ package io.rvi.bench.internal.stored.plan;
 import io.rvi.bench.experiment.Plan;
 
 /**
- * What differs between the {@linkplain Plan#RULES rules versions}. A bundle's results are always derived under the rules version that it was recorded with. Only a change to a stored value or to the order of steps needs a new version; a new figure or column does not.
- * <p>The methods name most differences, and {@code docs/reference/compatibility.md} lists those that matter for citing. Older bundles also differ in these ways:
+ * What differs between the {@linkplain Plan#RULES rules versions}. A bundle's results are always derived under the rules version that it was recorded with. Only a change to a stored value or to the order of steps needs a new version; a new figure or column does not. <p>The methods name most differences, and {@code docs/reference/compatibility.md} lists those that matter for citing. Older bundles also differ in these ways:
  *
  * <ul>
  * <li>Before version 5, claim C34 compares median stalls instead of mean stalls.
@@ -13,7 +12,7 @@ import io.rvi.bench.experiment.Plan;
  * <li>Before version 11, the nodes that survived a disk loss were restarted only in the third and fourth of every four repetitions. A figure did not store its kind of interval, whether a stall equals its control, or the mark {@code SHORT STEPS}. The commands derive these from intact raw files, but {@code Bundle.figures()} does not.
  * <li>Before version 13, {@code brief} killed processes and timed one leader kill, so its crash findings have no {@code leaders}. The size of a preview's shared crash cluster lengthened Raft's election timeout.
  * <li>Before version 14, there was no event {@code acker-last}.
- * <li>Before version 15, a baseline stored no single times ({@code slowest}), so it has a p99 only if each repetition was long enough for one.
+ * <li>Before version 15, a baseline stored no individual latencies ({@code slowest}), so it has a p99 only if each repetition was long enough for one.
  * <li>Before version 16, a crash trial did not time the gap without a failure ({@code healthyGapNs}).
  * <li>A plan may lack its workload, and a load may lack {@code endToEnd}, {@code slowest} and {@code steal}.
  * <li>In older JMH bundles, only {@code LatencyByReplicas} stored findings. For {@code FailuresTolerated}, {@code verify} then recounts records and disk losses, but not crashes or stalls.
@@ -127,7 +126,7 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether a rate sweep's number of clusters, rather than the run's number of repetitions, decides if the sweep is a preview.
+   * Whether a rate sweep counts as a preview based on its own number of clusters, instead of the run's number of repetitions.
    */
   public boolean judgesSweepsAlone() {
     return version >= 8;
@@ -160,7 +159,7 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether means of few trials get Student's t intervals. These versions also mark rate steps that are too short, and stalls that equal their control.
+   * Whether Student's t intervals are used for means of few trials. The same rules versions also mark rate steps that are too short, and stalls that equal their control.
    */
   public boolean limitsClaimsToSamples() {
     return version >= 11;
@@ -194,7 +193,7 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether the plan explicitly records if its crash trials halt nodes in the client's JVM.
+   * Whether the plan has an explicit setting for crash trials that halt nodes in the client's JVM.
    */
   public boolean storesHalting() {
     return version >= 16;

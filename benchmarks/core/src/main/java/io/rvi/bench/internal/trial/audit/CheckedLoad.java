@@ -272,8 +272,8 @@ public final class CheckedLoad implements AutoCloseable {
     Recorded partition = partitions.get(index);
     partition.producers().forEach(RecordedProducer::close);
     LogScan scan = scan(cluster, partition.history(), recordBytesMax);
-    // The result can be ignored. If the scan stops early, the history records that, and the records
-    // that it missed count as unavailable.
+    // The result can be ignored. A scan that stops early is noted in the history, and the records
+    // that the scan missed count as unavailable.
     String unused = scan.live(reader, name, strongestRead(cluster), READ_BACK_MAX);
     return scan;
   }

@@ -143,7 +143,7 @@ public final class DeploymentFigures {
   }
 
   /**
-   * Whether failures were injected into separate clusters whose nodes ran without the optimizing JIT compiler (C2). This does not apply to embedded nodes.
+   * Whether failures were injected into separate clusters whose nodes ran without the optimizing JIT compiler (C2). Returns false if the nodes are embedded.
    */
   boolean failsWithoutC2() {
     return failsOwnClusters() && cell.topology() != Topology.EMBEDDED;

@@ -171,7 +171,7 @@ public final class DeploymentReporter implements ExperimentReport {
   }
 
   /**
-   * Returns the ratios of median latency between deployments with the same replica count and record size. Each deployment is divided by those listed before it.
+   * Returns the ratios of median latency between deployments with the same replica count and record size. Each deployment's median is divided by the median of each such deployment that is listed before it.
    */
   private static RatioTable ratios(RunData run) {
     RatioTable table = new RatioTable();

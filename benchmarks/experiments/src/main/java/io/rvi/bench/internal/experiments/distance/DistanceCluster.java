@@ -191,8 +191,8 @@ final class DistanceCluster implements LoadTarget {
     var unused = topic.trial().latencyRound();
     Clusters.evidence(delayed);
     delayed.heal();
-    // Wait until the followers have caught up, so that they do not use CPU time for that during the
-    // next slice.
+    // Wait for the followers, so that they do not spend CPU time on catching up during the next
+    // slice.
     LoadedCluster.awaitLevel(started().cluster(), topic.clients().topic(), "after a slice");
   }
 

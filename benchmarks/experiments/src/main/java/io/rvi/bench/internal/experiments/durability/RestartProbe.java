@@ -25,7 +25,7 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   private static final int APPENDS = 10;
 
   /**
-   * Returns what the theory says about an outage that lasts after all replicas have restarted. It is excluded, unless the settings may lose records. It is then permitted but not predicted, because the replicas usually serve the remaining records, although they may be slow to start.
+   * Returns what the theory says about an outage that continues after all replicas have restarted. Such an outage is excluded if the settings guarantee that no record is lost. Otherwise the outage is permitted but not predicted, because the replicas usually serve the remaining records, although they may be slow to start.
    */
   static StopTheory withAllBack(DurabilityEvent event, Cell cell) {
     return event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
@@ -34,7 +34,7 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /**
-   * Returns whether, in theory, the cluster stops serving after the first group of replicas has restarted. Replicas that acknowledged records may still be down at that point.
+   * Returns what the theory says about an outage that continues after the first group of replicas has restarted. Replicas that acknowledged records may still be down at that point.
    */
   static StopTheory withFirstBack(DurabilityEvent event, Cell cell) {
     return Scenarios.mixesFailures(event) && needsIntactReplica(event, cell)
@@ -54,8 +54,8 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
       return true;
     }
     if (cell.has(Cell.Trait.ELECTS_LAST_LEADER)) {
-      // This kind of backend waits for the replicas that are still eligible to lead. Their number
-      // equals min ISR.
+      // This kind of backend waits for the replicas that are still eligible to lead. There are as
+      // many of those as min ISR.
       return cell.minInSync() > 1;
     }
     // With fsync, the follower that lost power has kept its records and may lead.

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param conditions the options that a citation names, such as {@code -t 4}; none in version 1
  * @param changedParameters the parameters that differ from their defaults; none in version 1
- * @param fsyncDelay the simulated delay of each fsync; empty if there is none, and before version 4
+ * @param fsyncDelay the simulated delay of each fsync; empty if there is no delay or the version is below 4
  * @param coldJvms whether a warm-up was too short for its cluster; absent before version 4
  */
 public record JmhPlan(

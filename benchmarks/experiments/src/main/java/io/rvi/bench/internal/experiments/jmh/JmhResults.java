@@ -47,7 +47,7 @@ public final class JmhResults {
   private static final String SETTINGS = "settings";
 
   /**
-   * The maximum length of a variant, which is the suffix that lists parameter values in a figure id. A metric name is limited to 100 characters, and must also fit the benchmark and figure names.
+   * The maximum length of a variant, which is the suffix that lists parameter values in a figure id. A metric name is limited to 100 characters, which must also include the benchmark and figure names.
    */
   private static final int VARIANT_LENGTH_MAX = 50;
 
@@ -137,8 +137,8 @@ public final class JmhResults {
     UnaryOperator<List<String>> unshared =
         own -> own.stream().filter(one -> !all.stream().allMatch(of -> of.contains(one))).toList();
     // Show all settings if the differing ones do not identify each combination, because rows with
-    // equal names would merge. This happens if two lists have the same settings in a different
-    // order, and the order matters.
+    // equal names would merge. For example, two combinations can differ only in the order of their
+    // settings, and that order matters.
     boolean areDistinct = all.stream().map(unshared).distinct().count() == all.size();
     List<String> shown =
         areDistinct ? unshared.apply(settings(combination)) : settings(combination);

@@ -25,7 +25,7 @@ record MainFigure(String name, Kind kind, String meaning) {
     RATE,
     OUTAGE,
     /**
-     * A count of tolerated failures. It is the lowest count that any trial reached.
+     * A count of tolerated failures. The minimum over all trials is reported, because a count is valid only if every trial reached it.
      */
     TOLERANCE,
     TOTAL;

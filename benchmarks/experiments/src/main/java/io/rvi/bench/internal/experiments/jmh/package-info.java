@@ -1,6 +1,5 @@
 /**
- * Registers the JMH benchmarks as an experiment. The only class is {@code JmhExperiment}; the
- * benchmarks themselves are in {@code io.rvi.bench.jmh}.
+ * Judges and reports the results of the JMH benchmarks, and registers them as an experiment. Start with {@code JmhExperiment}. The benchmarks themselves are in {@code io.rvi.bench.jmh}.
  */
 @NullMarked
 package io.rvi.bench.internal.experiments.jmh;

@@ -162,8 +162,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     for (List<Cell> flushClass : Groups.by(cells, Cell::flush)) {
       List<CellTopic> own = startFlushClass(flushClass);
       // If all topics have the same leader, priming only the topic with the most replicas exercises
-      // every node in its role. If all nodes share one JVM, the smaller topics run the same code.
-      // Priming them too shortens the time to reach the number of operations that medians need.
+      // every node in its role. If all nodes share one JVM, the smaller topics run the same code,
+      // so priming every topic is a faster way to reach the number of operations that medians need.
       boolean primesWidest =
           !Pairing.hasOnlyMedians(plan)
               && clusters.get(0).backend().capabilities().contains(Capability.REASSIGNMENT);

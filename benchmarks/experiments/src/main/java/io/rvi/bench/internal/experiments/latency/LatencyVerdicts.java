@@ -167,7 +167,7 @@ public final class LatencyVerdicts {
   }
 
   /**
-   * Whether the backends were measured in alternating slices. The host's drift between repetitions then cancels out in {@link LatencyRatios}, so that drift is not reported as a problem of the run.
+   * Whether the backends were measured in alternating slices. If so, the host's drift between repetitions cancels out in {@link LatencyRatios} and is not reported as a problem of the run.
    */
   private boolean isSuperseded() {
     return findings.cells().stream()

@@ -143,7 +143,7 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Returns how many trials an event type gets, given the usual number of trials. The control trials need fewer. So do events whose verdict matters more than their duration, such as losing one of three ZooKeeper servers, which has no visible effect. A rolling restart also needs fewer, because each trial stops every replica.
+   * Returns how many trials an event type gets, given the usual number of trials. Fewer trials are needed for the control, which has no fault, and for events whose verdict matters more than their duration, such as losing one of three ZooKeeper servers, which has no visible effect. A rolling restart also needs fewer, because each trial stops every replica.
    */
   private static int trialsOf(OutageEvent event, int trials) {
     return switch (event) {

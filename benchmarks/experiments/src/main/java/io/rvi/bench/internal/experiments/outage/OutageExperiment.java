@@ -115,12 +115,12 @@ public final class OutageExperiment implements Experiment {
   private static final int MINOR_TRIALS = 5;
 
   /**
-   * The number of trials of each event type that run on one cluster. The cluster is then replaced, because a restarted Raft replica reads its whole log, which takes longer as the log grows.
+   * The approximate number of trials of each event type that run on one cluster. The cluster is then replaced, because a restarted Raft replica reads its whole log, which takes longer as the log grows.
    */
   private static final int TRIALS_A_CLUSTER = 6;
 
   /**
-   * The number of ZooKeeper servers that an outage cluster starts. Other trials start only one.
+   * The number of ZooKeeper servers that an outage cluster starts. Most other trials start only one.
    */
   private static final int OUTAGE_ZOOKEEPERS = 3;
 

@@ -66,8 +66,8 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
                   : new Timer("lag limit", lagMs.orElse(meanMs));
           case UNDECLARED -> UNKNOWN;
         };
-    // The session timeout is a whole number of ping intervals, because a ZooKeeper client pings
-    // three times per timeout.
+    // Use the session timeout as the cycle, if there is one. It spans a whole number of ping
+    // intervals, because a ZooKeeper client pings three times per timeout.
     long cycleMs =
         Math.round(
             sessionMs.orElse(

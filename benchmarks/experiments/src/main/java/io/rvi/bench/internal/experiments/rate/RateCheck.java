@@ -34,8 +34,8 @@ record RateCheck(Plan run, RatePlan plan, RawCheck check) {
           received -> file -> complaints(file, rung.rate(), received));
       check.pauses(prefix, rung.load());
     }
-    // The order of the rates depends on their results, so check the order only if the results had
-    // no complaints.
+    // The order of the rates depends on their results, so check the order only if those results
+    // passed their checks.
     if (check.complaints().size() == before && !RateClimb.isClimb(finding, plan)) {
       check.complain(finding.raw(), "the rates of " + FINDINGS + " are not those of a climb");
     }

@@ -257,7 +257,7 @@ public final class RateTables {
     }
 
     /**
-     * Returns the next rate above the highest rate that all clusters sustained. This is the lowest such rate that at least one cluster failed to sustain.
+     * Returns the lowest rate that at least one cluster failed to sustain, considering only rates above the highest one that all clusters sustained.
      */
     private Figure next(List<NavigableMap<Integer, RungVerdict>> climbs) {
       Integer held = heldByAll(climbs);

@@ -14,7 +14,7 @@ import io.rvi.bench.internal.stored.plan.Rules;
  */
 record LossSteps(LossVariant variant, boolean observesRecovery) {
   /**
-   * Returns the steps of a repetition. Recovery is observed only in the first repetition, because that is the only repetition that runs for every flush class. A preview run does not observe recovery, to save time. JMH benchmarks do not observe it either, because they do not report it. They are recognized by a plan that has no rounds.
+   * Returns the steps of a repetition. Recovery is observed only in the first repetition, because that is the only repetition that runs for every flush class. A preview run does not observe recovery, to save time. JMH benchmarks do not observe it either, because they do not report it. A plan without rounds identifies a JMH benchmark.
    */
   static LossSteps of(Plan plan, int fork) {
     return new LossSteps(

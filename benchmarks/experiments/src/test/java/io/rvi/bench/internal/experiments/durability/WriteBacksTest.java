@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests when power losses occur, and how many seconds of writes they discard.
+ * Tests the timing of power losses, and how many seconds of writes each one discards.
  */
 class WriteBacksTest {
   private static final Duration PERIOD = Duration.ofSeconds(35);

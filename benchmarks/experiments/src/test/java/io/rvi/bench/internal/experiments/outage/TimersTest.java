@@ -57,8 +57,8 @@ final class TimersTest {
     Map<String, String> settings =
         Map.of("raft.server.rpc.timeout.min", "1s", "raft.server.rpc.timeout.max", "1100ms");
 
-    // The first of the two followers to time out finishes its current sleep, and then sleeps once
-    // more.
+    // Of the two followers, the one that times out first finishes its current sleep, and then
+    // sleeps once more.
     assertThat(timers("raft", settings).leader().meanMs()).isBetween(1_350.0, 1_450.0);
   }
 

@@ -159,8 +159,8 @@ final class RateTest {
 
     RateFinding found = climb(plan, log);
 
-    // then the log sustains every rate, so all planned rates run, and the search bisects below the
-    // first rate that was slow
+    // then the log keeps up with every rate, so all planned rates run, and the search bisects below
+    // the first rate whose p99 exceeds the bound
     assertThat(offered(found)).containsExactly(500, 1_000, 2_000, 5_000, 1_414, 1_682);
     RateTable table = table(plan, found);
     assertThat(table.sustained().get(0).rate().value()).isEqualTo(1_682);

@@ -11,7 +11,7 @@ public final class SyncLimit {
   public static final String KEY = "zooKeeperSyncLimit";
 
   /**
-   * The minimum limit in milliseconds. The limit also applies to a follower's fsync and to the election handshake, which can take longer than a smaller limit in cold JVMs on a busy machine. The ensemble would then keep re-electing its leader, which renews every session and hides real failures.
+   * The minimum limit in milliseconds. The limit also applies to a follower's fsync and to the election handshake, so cold JVMs on a busy machine could exceed a smaller value. The ensemble would then keep re-electing its leader, which renews every session and hides real failures.
    */
   private static final long MS_MIN = 500;
 

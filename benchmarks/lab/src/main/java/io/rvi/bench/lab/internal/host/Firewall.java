@@ -97,7 +97,7 @@ public final class Firewall implements AutoCloseable {
   }
 
   /**
-   * Clears a recorded failure if no port is still meant to drop packets, so that the failure does not affect the next cluster.
+   * Clears a recorded failure, so that it does not affect the next cluster. Does nothing while any port is still meant to drop packets.
    */
   void reset() {
     CompletableFuture.runAsync(this::recover, worker)
@@ -148,11 +148,11 @@ public final class Firewall implements AutoCloseable {
   }
 
   /**
-   * Tests that a port drops packets by connecting to it locally. Local packets pass through the same nftables hooks as remote ones, and the drop counter shows that a rule blocked the attempt.
+   * Connects to a port locally, to test that its packets are dropped. Local packets pass through the same nftables hooks as remote ones, and the drop counter shows that a rule blocked the attempt.
    */
   private void probe(int port) {
-    // Disable proxies, because a socket that may use one can spend its whole timeout before it
-    // sends a packet.
+    // Bypass the JVM's proxy settings, because a socket that might use a proxy can spend its whole
+    // timeout before it sends a packet.
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(address, port), PROBE_MS);
     } catch (IOException dropped) {

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class TimedWaits {
   /**
-   * The longest wait that is done in a single step. For such a short wait, an extra wake-up would cost more time than the wait can overrun.
+   * The longest wait that is done in a single step. Such a short wait overruns by less than an extra wake-up would cost.
    */
   private static final long LAST_STEP_NS = 100_000;
 

@@ -119,7 +119,7 @@ public final class RpcServer {
               call.arguments().get(i),
               Wire.MAPPER.constructType(method.getGenericParameterTypes()[i]));
     }
-    // This is needed because the lab's interfaces are not public.
+    // Allow the call even if the interface is not public.
     method.setAccessible(true);
     Object result = method.invoke(target.object(), arguments);
     if (!Remote.class.isAssignableFrom(method.getReturnType())) {

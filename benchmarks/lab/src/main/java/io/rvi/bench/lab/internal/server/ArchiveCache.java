@@ -41,8 +41,8 @@ record ArchiveCache(Path jar, Path file) {
             Runtime.version().toString());
     UUID key = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
     Path file = jar.resolveSibling(jar.getFileName() + "." + key + SUFFIX);
-    // The path must not contain a path separator, because -XX:SharedArchiveFile takes a list of
-    // paths and has no quoting.
+    // The path must not contain a colon (File.pathSeparator), because -XX:SharedArchiveFile takes a
+    // list of paths and has no quoting.
     return file.toString().contains(File.pathSeparator)
         ? Optional.empty()
         : Optional.of(new ArchiveCache(jar, file));

@@ -49,8 +49,8 @@ public final class ClassArchive {
   private static Path train(String classPath, Path directory, Optional<ArchiveCache> cache)
       throws IOException, InterruptedException {
     if (directory.toString().contains(File.pathSeparator)) {
-      // The path must not contain a path separator, because -XX:SharedArchiveFile takes a list of
-      // paths and has no quoting.
+      // The path must not contain a colon (File.pathSeparator), because -XX:SharedArchiveFile takes
+      // a list of paths and has no quoting.
       throw new IOException("a JVM cannot load a class archive from a path with a colon");
     }
     Path archive = directory.resolve("classes.jsa");

@@ -48,7 +48,7 @@ public final class Inventory {
   /**
    * Returns the hosts, in Ansible's order.
    *
-   * @param group the group that the user chose; if empty, the group {@code rvi} is used if it exists, and otherwise all hosts are used unless the groups list different hosts
+   * @param group the group that the user chose; if empty, the group {@code rvi} is used. Without such a group, all hosts are used, provided that every non-empty group contains all of them.
    * @param defaults the values for anything that neither the inventory nor Ansible's configuration sets
    * @param directory where Ansible looks for {@code ansible.cfg}
    * @param notes receives notes about settings that are not applied
@@ -132,7 +132,7 @@ public final class Inventory {
   }
 
   /**
-   * Chooses the group of hosts to use. It fails rather than guesses, because an inventory may also list bastion and production hosts.
+   * Chooses the group of hosts to use. An ambiguous choice is an error, because an inventory may also list bastion and production hosts.
    */
   private static String choose(JsonNode root, String given) {
     // Include child groups, because a group without hosts appears only as a child of another group.
@@ -243,7 +243,7 @@ public final class Inventory {
   }
 
   /**
-   * Returns a value as text. It unwraps the object in which Ansible wraps text that comes from an inventory plug-in.
+   * Returns a value as text. Ansible wraps text in an object if it comes from an inventory plug-in, and this method unwraps such text.
    */
   private static String text(JsonNode node) {
     JsonNode plain = node.has("__ansible_unsafe") ? node.get("__ansible_unsafe") : node;

@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The result bundle of one run. It contains no addresses, paths or commands, and no text from a client configuration file.
+ * The result bundle of one run. It contains no addresses, no paths and no text from a client configuration file. The only command in it is the one that repeats the run.
  */
 final class AttachBundle implements RawPlace {
   private final AttachConfig config;

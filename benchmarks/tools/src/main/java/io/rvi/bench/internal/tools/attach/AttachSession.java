@@ -91,7 +91,7 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Reads the cluster's health. A run with faults is refused unless the cluster is known to be healthy. A watch is never refused, because it only observes the cluster.
+   * Reads the cluster's health. A run with faults is refused unless the cluster is known to be healthy. A watch may start on an unhealthy cluster, because a watch does no harm.
    */
   private void checkHealth(Site site) throws StartException, InterruptedException {
     try {

@@ -29,7 +29,9 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** A steady load on a fresh topic that keeps running during a fault or a maintenance operation. */
+/**
+ * A steady load that keeps running during a fault or a maintenance operation. It uses a fresh topic.
+ */
 final class DisturbedLoad implements AutoCloseable {
   private static final Duration FAULT_LOAD_MAX = Duration.ofMinutes(10);
   private static final Duration RECOVERY_MAX = Duration.ofMinutes(5);
@@ -128,7 +130,7 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Adds a stall to the timeline, unless it is as short as the usual stalls. The usual stall length is learned during the second half of the control period, which is the undisturbed start of the load.
+   * Adds a stall to the timeline if it lasted longer than twice the usual stall, or longer than 1 s. The usual stall is the longest one seen in the second half of the control period, which is the undisturbed start of the load.
    */
   private void note(Stall stall) {
     if (stall.endNs() > beginNs) {
@@ -332,7 +334,9 @@ final class DisturbedLoad implements AutoCloseable {
     return exitCode;
   }
 
-  /** Ends the load, reads its records back, and records the result on the site. */
+  /**
+   * Ends the load, reads its records back, and stores the result in the site.
+   */
   void finish(Disturbance.@Nullable Commands commands, RawPlace raw)
       throws IOException, InterruptedException {
     stop();

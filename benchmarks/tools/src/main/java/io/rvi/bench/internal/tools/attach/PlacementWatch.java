@@ -109,7 +109,7 @@ final class PlacementWatch {
   }
 
   /**
-   * Returns the brokers that lead no partition of the topic. A failure of such a broker may not cause a stall.
+   * Returns the brokers that lead no partition of the topic. A failure of such a broker might not cause any stall.
    */
   List<Integer> unwatched() {
     return idle(topic.site, latest);

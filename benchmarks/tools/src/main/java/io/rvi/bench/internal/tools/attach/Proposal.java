@@ -104,7 +104,7 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
             .plus(
                 sweep == null ? Duration.ZERO : sweep.length().multipliedBy(sweep.ladder().size()));
     int faults = sites.stream().mapToInt(site -> config.faultTrials(site.target)).sum();
-    // Each fault adds three periods of undisturbed load: before the fault, after the fault, and
+    // Each fault adds three control periods to the load: before the fault, after the fault, and
     // after the heal.
     Duration all = each.multipliedBy(sites.size()).plus(config.control().multipliedBy(3L * faults));
     return "The loads take up to "

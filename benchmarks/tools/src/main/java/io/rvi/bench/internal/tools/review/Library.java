@@ -132,7 +132,7 @@ final class Library {
   }
 
   /**
-   * Returns the networks, with those most similar to the reader's network first. Published runs without fsync come last, because they lack the recommended Raft design, and the times of both protocols should come from one run. A run that simulates the reader's disk is preferred to a run on different real disks.
+   * Returns the networks, with those most similar to the reader's network first. Published runs without fsync come last, because they lack the recommended Raft design, and the times of both protocols should come from one run. A run that simulates the reader's disk is preferred to a run on other people's real disks.
    */
   List<Network> nearest(Requirements wanted) {
     return byDistance.computeIfAbsent(

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 record Network(Source source, Subject subject, String prefix, double roundTripMs, double rate) {
   /**
-   * The round trip from which replicas count as distant. The round trip between the zones of one region is shorter.
+   * The round-trip time at which replicas start to count as distant. The round trip between the zones of one region is shorter.
    */
   static final double DISTANT_MS = 5;
 
@@ -159,16 +159,14 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   /**
-   * Whether the reader's hardware is no slower than the run's, so that a limit met in the run is
-   * also met on the reader's hardware.
+   * Whether the reader's hardware is roughly as fast as the run's or faster, so that a limit met in the run is also met on the reader's hardware.
    */
   boolean canAdmit(Requirements wanted, boolean syncs) {
     return compare(wanted, syncs, (measured, given) -> given <= measured * TOLERANCE);
   }
 
   /**
-   * Whether the reader's hardware is no faster than the run's, so that a limit missed in the run is
-   * also missed on the reader's hardware.
+   * Whether the reader's hardware is roughly as fast as the run's or slower, so that a limit missed in the run is also missed on the reader's hardware.
    */
   boolean canReject(Requirements wanted, boolean syncs) {
     return compare(wanted, syncs, (measured, given) -> measured <= given * TOLERANCE);

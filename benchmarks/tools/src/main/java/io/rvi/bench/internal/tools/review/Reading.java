@@ -109,7 +109,7 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
   }
 
   /**
-   * Whether the zone trial took down a whole zone: of the three zones, the one with the most replicas.
+   * Whether the zone trial took down all of the largest of the three zones, that is, the zone with the most replicas.
    */
   boolean lostWholeZone() {
     return source.data().rules().losesWholeZone(cell.replicas());

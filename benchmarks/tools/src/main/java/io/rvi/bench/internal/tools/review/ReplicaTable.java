@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A table that shows, for each replica count, the number of crashes survived and the median latency. Where no run measured the crashes survived, the number comes from theory.
+ * A table that shows, for each replica count, the number of crashes survived and the median latency. A number of crashes that no run measured is taken from theory.
  */
 record ReplicaTable(Library library) {
   private static final int REPLICAS_MAX = 5;

@@ -119,7 +119,7 @@ public final class Source {
   }
 
   /**
-   * Whether this run's times can decide if a time limit is met. That requires a VALID run by the reader, on a real disk.
+   * Whether this run's times can show that a time limit is met or missed. That requires a VALID run by the reader, on a real disk.
    */
   boolean decides() {
     return !isPublished

@@ -43,12 +43,12 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
       List.of(SHORTEST_MS, 150, 250, 500, 750, 1_000, 1_500, 3_000);
 
   /**
-   * The stall to allow for after a crash, with Kafka's default timers. Kafka may need 2 s plus an election to replace its controller. It then fences the broker within 9/8 of the 9 s session timeout.
+   * The longest stall expected after a crash, with Kafka's default timers. Kafka may need 2 s plus an election to replace its controller. It then fences the broker within 9/8 of the 9 s session timeout.
    */
   private static final double KAFKA_CRASH_MS = 15_000;
 
   /**
-   * The stall to allow for after a broker hangs, with Kafka's default timers. Kafka evicts a stuck follower within 1.5 times its lag limit of 30 s.
+   * The longest stall expected after a broker hangs, with Kafka's default timers. Kafka evicts a stuck follower within 1.5 times its lag limit of 30 s.
    */
   private static final double KAFKA_HANG_MS = 46_000;
 

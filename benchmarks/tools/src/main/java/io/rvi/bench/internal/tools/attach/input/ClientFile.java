@@ -155,8 +155,7 @@ final class ClientFile {
   }
 
   /**
-   * Validates the topic settings and returns them. They must be plain words and numbers, because a
-   * broker quotes them when it rejects a request.
+   * Validates the topic settings and returns them. They must be plain words and numbers, because a broker quotes them when it rejects a request, which would reveal a misplaced secret.
    */
   static Map<String, String> checked(
       Map<String, String> topic, Function<String, ConfigException> error) {
@@ -225,8 +224,7 @@ final class ClientFile {
   }
 
   /**
-   * Looks for a referenced file beside this file, and then in the working directory, as Kafka's
-   * tools do.
+   * Looks for a referenced file beside this file, and then in the working directory, which is where Kafka's tools look.
    */
   private Optional<String> find(String location) {
     try {
