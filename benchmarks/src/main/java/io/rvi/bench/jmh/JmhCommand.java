@@ -256,7 +256,7 @@ public final class JmhCommand {
   }
 
   /**
-   * Reports a mistake on the command line and returns the {@code USAGE} exit code. Mistakes in the configuration are not reported here.
+   * Prints the problems with the command-line arguments, and returns the {@code USAGE} exit code. An invalid configuration file or environment variable is not handled here.
    */
   private int refuse(ConfigException e) {
     e.problems().forEach(problem -> err.println("error: " + problem));

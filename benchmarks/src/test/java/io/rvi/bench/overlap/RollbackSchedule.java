@@ -52,7 +52,7 @@ final class RollbackSchedule {
     INBOUND_REFUSED,
     OUTBOUND_REFUSED,
     /**
-     * A one-way cut between the owner and the lagging node. The owner's links to the other nodes are spared, because no request is answered across a one-way cut.
+     * A one-way cut between the owner and the lagging node only. Such a cut blocks either a request or its reply, so it must spare the owner's link to the restored node.
      */
     ONE_WAY_CUT
   }

@@ -25,6 +25,8 @@ public enum Subject {
   POWER_LOSSES,
   /** Latency and failure counts as JMH measured them. */
   JMH,
-  /** Latency, stalls and losses of clusters that the reader runs. */
+  /**
+   * Latency, stalls and losses of clusters that the user runs.
+   */
   EXISTING_CLUSTERS
 }

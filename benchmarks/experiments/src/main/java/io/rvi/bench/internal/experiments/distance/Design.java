@@ -33,7 +33,9 @@ public record Design(String cell, String backend, Flush flush, Windows windows) 
     return ConditionsText.join(cell, windows.words());
   }
 
-  /** Returns the name that figure ids and problems use for this design's load at a distance. */
+  /**
+   * Names this design's load at the given distance, for figure ids and problem reports.
+   */
   String part(Distance distance) {
     return distance.label() + windows.suffix();
   }
