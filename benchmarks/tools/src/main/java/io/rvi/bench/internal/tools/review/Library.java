@@ -90,20 +90,23 @@ final class Library {
   }
 
   /**
-   * Returns the preferred network among those on which rvi's own backends were measured with several replica counts and a real disk.
+   * Returns a network on which rvi's own backends were measured with several replica counts and a
+   * real disk. Among the runs of the best rank, it chooses the one with the most replica counts.
    */
   Optional<Network> byReplicas() {
     return networks.stream()
-        .filter(network -> !network.source().hasSimulatedDisk())
-        .filter(
-            network ->
-                network.read("p50").stream()
-                        .filter(one -> one.hasValue() && Family.isOwn(one.cell()))
-                        .map(one -> one.cell().replicas())
-                        .distinct()
-                        .count()
-                    > 1)
-        .findFirst();
+        .filter(network -> !network.source().hasSimulatedDisk() && replicaCounts(network) > 1)
+        .min(
+            Comparator.comparingInt((Network network) -> network.source().rank())
+                .thenComparingLong(network -> -replicaCounts(network)));
+  }
+
+  private static long replicaCounts(Network network) {
+    return network.read("p50").stream()
+        .filter(one -> one.hasValue() && Family.isOwn(one.cell()))
+        .map(one -> one.cell().replicas())
+        .distinct()
+        .count();
   }
 
   /** Returns the measured numbers of replica crashes after which writes resumed. */
