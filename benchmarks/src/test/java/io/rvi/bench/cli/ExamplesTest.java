@@ -36,6 +36,8 @@ final class ExamplesTest {
   @ValueSource(
       strings = {
         "between-sites",
+        "copies",
+        "raft-failures",
         "data-centre",
         "data-centre-disk",
         "kafka-timeouts",
