@@ -97,6 +97,23 @@ final class PublishedReviewTest {
   }
 
   @Test
+  void shouldShowTheLatencyOfEachRateBesideTheSustainedRate() throws IOException {
+    String report =
+        Files.readString(
+            PublishedReview.RESULTS.resolve("reports/20270101T201247Z-337b879f/report.md"));
+
+    assertThat(report)
+        .containsSubsequence(
+            "Highest rate sustained",
+            "Median latency at 12000 appends/s",
+            "p99 latency at 12000 appends/s",
+            "Clusters that could not keep up with 36000 appends/s")
+        .doesNotContain("latency at 100000");
+    assertThat(PublishedReview.get().indexCharts().get("reports/rates.svg"))
+        .contains("rate/isr-n3-m2-none-1024/36000.p99", "rate/kafka-n3-m2-none-1024/12000.p50");
+  }
+
+  @Test
   void shouldHeadThePagesWithTheMainChart() throws IOException {
     String chart = "reports/replicas.svg";
 

@@ -93,6 +93,7 @@ public final class Metrics {
     distance("", "");
     distance("-matched", ", matched windows");
     throughput();
+    rates();
     detection();
     existingClusters();
     otherBenchmarks();
@@ -412,10 +413,27 @@ public final class Metrics {
         .unit("records/s")
         .summary()
         .chart(Topic.THROUGHPUT_BY_REPLICAS);
+  }
+
+  private void rates() {
     row("Highest rate sustained", "rate/sustained", "attach/sweep.sustained")
         .unit("records/s")
         .underLoad()
         .summary();
+    // One slow cluster decides the sustained rate, so that figure alone can hide large differences.
+    Predicate<Reading> isLong = one -> one.run().hasLongRateSteps();
+    row("Median latency at # appends/s", "rate/#.p50")
+        .summary()
+        .onlyIf(isLong.and(Metrics::isBelowMissedRates))
+        .definition("A rate counts as sustained only if every cluster met the limit on the p99.");
+    row("p99 latency at # appends/s", "rate/#.p99")
+        .summary()
+        .onlyIf(isLong.and(Metrics::isBelowMissedRates));
+    row("Clusters that could not keep up with # appends/s", "rate/#.missed")
+        .count()
+        .beside(" of ", "rate/#.trials")
+        .summary()
+        .onlyIf(isLong.and(one -> one.value() > 0));
     row("Median latency", "rate/#.p50")
         .chart(Topic.OFFERED_RATE)
         .onlyIf(Metrics::isBelowMissedRates)

@@ -8,10 +8,12 @@ import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
+import io.rvi.bench.internal.stored.plan.RateGroups;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.spi.SettingType;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,6 +119,14 @@ final class Readings {
 
   FigureIndex book() {
     return book;
+  }
+
+  /** Whether the run swept the rates in steps that are long enough to show a capacity. */
+  boolean hasLongRateSteps() {
+    return Stream.ofNullable(data)
+        .flatMap(known -> known.conditions().value("rateTime").stream())
+        .map(SettingType.DURATION::parse)
+        .anyMatch(step -> step.compareTo(RateGroups.STEP_MIN) >= 0);
   }
 
   /**
