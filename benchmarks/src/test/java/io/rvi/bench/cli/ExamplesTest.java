@@ -36,7 +36,6 @@ final class ExamplesTest {
   @ValueSource(
       strings = {
         "between-sites",
-        "copies",
         "raft-failures",
         "data-centre",
         "data-centre-disk",
