@@ -47,6 +47,7 @@
         <include>20270101T004551Z-385bd3f5/**</include>
         <include>20270101T163305Z-95a98518/**</include>
         <include>20270101T173250Z-249dc64a/**</include>
+        <include>20270101T201247Z-337b879f/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>
