@@ -1,6 +1,6 @@
 # How does latency grow with the rate, up to saturation, for the designs as they are deployed?
 #   ./rvi run -c benchmarks/src/main/resources/examples/rates.yaml
-# About 71 min.
+# About 65 min.
 preset: designs
 experiment: rate
 deployments: isr/none, raft/group, kafka/none
