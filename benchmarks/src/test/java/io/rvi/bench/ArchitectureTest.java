@@ -190,7 +190,8 @@ final class ArchitectureTest {
               "..internal.tools.attach.report..");
 
   /**
-   * Checks that shared code contains no experiment's name. The test reads the sources, because ArchUnit cannot see string constants in compiled classes.
+   * Checks that shared code contains no experiment's name. The test reads the sources, because
+   * ArchUnit cannot see string constants in compiled classes.
    */
   @ArchTest
   static void sharedCodeSpellsNoExperimentsName(JavaClasses all) throws IOException {
@@ -253,7 +254,8 @@ final class ArchitectureTest {
               "io.rvi.bench.*[.$](ExperimentKind|(Outage|Slow|Rate|Durability|Crash|Loss|Fault)[A-Z].*)");
 
   /**
-   * Only {@code Rules} may interpret a plan's rules version. {@code CellFilter} and {@code RunJson} may also read it, because they only copy the version into another plan.
+   * Only {@code Rules} may interpret a plan's rules version. {@code CellFilter} and {@code RunJson}
+   * may also read it, because they only copy the version into another plan.
    */
   @ArchTest
   static final ArchRule ONLY_RULES_INTERPRETS_THE_RULES_VERSION =
@@ -266,7 +268,8 @@ final class ArchitectureTest {
           .callMethod(Rules.class, "version");
 
   /**
-   * Checks that analysis code never starts a cluster. Analysis code shares its packages with trial code, so the test follows class dependencies instead of checking packages.
+   * Checks that analysis code never starts a cluster. Analysis code shares its packages with trial
+   * code, so the test follows class dependencies instead of checking packages.
    */
   @ArchTest
   static void analysisStartsNoCluster(JavaClasses all) {
@@ -414,7 +417,8 @@ final class ArchitectureTest {
   }
 
   /**
-   * Checks that released types have only the listed public members. A public member cannot be withdrawn after a release, so adding one has to be deliberate.
+   * Checks that released types have only the listed public members. A public member cannot be
+   * withdrawn after a release, so adding one has to be deliberate.
    */
   @ArchTest
   static void releasedTypesExposeOnlyTheListedMembers(JavaClasses all) throws IOException {
@@ -425,7 +429,8 @@ final class ArchitectureTest {
   }
 
   /**
-   * Returns a type's name followed by the names of its public members, except record components and enum constants.
+   * Returns a type's name followed by the names of its public members, except record components and
+   * enum constants.
    */
   private static String api(JavaClass type) {
     return type.getName().substring(type.getPackageName().length() + 1)

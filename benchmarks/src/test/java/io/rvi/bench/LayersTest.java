@@ -38,14 +38,10 @@ final class LayersTest {
    * working directory.
    */
   private static final class Table {
-    /**
-     * The rows of the table, starting with the bottom row.
-     */
+    /** The rows of the table, starting with the bottom row. */
     static final List<String> ROWS = rows();
 
-    /**
-     * Maps each package or class in the table to the index of its row.
-     */
+    /** Maps each package or class in the table to the index of its row. */
     static final Map<String, Integer> LAYERS = layers(ROWS);
 
     static final int TOP = ROWS.size() - 1;
@@ -132,7 +128,9 @@ final class LayersTest {
   }
 
   /**
-   * Returns the layer for a class or member that is not listed as a facade. Such code still counts as an entry point, in the top layer, if the table lists it under "Entry points", if it is deprecated, or if its module is higher than the module that the table lists for its package.
+   * Returns the layer for a class or member that is not listed as a facade. Such code still counts
+   * as an entry point, in the top layer, if the table lists it under "Entry points", if it is
+   * deprecated, or if its module is higher than the module that the table lists for its package.
    */
   private static int unlisted(Code code) {
     int row = tabled(code.name());

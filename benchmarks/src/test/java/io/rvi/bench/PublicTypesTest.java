@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Checks that the jars expose exactly the listed public types. A public type cannot be withdrawn after a release, so adding one has to be deliberate.
+ * Checks that the jars expose exactly the listed public types. A public type cannot be withdrawn
+ * after a release, so adding one has to be deliberate.
  */
 final class PublicTypesTest {
   private static final Path LIST = Path.of("src/test/resources/public-types.txt");
@@ -60,7 +61,8 @@ final class PublicTypesTest {
   }
 
   /**
-   * Whether a type is shipped to users. A test class is shipped only if it is in the jar that contains the contract test suite.
+   * Whether a type is shipped to users. A test class is shipped only if it is in the jar that
+   * contains the contract test suite.
    */
   private static boolean isShipped(Class<?> type) {
     String location = location(type);

@@ -6,14 +6,13 @@ import com.tngtech.archunit.core.importer.Location;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/**
- * Finds the harness module and the source file of a class.
- */
+/** Finds the harness module and the source file of a class. */
 final class Sources {
   private Sources() {}
 
   /**
-   * Returns the name of a class's module, which is either a directory under {@code benchmarks} or {@code benchmarks} itself.
+   * Returns the name of a class's module, which is either a directory under {@code benchmarks} or
+   * {@code benchmarks} itself.
    */
   static String module(JavaClass type) {
     String location = type.getSource().orElseThrow().getUri().toString();
@@ -32,9 +31,7 @@ final class Sources {
         type.getName().replace('.', '/') + ".java");
   }
 
-  /**
-   * Excludes test classes. Unlike ArchUnit's built-in option, this one also excludes test jars.
-   */
+  /** Excludes test classes. Unlike ArchUnit's built-in option, this one also excludes test jars. */
   static final class MainCode implements ImportOption {
     @Override
     public boolean includes(Location location) {

@@ -23,9 +23,7 @@ public enum ErrorCode {
   DEADLINE_EXCEEDED,
   /** No leader, or no quorum to elect one, was found before the deadline. */
   NO_LEADER,
-  /**
-   * The partition has fewer in-sync replicas than {@code min.insync.replicas}.
-   */
+  /** The partition has fewer in-sync replicas than {@code min.insync.replicas}. */
   NOT_ENOUGH_REPLICAS,
   /** Leadership moved, or the connection to the leader broke, while the operation was in flight. */
   LEADER_CHANGED,

@@ -20,8 +20,10 @@ public record TopicDescription(String topic, List<Partition> partitions) {
    * @param partition the partition number, 0 or more
    * @param leader empty if there is no leader or it does not respond
    * @param epoch the leader epoch (Raft: term), 0 or more
-   * @param replicas the assigned nodes, preferred leader first; during a reassignment, outgoing replicas come last
-   * @param inSync with ISR, the replicas that an append waits for; with Raft, the voters, which count toward the majority
+   * @param replicas the assigned nodes, preferred leader first; during a reassignment, outgoing
+   *     replicas come last
+   * @param inSync with ISR, the replicas that an append waits for; with Raft, the voters, which
+   *     count toward the majority
    * @param highWatermark the leader's high watermark, or 0 without a leader
    * @param logEnd the offset after the leader's last record, committed or not
    * @param replicaStates the state reported by each replica that responded

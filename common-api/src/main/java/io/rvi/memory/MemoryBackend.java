@@ -81,7 +81,8 @@ public final class MemoryBackend implements LogBackend {
   }
 
   /**
-   * Returns all capabilities. {@link Capability#DURABLE} applies only as long as the data directories and this backend object exist.
+   * Returns all capabilities. {@link Capability#DURABLE} applies only as long as the data
+   * directories and this backend object exist.
    */
   @Override
   public Set<Capability> capabilities() {

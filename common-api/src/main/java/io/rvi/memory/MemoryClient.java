@@ -28,7 +28,8 @@ final class MemoryClient implements LogClient {
   private static final Pattern TOPIC_NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
 
   /**
-   * The maximum number of partitions in a topic. This is a sanity limit, because each partition needs a separate log on every replica.
+   * The maximum number of partitions in a topic. This is a sanity limit, because each partition
+   * needs a separate log on every replica.
    */
   private static final int PARTITIONS_MAX = 10_000;
 

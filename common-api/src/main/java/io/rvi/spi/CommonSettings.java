@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings that mean the same on every backend. A fair comparison gives every backend the same values for them.
+ * The settings that mean the same on every backend. A fair comparison gives every backend the same
+ * values for them.
  */
 public final class CommonSettings {
   /** {@code flush}. */
@@ -139,7 +140,8 @@ public final class CommonSettings {
   }
 
   /**
-   * Returns the effective replication window for a backend that has two keys for it: the common {@link #REPLICATION_WINDOW} and the backend-specific {@code own}.
+   * Returns the effective replication window for a backend that has two keys for it: the common
+   * {@link #REPLICATION_WINDOW} and the backend-specific {@code own}.
    *
    * @throws SettingException if both keys are set and disagree
    */

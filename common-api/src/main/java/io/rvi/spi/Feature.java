@@ -3,16 +3,24 @@ package io.rvi.spi;
 import io.rvi.api.Flush;
 
 /**
- * A feature that the harness assumes a backend has, unless the backend lists the feature in {@link LogBackend#missingFeatures}.
+ * A feature that the harness assumes a backend has, unless the backend lists the feature in {@link
+ * LogBackend#missingFeatures}.
+ *
  * <p>If a backend lacks a feature, a run skips the following work:
  *
  * <ul>
- * <li>Without {@code FLUSH_NONE}, {@code FLUSH_GROUP} or {@code FLUSH_EACH}, it skips that flush class.
- * <li>Without {@code EMBEDDED}, which no {@code ServerBackend} has, it skips everything under {@code topology=embedded}.
- * <li>Without {@code LINK_FAULTS}, it skips latency with {@code linkDelay}, delayed or cut followers, leader isolation, {@code deployment}, and fault schedules that act on links.
- * <li>Without {@code PLACEMENT}, it skips {@code deployment}. In other experiments, a cluster has exactly as many nodes as replicas.
- * <li>Without {@code REMOTE_HOSTS}, it skips everything under {@code topology=hosts} or {@code topology=kubernetes}.
- * <li>Without {@code FIXED_MEMBERSHIP}, it skips crash trials that kill replicas one by one, in clusters of more than three replicas.
+ *   <li>Without {@code FLUSH_NONE}, {@code FLUSH_GROUP} or {@code FLUSH_EACH}, it skips that flush
+ *       class.
+ *   <li>Without {@code EMBEDDED}, which no {@code ServerBackend} has, it skips everything under
+ *       {@code topology=embedded}.
+ *   <li>Without {@code LINK_FAULTS}, it skips latency with {@code linkDelay}, delayed or cut
+ *       followers, leader isolation, {@code deployment}, and fault schedules that act on links.
+ *   <li>Without {@code PLACEMENT}, it skips {@code deployment}. In other experiments, a cluster has
+ *       exactly as many nodes as replicas.
+ *   <li>Without {@code REMOTE_HOSTS}, it skips everything under {@code topology=hosts} or {@code
+ *       topology=kubernetes}.
+ *   <li>Without {@code FIXED_MEMBERSHIP}, it skips crash trials that kill replicas one by one, in
+ *       clusters of more than three replicas.
  * </ul>
  */
 public enum Feature {
@@ -34,12 +42,12 @@ public enum Feature {
   /** Nodes that run on other machines than the harness. */
   REMOTE_HOSTS,
   /**
-   * A crashed node still counts toward the size of the quorum. Without this feature, the quorum shrinks after each crash, so a cluster survives more consecutive crashes than simultaneous ones.
+   * A crashed node still counts toward the size of the quorum. Without this feature, the quorum
+   * shrinks after each crash, so a cluster survives more consecutive crashes than simultaneous
+   * ones.
    */
   FIXED_MEMBERSHIP,
-  /**
-   * A node exits when asked to stop, even under load.
-   */
+  /** A node exits when asked to stop, even under load. */
   ORDERLY_STOP;
 
   /** The feature that a flush class needs. */

@@ -47,7 +47,9 @@ public interface LogBackend {
   }
 
   /**
-   * The maximum number of heap bytes that a replica retains per log entry (one client batch). It is 0 unless the backend indexes its whole retained log in the heap. Run plans use the value to warn of loads that would exhaust the heap or the disk.
+   * The maximum number of heap bytes that a replica retains per log entry (one client batch). It is
+   * 0 unless the backend indexes its whole retained log in the heap. Run plans use the value to
+   * warn of loads that would exhaust the heap or the disk.
    */
   default int heapBytesPerEntry() {
     return 0;
@@ -109,16 +111,20 @@ public interface LogBackend {
   default void checkRecordSize(Settings settings, int recordBytes) {}
 
   /**
-   * Describes the backend-specific settings that change what an acknowledgement guarantees, apart from {@code flush} and {@code min.insync.replicas}. Citations and reports show each description beside the figures.
+   * Describes the backend-specific settings that change what an acknowledgement guarantees, apart
+   * from {@code flush} and {@code min.insync.replicas}. Citations and reports show each description
+   * beside the figures.
    *
-   * @return a map from each such key to a short noun phrase, such as {@code unclean leader election}
+   * @return a map from each such key to a short noun phrase, such as {@code unclean leader
+   *     election}
    */
   default Map<String, String> durabilityChanges(Settings settings) {
     return Map.of();
   }
 
   /**
-   * Returns the backend-specific keys that have no effect in a benchmark run. Each is mapped to the run's key that replaces it. A run prints a note if the two keys have different values.
+   * Returns the backend-specific keys that have no effect in a benchmark run. Each is mapped to the
+   * run's key that replaces it. A run prints a note if the two keys have different values.
    */
   default Map<String, String> supersededKeys() {
     return Map.of();

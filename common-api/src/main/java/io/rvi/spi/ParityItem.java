@@ -5,13 +5,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A property that must be equal across backends for a fair comparison, or must at least be disclosed. Every backend reports the property in the same form, whatever its configuration keys are called. If an item corresponds to a common setting, the backend reports the effective value, because a backend-specific key may override the common one.
+ * A property that must be equal across backends for a fair comparison, or must at least be
+ * disclosed. Every backend reports the property in the same form, whatever its configuration keys
+ * are called. If an item corresponds to a common setting, the backend reports the effective value,
+ * because a backend-specific key may override the common one.
  */
 public enum ParityItem {
   /** When a replica's copy counts toward a commit. */
   FLUSH(CommonSettings.FLUSH),
   /**
-   * The timing of background fsyncs, which determines how much data is lost if all replicas lose power. Reported only with flush {@code none}.
+   * The timing of background fsyncs, which determines how much data is lost if all replicas lose
+   * power. Reported only with flush {@code none}.
    */
   UNAWAITED_FSYNC("fsyncNotWaitedFor", true),
   /** How long a client waits to fill a batch. */
@@ -51,7 +55,9 @@ public enum ParityItem {
    */
   REPLICATION_WINDOW("replicationWindow", true),
   /**
-   * A description of the backend in the form {@code summary: differences}. The summary says what the backend is, and appears at the top of a report. The second part says how the backend differs from any product that readers may mistake it for.
+   * A description of the backend in the form {@code summary: differences}. The summary says what
+   * the backend is, and appears at the top of a report. The second part says how the backend
+   * differs from any product that readers may mistake it for.
    */
   IMPLEMENTATION("implementation", true);
 

@@ -34,7 +34,8 @@ public record Setting<T>(
       Pattern.compile(" *\\d+ *(us|ms|s|min|h|B|KiB|MiB|GiB) *");
 
   /**
-   * The largest value of each built-in type. The largest duration is chosen so that its nanoseconds fit in a long.
+   * The largest value of each built-in type. The largest duration is chosen so that its nanoseconds
+   * fit in a long.
    */
   private static final List<String> LARGEST =
       List.of(

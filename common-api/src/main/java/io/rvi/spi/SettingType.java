@@ -47,7 +47,8 @@ public record SettingType<T>(
       new SettingType<>("a name", text -> text.toLowerCase(Locale.ROOT), Function.identity());
 
   /**
-   * A length of time with its unit: {@code us}, {@code ms}, {@code s}, {@code min}, {@code h}, {@code d}.
+   * A length of time with its unit: {@code us}, {@code ms}, {@code s}, {@code min}, {@code h},
+   * {@code d}.
    */
   public static final SettingType<Duration> DURATION =
       new SettingType<>(

@@ -20,7 +20,8 @@ public final class StallDetector {
   private long sampledAtNanos;
 
   /**
-   * The observed length of the current stall, or 0 when no work is pending. It never exceeds the true length.
+   * The observed length of the current stall, or 0 when no work is pending. It never exceeds the
+   * true length.
    */
   private long stoodStillNanos;
 

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 @Tag("clients")
 abstract class ClientContract extends ContractPart {
   /**
-   * The time limit for an operation that the API promises to finish "within seconds". It includes a margin for a busy machine.
+   * The time limit for an operation that the API promises to finish "within seconds". It includes a
+   * margin for a busy machine.
    */
   private static final Duration SECONDS = Duration.ofSeconds(20);
 

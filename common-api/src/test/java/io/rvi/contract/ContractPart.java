@@ -16,12 +16,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Base class of the parts of the contract test suite. Within each part, the tests that inject no faults share one healthy three-node cluster, and each test uses separate topics. Every other test gets a private cluster, which is closed after the test.
+ * Base class of the parts of the contract test suite. Within each part, the tests that inject no
+ * faults share one healthy three-node cluster, and each test uses separate topics. Every other test
+ * gets a private cluster, which is closed after the test.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ContractPart {
   /**
-   * Client settings with a long request deadline. On a busy machine, a cluster may need longer than the default deadline to become ready.
+   * Client settings with a long request deadline. On a busy machine, a cluster may need longer than
+   * the default deadline to become ready.
    */
   static final Map<String, String> PATIENT = Map.of("request.deadline", "50s");
 

@@ -22,9 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests that the log stays available while nodes stop and restart one at a time.
- */
+/** Tests that the log stays available while nodes stop and restart one at a time. */
 @Tag("crashes")
 abstract class CrashContract extends FaultPart {
   private static final String UNPAUSABLE = "nodes of this topology can't be paused";
@@ -121,7 +119,8 @@ abstract class CrashContract extends FaultPart {
   }
 
   /**
-   * Replication messages have separate size limits, which must be large enough for the largest record.
+   * Replication messages have separate size limits, which must be large enough for the largest
+   * record.
    */
   @Test
   void shouldBringAFollowerLevelThatMissedRecordsOfTheLargestSize() throws Exception {

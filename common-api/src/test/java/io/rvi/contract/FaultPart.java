@@ -12,7 +12,9 @@ import java.util.List;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Base class of the parts of the contract test suite that inject faults. Each test that injects a fault gets a private cluster with one topic. Deadlines are long, so that a busy machine does not fail an operation that could succeed.
+ * Base class of the parts of the contract test suite that inject faults. Each test that injects a
+ * fault gets a private cluster with one topic. Deadlines are long, so that a busy machine does not
+ * fail an operation that could succeed.
  */
 @Timeout(240)
 abstract class FaultPart extends ContractPart {
@@ -26,7 +28,8 @@ abstract class FaultPart extends ContractPart {
   }
 
   /**
-   * Waits until the leader is running and every running replica is in sync and could take over. Then returns the leader.
+   * Waits until the leader is running and every running replica is in sync and could take over.
+   * Then returns the leader.
    */
   static NodeId leader(ContractCluster cluster, LogClient client) {
     Await.until(

@@ -9,13 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Allocates loopback ports for servers that bind them later, possibly more than once. The ports are below the ephemeral range, so an outgoing connection cannot take a node's port while the node restarts.
+ * Allocates loopback ports for servers that bind them later, possibly more than once. The ports are
+ * below the ephemeral range, so an outgoing connection cannot take a node's port while the node
+ * restarts.
  *
- * <p>Each JVM reserves blocks of ports by listening on the first port of each block, so that no other JVM takes the port of a node that is briefly down. This works only if every test gets its ports from this class. The harness's port pool uses the same block boundaries and locks its blocks in the same way.
+ * <p>Each JVM reserves blocks of ports by listening on the first port of each block, so that no
+ * other JVM takes the port of a node that is briefly down. This works only if every test gets its
+ * ports from this class. The harness's port pool uses the same block boundaries and locks its
+ * blocks in the same way.
  */
 public final class FreePorts {
   /**
-   * The first port to allocate. It leaves free the 16 blocks that start at port 10,000, which the test of the harness's port pool needs.
+   * The first port to allocate. It leaves free the 16 blocks that start at port 10,000, which the
+   * test of the harness's port pool needs.
    */
   private static final int FIRST = 10_512;
 
@@ -23,7 +29,8 @@ public final class FreePorts {
   private static final int EPHEMERAL_FIRST = 32_768;
 
   /**
-   * The number of blocks to reserve. It is large enough that one test never gets the same port twice.
+   * The number of blocks to reserve. It is large enough that one test never gets the same port
+   * twice.
    */
   private static final int BLOCKS_HELD = 32;
 
@@ -47,7 +54,8 @@ public final class FreePorts {
   }
 
   /**
-   * Returns an address whose port was free a moment ago. The port is not returned again until the allocator has cycled through all its ports.
+   * Returns an address whose port was free a moment ago. The port is not returned again until the
+   * allocator has cycled through all its ports.
    */
   public static Endpoint next() {
     return new Endpoint("127.0.0.1", SHARED.take());

@@ -13,7 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A snapshot of this process's open file descriptors, by their names in {@code /proc}. Each socket has a unique name, but other descriptors can share a name, so the snapshot keeps a count for each name.
+ * A snapshot of this process's open file descriptors, by their names in {@code /proc}. Each socket
+ * has a unique name, but other descriptors can share a name, so the snapshot keeps a count for each
+ * name.
  */
 public final class OpenFiles {
   private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
@@ -32,7 +34,9 @@ public final class OpenFiles {
   private static final int INODE = 9;
 
   /**
-   * Name suffixes of the files that the JVM opens for itself and keeps open. Jars are listed because loading a class or resource opens its jar and every jar searched before it. The other files belong to the JDK.
+   * Name suffixes of the files that the JVM opens for itself and keeps open. Jars are listed
+   * because loading a class or resource opens its jar and every jar searched before it. The other
+   * files belong to the JDK.
    */
   private static final List<String> FOREIGN =
       List.of(".jar", "/lib/modules", "/dev/random", "/dev/urandom", "/fd");
@@ -64,7 +68,8 @@ public final class OpenFiles {
   }
 
   /**
-   * Returns the descriptors opened since an earlier snapshot. Each socket is listed with its local and remote port.
+   * Returns the descriptors opened since an earlier snapshot. Each socket is listed with its local
+   * and remote port.
    */
   List<String> since(OpenFiles then) throws IOException {
     Map<String, Long> added = new TreeMap<>(counts);
@@ -111,7 +116,8 @@ public final class OpenFiles {
   }
 
   /**
-   * Returns the port of a hexadecimal address, in decimal. Text from the table's header line is returned unchanged.
+   * Returns the port of a hexadecimal address, in decimal. Text from the table's header line is
+   * returned unchanged.
    */
   private static String port(String address) {
     int colon = address.lastIndexOf(':');

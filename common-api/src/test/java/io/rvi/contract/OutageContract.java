@@ -26,15 +26,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests outages in which all or most of the cluster's nodes go down and come back.
- */
+/** Tests outages in which all or most of the cluster's nodes go down and come back. */
 @Tag("outages")
 abstract class OutageContract extends FaultPart {
   private static final Map<String, String> HASTY = Map.of("request.deadline", "2s");
 
   /**
-   * The time within which an operation of a {@code HASTY} client must end: its short deadline plus a margin for a busy machine.
+   * The time within which an operation of a {@code HASTY} client must end: its short deadline plus
+   * a margin for a busy machine.
    */
   private static final Duration HASTY_BOUND = Duration.ofSeconds(15);
 

@@ -23,14 +23,10 @@ import java.util.concurrent.locks.LockSupport;
  * sequence number.
  */
 final class Production {
-  /**
-   * The limit on appends in flight. It is large enough to keep some in flight at all times.
-   */
+  /** The limit on appends in flight. It is large enough to keep some in flight at all times. */
   private static final int WINDOW = 32;
 
-  /**
-   * The pause between appends, which keeps the log short on fast machines.
-   */
+  /** The pause between appends, which keeps the log short on fast machines. */
   private static final Duration BETWEEN_APPENDS = Duration.ofMillis(1);
 
   private final ReplicatedLog log;
@@ -40,7 +36,8 @@ final class Production {
   private final AtomicLong acknowledged = new AtomicLong();
 
   /**
-   * The future of each append, indexed by sequence number. The producer thread writes the list, and other threads read it only after that thread exits.
+   * The future of each append, indexed by sequence number. The producer thread writes the list, and
+   * other threads read it only after that thread exits.
    */
   private final List<CompletableFuture<Appended>> appends = new ArrayList<>();
 

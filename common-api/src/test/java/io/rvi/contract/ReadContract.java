@@ -210,7 +210,8 @@ abstract class ReadContract extends ContractPart {
   }
 
   /**
-   * Returns a log with the records r0 to r9, which its client has already seen as committed. Tests share this log, because none of them modifies it.
+   * Returns a log with the records r0 to r9, which its client has already seen as committed. Tests
+   * share this log, because none of them modifies it.
    */
   private ReplicatedLog logOfTen() throws Exception {
     ReplicatedLog log = ten;

@@ -17,14 +17,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Tests that a closed cluster and its clients leave no threads, open files or data behind.
- */
+/** Tests that a closed cluster and its clients leave no threads, open files or data behind. */
 @Tag("resources")
 @Timeout(300)
 abstract class ResourceContract extends ContractPart {
   /**
-   * The number of warm-up cycles before the baseline snapshot is taken. They keep one-time initialization from looking like a leak.
+   * The number of warm-up cycles before the baseline snapshot is taken. They keep one-time
+   * initialization from looking like a leak.
    */
   private static final int WARM_CYCLES = 1;
 

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests {@code log.retention.bytes} and {@code log.retention.ms} on the backends that have these settings.
+ * Tests {@code log.retention.bytes} and {@code log.retention.ms} on the backends that have these
+ * settings.
  */
 @Tag("retention")
 abstract class RetentionContract extends FaultPart {
@@ -44,7 +45,8 @@ abstract class RetentionContract extends FaultPart {
   private static final int RECORDS = 100;
 
   /**
-   * The most records that a 16 KiB segment can hold. With their overhead, three records fit, or four if the backend lets a segment exceed its size.
+   * The most records that a 16 KiB segment can hold. With their overhead, three records fit, or
+   * four if the backend lets a segment exceed its size.
    */
   private static final int SEGMENT_RECORDS_MAX = 4;
 

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks that the suite catches each planted flaw, and that the same tests pass when no flaw is planted.
+ * Checks that the suite catches each planted flaw, and that the same tests pass when no flaw is
+ * planted.
  */
 final class SensitivityTest {
   private ContractClusters clusters = EmbeddedClusters.of(new BrokenBackend(Flaw.NONE));

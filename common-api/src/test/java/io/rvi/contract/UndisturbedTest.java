@@ -29,7 +29,8 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 @ExtendWith(UndisturbedTest.Tries.class)
 public @interface UndisturbedTest {
   /**
-   * Starts another attempt only if the previous attempt failed and a machine pause was observed during it.
+   * Starts another attempt only if the previous attempt failed and a machine pause was observed
+   * during it.
    */
   final class Tries implements TestTemplateInvocationContextProvider {
     @Override
@@ -54,7 +55,8 @@ public @interface UndisturbedTest {
     private static final long STEP_NANOS = 5_000_000;
 
     /**
-     * The shortest delay that counts as a machine pause. It is longer than a normal scheduling delay.
+     * The shortest delay that counts as a machine pause. It is longer than a normal scheduling
+     * delay.
      */
     private static final long PAUSE_NANOS = 50_000_000;
 

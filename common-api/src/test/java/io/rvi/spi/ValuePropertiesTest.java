@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Property tests of the parser for setting values, using seeded random inputs.
- */
+/** Property tests of the parser for setting values, using seeded random inputs. */
 final class ValuePropertiesTest {
   private static final int CASES = 3_000;
   private static final Setting<Duration> TIME = Setting.of("time", SettingType.DURATION, "1s", "");

@@ -23,9 +23,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The settings of the ISR backend, named as in Apache Kafka and ZooKeeper. This class also derives a node's configuration from these settings and the common settings.
+ * The settings of the ISR backend, named as in Apache Kafka and ZooKeeper. This class also derives
+ * a node's configuration from these settings and the common settings.
  *
- * <p><b>Failure detection.</b> Let T be the session timeout. When a client dies, ZooKeeper expires its session between 2/3 T and T + tick later, and on average 5/6 T + tick/2 later. To get a mean detection time of D, a node therefore requests T = 6/5 (D - tick/2). It also lets a follower lag by T.
+ * <p><b>Failure detection.</b> Let T be the session timeout. When a client dies, ZooKeeper expires
+ * its session between 2/3 T and T + tick later, and on average 5/6 T + tick/2 later. To get a mean
+ * detection time of D, a node therefore requests T = 6/5 (D - tick/2). It also lets a follower lag
+ * by T.
  */
 public final class IsrSettings {
   /** {@code min.insync.replicas}. */
@@ -158,7 +162,8 @@ public final class IsrSettings {
   private static final long METADATA_RETRY_MS = 200;
 
   /**
-   * Topic creation waits for an absent node for at most the request deadline divided by this value. The wait thus ends well before the client gives up.
+   * Topic creation waits for an absent node for at most the request deadline divided by this value.
+   * The wait thus ends well before the client gives up.
    */
   private static final int ABSENCE_PART = 4;
 

@@ -6,7 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the class path has Netty 4.2. The check examines Netty's classes rather than its version files, which may be missing from a shaded jar or may come from the copy of Netty inside Ratis. This class refers to Netty's classes only by name, so that it loads with any version of Netty, or without Netty.
+ * Checks that the class path has Netty 4.2. The check examines Netty's classes rather than its
+ * version files, which may be missing from a shaded jar or may come from the copy of Netty inside
+ * Ratis. This class refers to Netty's classes only by name, so that it loads with any version of
+ * Netty, or without Netty.
  */
 final class NettyCheck {
   private static final String LOOP_GROUP = "io.netty.channel.MultiThreadIoEventLoopGroup";

@@ -17,14 +17,16 @@ class IsrContractTest extends LogContract {
   private static final int TICK_MS = 100;
 
   /**
-   * The timeout of the {@code pinging} session. It makes the client ping every three seconds, and is long enough to survive the pauses of a busy machine.
+   * The timeout of the {@code pinging} session. It makes the client ping every three seconds, and
+   * is long enough to survive the pauses of a busy machine.
    */
   private static final int PINGING_MS = 10_000;
 
   private static LocalZooKeeper zooKeeper;
 
   /**
-   * An extra session whose pings regularly wake the ZooKeeper server's selector. Without it, the server would keep the file descriptor of a closed connection until some client sent a request.
+   * An extra session whose pings regularly wake the ZooKeeper server's selector. Without it, the
+   * server would keep the file descriptor of a closed connection until some client sent a request.
    */
   private static ZooKeeper pinging;
 

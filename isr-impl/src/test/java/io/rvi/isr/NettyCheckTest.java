@@ -24,9 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests that nodes and clients report an incompatible Netty version when they start.
- */
+/** Tests that nodes and clients report an incompatible Netty version when they start. */
 final class NettyCheckTest {
   @TempDir private Path directory;
 

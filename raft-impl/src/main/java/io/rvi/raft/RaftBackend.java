@@ -32,7 +32,8 @@ import java.util.Set;
 /** The majority-quorum backend, named {@code raft}. It needs no external service. */
 public final class RaftBackend implements LogBackend {
   /**
-   * The number of partitions above which a warning is given. Three newly started nodes on two cores can open about this many Raft groups within the default deadline.
+   * The number of partitions above which a warning is given. Three newly started nodes on two cores
+   * can open about this many Raft groups within the default deadline.
    */
   private static final int PARTITIONS_WITHOUT_WARNING = 24;
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class AbsentVoterTest {
   /**
-   * The number of connection attempts to wait for. With gRPC's own backoff, this many attempts would take more than twenty minutes.
+   * The number of connection attempts to wait for. With gRPC's own backoff, this many attempts
+   * would take more than twenty minutes.
    */
   private static final int DIALS = 20;
 

@@ -53,7 +53,8 @@ final class DivergedFollowerTest {
   }
 
   /**
-   * The leader must replace the entries in only a few batches, because each batch can take seconds on a slow link, and the group has no quorum until the last one has arrived.
+   * The leader must replace the entries in only a few batches, because each batch can take seconds
+   * on a slow link, and the group has no quorum until the last one has arrived.
    */
   @Test
   void shouldReplaceHundredsOfEntriesInAFewBatches() throws Exception {

@@ -36,7 +36,8 @@ final class DroppedMessages {
   }
 
   /**
-   * The exception that is thrown for a dropped message. It has no stack trace, because Ratis logs every such exception.
+   * The exception that is thrown for a dropped message. It has no stack trace, because Ratis logs
+   * every such exception.
    */
   private static final class Dropped extends RuntimeException {
     private static final long serialVersionUID = 1;

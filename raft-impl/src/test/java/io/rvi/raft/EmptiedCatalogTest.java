@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how the catalog treats a node whose data directory was emptied. A partition can rely on the catalog in that case, but the catalog has no other group to rely on.
+ * Tests how the catalog treats a node whose data directory was emptied. A partition can rely on the
+ * catalog in that case, but the catalog has no other group to rely on.
  */
 @Tag("slow")
 final class EmptiedCatalogTest {
@@ -136,7 +137,9 @@ final class EmptiedCatalogTest {
   }
 
   /**
-   * Returns whether the cluster knows a topic. The check appends to a nonexistent partition, which fails with {@code UNKNOWN_PARTITION} only if the topic is known. Each call uses a new client, because clients cache topics.
+   * Returns whether the cluster knows a topic. The check appends to a nonexistent partition, which
+   * fails with {@code UNKNOWN_PARTITION} only if the topic is known. Each call uses a new client,
+   * because clients cache topics.
    */
   private boolean isKnown(String topic) {
     try (LogClient asking = cluster.connect("asking", Map.of("request.deadline", "2s"))) {

@@ -53,7 +53,8 @@ final class FaultyLinkTest {
   }
 
   /**
-   * The backlog must be sent only once. If each entry were sent twice, the follower could not keep up with producers that write at half the speed of its link.
+   * The backlog must be sent only once. If each entry were sent twice, the follower could not keep
+   * up with producers that write at half the speed of its link.
    */
   @ParameterizedTest
   @ValueSource(ints = {1_000, 1_000_000})

@@ -53,7 +53,8 @@ final class FollowerAppendTest {
   private ScriptedGroup group;
 
   /**
-   * A state machine that can delay the log. Ratis's log writer waits for these futures before it fsyncs or finishes a truncation.
+   * A state machine that can delay the log. Ratis's log writer waits for these futures before it
+   * fsyncs or finishes a truncation.
    */
   private static final class Disk extends BaseStateMachine {
     volatile CompletableFuture<Void> flush = DONE;
@@ -250,7 +251,9 @@ final class FollowerAppendTest {
   }
 
   /**
-   * A list of entries that stalls an append just after its term check, a point where Ratis has no test hook. Ratis checks the term under a lock, and the list blocks when Ratis accesses it after releasing that lock.
+   * A list of entries that stalls an append just after its term check, a point where Ratis has no
+   * test hook. Ratis checks the term under a lock, and the list blocks when Ratis accesses it after
+   * releasing that lock.
    */
   private final class StallingEntries extends AbstractList<LogEntryProto> {
     private final Object lock;

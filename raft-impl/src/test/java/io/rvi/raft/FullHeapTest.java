@@ -55,9 +55,7 @@ final class FullHeapTest {
     }
   }
 
-  /**
-   * The entry point of the child JVM, which has a small heap.
-   */
+  /** The entry point of the child JVM, which has a small heap. */
   public static void main(String[] arguments) throws Exception {
     Map<String, String> settings =
         Map.of(
@@ -84,9 +82,7 @@ final class FullHeapTest {
     System.exit(0);
   }
 
-  /**
-   * Appends records until one is refused, and returns the last acknowledged offset.
-   */
+  /** Appends records until one is refused, and returns the last acknowledged offset. */
   private static long appendUntilRefused(ReplicatedLog log) throws InterruptedException {
     Semaphore window = new Semaphore(IN_FLIGHT);
     AtomicLong last = new AtomicLong();

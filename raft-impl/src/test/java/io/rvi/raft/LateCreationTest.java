@@ -51,7 +51,8 @@ final class LateCreationTest {
   }
 
   /**
-   * Intercepts a sent request. At first it drops all pre-votes, and later it drops only the pre-votes of the preferred leader.
+   * Intercepts a sent request. At first it drops all pre-votes, and later it drops only the
+   * pre-votes of the preferred leader.
    */
   private boolean send(Object sender, Object request) {
     if (request instanceof StartLeaderElectionRequestProto) {

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class LeadershipTransferTest {
   /**
-   * A transfer to a node that is down must not block writers. Ratis itself refuses all writes during a leadership transfer, even if the target is down.
+   * A transfer to a node that is down must not block writers. Ratis itself refuses all writes
+   * during a leadership transfer, even if the target is down.
    */
   @Test
   void shouldGoOnWritingWhileAReplicaThatIsDownIsAskedToLead() throws Exception {

@@ -27,7 +27,8 @@ final class ManyPartitionsTest {
   private static final int BATCH_BYTES = 1_024;
 
   /**
-   * A partition count that is high enough for groups to share heartbeats. It also exceeds the number of partitions that a node announces to the catalog at once.
+   * A partition count that is high enough for groups to share heartbeats. It also exceeds the
+   * number of partitions that a node announces to the catalog at once.
    */
   private static final int MANY = 36;
 

@@ -88,7 +88,8 @@ final class NodeStartTest {
   }
 
   /**
-   * A node must refuse a changed set of cluster nodes, because partition placement depends on that set. With a different set, a node could delete the only copy of a partition.
+   * A node must refuse a changed set of cluster nodes, because partition placement depends on that
+   * set. With a different set, a node could delete the only copy of a partition.
    */
   @Test
   void shouldRefuseOtherNodesThanTheClusterBeganWith() throws Exception {

@@ -42,7 +42,9 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts nodes on the files that a crash leaves at each step of taking a snapshot, purging the log and installing a snapshot. It also starts nodes on purged logs that are damaged. Each state is assembled from real files.
+ * Starts nodes on the files that a crash leaves at each step of taking a snapshot, purging the log
+ * and installing a snapshot. It also starts nodes on purged logs that are damaged. Each state is
+ * assembled from real files.
  */
 @Tag("slow")
 @SuppressWarnings("NullAway.Init") // Each test starts its own cluster.
@@ -68,9 +70,7 @@ final class PurgedLogTest {
   private LogClient client;
   private ReplicatedLog log;
 
-  /**
-   * A change to the files in a group's {@code current} directory.
-   */
+  /** A change to the files in a group's {@code current} directory. */
   private interface Step {
     void apply(Path current) throws IOException;
   }
@@ -332,9 +332,7 @@ final class PurgedLogTest {
     await("all replicas to hold " + records, () -> holders(records).containsAll(cluster.nodes()));
   }
 
-  /**
-   * Returns the nodes whose high watermark equals {@code records}.
-   */
+  /** Returns the nodes whose high watermark equals {@code records}. */
   private List<NodeId> holders(long records) {
     return client.describe("t").join().partitions().get(0).replicaStates().stream()
         .filter(replica -> replica.highWatermark() == records)

@@ -84,9 +84,7 @@ final class Relay implements AutoCloseable {
     this.bytesPerSecond = bytesPerSecond;
   }
 
-  /**
-   * Returns the total number of bytes relayed in both directions.
-   */
+  /** Returns the total number of bytes relayed in both directions. */
   long bytes() {
     return bytes.get();
   }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a replica that is assigned to its partition again while it is still being removed. The group may still depend on the replica at that time.
+ * Tests a replica that is assigned to its partition again while it is still being removed. The
+ * group may still depend on the replica at that time.
  */
 @Tag("slow")
 final class ReturnedReplicaTest {

@@ -50,7 +50,8 @@ final class RollbackTest {
   }
 
   /**
-   * The lagging node must not help to elect a leader that lacks the intact node's commits, even though the lagging node never restarts.
+   * The lagging node must not help to elect a leader that lacks the intact node's commits, even
+   * though the lagging node never restarts.
    */
   @Test
   void shouldStayOfflineAndSayWhyUntilTheIntactReplicaLeads() throws Exception {
@@ -96,7 +97,8 @@ final class RollbackTest {
   }
 
   /**
-   * The restored node must not campaign. If it did, the lagging node would vote for it, because the restored log is ahead of the lagging node's log.
+   * The restored node must not campaign. If it did, the lagging node would vote for it, because the
+   * restored log is ahead of the lagging node's log.
    */
   @Test
   void shouldNotCampaignWhileAPeerHasANewerLog() throws Exception {
@@ -126,7 +128,8 @@ final class RollbackTest {
   }
 
   /**
-   * A node restarts while the messages from one of its peers are dropped, as in the rollback tests. Here, however, nothing was rolled back.
+   * A node restarts while the messages from one of its peers are dropped, as in the rollback tests.
+   * Here, however, nothing was rolled back.
    */
   @Test
   void shouldElectALeaderBesideAMutedPeerWithAnUncommittedTail() throws Exception {

@@ -58,7 +58,9 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * A group of real Ratis servers on loopback that use the same transport as rvi's nodes. The servers start no election by themselves. The test plays their peers by sending them messages over that transport.
+ * A group of real Ratis servers on loopback that use the same transport as rvi's nodes. The servers
+ * start no election by themselves. The test plays their peers by sending them messages over that
+ * transport.
  */
 final class ScriptedGroup implements AutoCloseable {
   private static final RaftGroupId GROUP = Names.catalog("scripted");
@@ -160,9 +162,7 @@ final class ScriptedGroup implements AutoCloseable {
     return request;
   }
 
-  /**
-   * Builds an append request whose only entry is a joint configuration, at index 0 in term 1.
-   */
+  /** Builds an append request whose only entry is a joint configuration, at index 0 in term 1. */
   static AppendEntriesRequestProto.Builder configuration(List<RaftPeer> from, List<RaftPeer> to) {
     var request = entries(1, 0, 0, 1);
     request
@@ -174,7 +174,8 @@ final class ScriptedGroup implements AutoCloseable {
   }
 
   /**
-   * Sends an append request from node 3 on a new connection. The future completes with the acknowledged index, or with -1 if the request is refused or fails.
+   * Sends an append request from node 3 on a new connection. The future completes with the
+   * acknowledged index, or with -1 if the request is refused or fails.
    */
   CompletableFuture<Long> send(int node, AppendEntriesRequestProto.Builder request) {
     return exchange(node, request)
@@ -221,7 +222,8 @@ final class ScriptedGroup implements AutoCloseable {
   }
 
   /**
-   * Requests a vote in term 2 on behalf of a candidate whose log holds only the first entry of term 1.
+   * Requests a vote in term 2 on behalf of a candidate whose log holds only the first entry of term
+   * 1.
    */
   RequestVoteReplyProto requestVote(int candidate, int voter) throws IOException {
     RequestVoteRequestProto request =

@@ -97,7 +97,9 @@ final class SlowFounderTest {
   }
 
   /**
-   * Observes a vote request. Records whether a real election has begun, and counts the pre-votes sent to the two nodes other than the slow one. Those two nodes could elect a leader on their own.
+   * Observes a vote request. Records whether a real election has begun, and counts the pre-votes
+   * sent to the two nodes other than the slow one. Those two nodes could elect a leader on their
+   * own.
    */
   private boolean see(RequestVoteRequestProto request) {
     if (!request.getPreVote()) {

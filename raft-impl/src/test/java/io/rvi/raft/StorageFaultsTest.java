@@ -57,7 +57,8 @@ final class StorageFaultsTest {
   private static final String ELECTION = "election";
 
   /**
-   * Long timeouts that keep the leader stable. A leader steps down if no follower replies in time, even if the machine was merely paused. The next term would then start a new segment file.
+   * Long timeouts that keep the leader stable. A leader steps down if no follower replies in time,
+   * even if the machine was merely paused. The next term would then start a new segment file.
    */
   private static final Map<String, String> STEADY =
       Map.of("failureDetection", "4s", "raft.client.rpc.request.timeout", "2s");
@@ -570,7 +571,8 @@ final class StorageFaultsTest {
   }
 
   /**
-   * This case is special because Ratis refuses a leadership transfer from a leader that has committed nothing in its term.
+   * This case is special because Ratis refuses a leadership transfer from a leader that has
+   * committed nothing in its term.
    */
   @Test
   @Tag(ELECTION)

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests an election between two running replicas. One of them is up to date, but it joined the group while the other was down.
+ * Tests an election between two running replicas. One of them is up to date, but it joined the
+ * group while the other was down.
  */
 @Tag("slow")
 final class UnknownCandidateTest {

@@ -98,7 +98,8 @@ final class UnreadableLogTest {
   }
 
   /**
-   * Flips a bit in the first record on disk, and returns the damaged file. The record's segment was evicted from the cache long ago.
+   * Flips a bit in the first record on disk, and returns the damaged file. The record's segment was
+   * evicted from the cache long ago.
    */
   private Path flipBit(NodeId node) throws IOException {
     try (Stream<Path> groups = Files.list(cluster.dataDir(node).resolve("groups"))) {

@@ -25,7 +25,8 @@ final class UnsyncedSegmentsTest {
   @TempDir private Path scratch;
 
   /**
-   * The names of a partition's files, and for each fsync, the name that the synced file had at that time.
+   * The names of a partition's files, and for each fsync, the name that the synced file had at that
+   * time.
    */
   private record Syncs(List<String> files, List<String> synced) {}
 

@@ -30,7 +30,8 @@ final class ArgumentHints {
   }
 
   /**
-   * Suggests the subcommand with the smallest edit distance to the argument. picocli's suggestions compare pairs of letters, so they fail when two letters of a short name are swapped.
+   * Suggests the subcommand with the smallest edit distance to the argument. picocli's suggestions
+   * compare pairs of letters, so they fail when two letters of a short name are swapped.
    */
   private static Optional<String> subcommand(CommandSpec command, List<String> unmatched) {
     return unmatched.stream()

@@ -43,7 +43,8 @@ final class AttachCommand implements Callable<Integer> {
   private static final Duration WATCH_MIN = Duration.ofSeconds(5);
 
   /**
-   * How long the process waits after Ctrl-C for the run to clean up. The cleanup runs the command that heals the injected fault, and deletes the run's topics.
+   * How long the process waits after Ctrl-C for the run to clean up. The cleanup runs the command
+   * that heals the injected fault, and deletes the run's topics.
    */
   private static final long CLEAN_UP_MINUTES_MAX = 8;
 
@@ -167,7 +168,8 @@ final class AttachCommand implements Callable<Integer> {
   }
 
   /**
-   * Runs the measurement and returns the exit code. A signal such as Ctrl-C interrupts the run, and the process waits for the cleanup before it exits.
+   * Runs the measurement and returns the exit code. A signal such as Ctrl-C interrupts the run, and
+   * the process waits for the cleanup before it exits.
    */
   private int run(AttachSession session) throws StartException, IOException, InterruptedException {
     Thread runner = Thread.currentThread();

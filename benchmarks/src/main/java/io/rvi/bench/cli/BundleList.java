@@ -39,7 +39,8 @@ final class BundleList {
 
   private record Row(Catalog.Entry entry, String standing) {
     /**
-     * Returns the row's table cells. The experiments are listed only for a current bundle. Other bundles have a longer status text, which leaves no room for the list.
+     * Returns the row's table cells. The experiments are listed only for a current bundle. Other
+     * bundles have a longer status text, which leaves no room for the list.
      */
     List<String> cells() {
       Bundle bundle = entry.bundle();
@@ -89,7 +90,8 @@ final class BundleList {
   }
 
   /**
-   * Prints each group, sorted by bundle name. If several bundles share a name, the bundle that the name resolves to is listed first.
+   * Prints each group, sorted by bundle name. If several bundles share a name, the bundle that the
+   * name resolves to is listed first.
    */
   void print(Terminal terminal) {
     groups.forEach(

@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
 /** The option that selects the results directory, and the lookup of bundles in it. */
 final class BundleOptions {
   /**
-   * The system property that gives the directory of the bundles shipped with rvi. The launcher sets it.
+   * The system property that gives the directory of the bundles shipped with rvi. The launcher sets
+   * it.
    */
   static final String PUBLISHED_PROPERTY = "rvi.published";
 
@@ -33,7 +34,8 @@ final class BundleOptions {
   private final Terminal terminal;
 
   /**
-   * The bundles that have passed the integrity check, by directory. This cache avoids repeating the check when a command names the same bundle several times.
+   * The bundles that have passed the integrity check, by directory. This cache avoids repeating the
+   * check when a command names the same bundle several times.
    */
   private final Map<Path, Bundle> intact = new HashMap<>();
 
@@ -53,9 +55,7 @@ final class BundleOptions {
     return root != null;
   }
 
-  /**
-   * Returns the catalog, which lists the bundles in {@link #root} and the published bundles.
-   */
+  /** Returns the catalog, which lists the bundles in {@link #root} and the published bundles. */
   Catalog catalog() {
     if (catalog == null) {
       String published = System.getProperty(PUBLISHED_PROPERTY, "");
@@ -82,7 +82,8 @@ final class BundleOptions {
   }
 
   /**
-   * Finds a bundle that is to be changed or verified. Short names are not accepted: if the user's bundle is damaged, its short name could select a published bundle instead.
+   * Finds a bundle that is to be changed or verified. Short names are not accepted: if the user's
+   * bundle is damaged, its short name could select a published bundle instead.
    */
   Bundle findExactly(String name) throws BundleException, NoSuchBundleException {
     return shelf().find(bundleName(name));
@@ -103,16 +104,12 @@ final class BundleOptions {
     return id.bundle();
   }
 
-  /**
-   * Finds a bundle and returns a view of it that refuses to read modified files.
-   */
+  /** Finds a bundle and returns a view of it that refuses to read modified files. */
   Bundle findIntact(String name) throws BundleException, NoSuchBundleException {
     return intact(find(name));
   }
 
-  /**
-   * Returns a view of an open bundle that refuses to read modified files.
-   */
+  /** Returns a view of an open bundle that refuses to read modified files. */
   Bundle intact(Bundle bundle) throws BundleException {
     Bundle checked = intact.get(bundle.directory());
     if (checked == null) {

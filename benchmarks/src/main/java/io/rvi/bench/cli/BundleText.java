@@ -18,7 +18,8 @@ final class BundleText {
   private BundleText() {}
 
   /**
-   * Returns the bundle's id, key and validity as one line. The caller must already have checked the bundle's files, so a read failure is unexpected and is thrown unchecked.
+   * Returns the bundle's id, key and validity as one line. The caller must already have checked the
+   * bundle's files, so a read failure is unexpected and is thrown unchecked.
    */
   static String line(Bundle bundle) {
     try {
@@ -29,7 +30,8 @@ final class BundleText {
   }
 
   /**
-   * Like {@link #line}, but if the bundle is superseded, also names the bundle that replaces it. Being superseded affects every figure in the bundle.
+   * Like {@link #line}, but if the bundle is superseded, also names the bundle that replaces it.
+   * Being superseded affects every figure in the bundle.
    */
   static String lineWithSuccessor(Bundle bundle) throws BundleException {
     return bundle.id() + "  " + key(bundle) + "  " + validityAndSuccessor(bundle);
@@ -41,7 +43,8 @@ final class BundleText {
   }
 
   /**
-   * Returns the bundle's status as text. The text gives the bundle's validity, names the bundle that supersedes it, if any, and warns if its latencies come from cold JVMs.
+   * Returns the bundle's status as text. The text gives the bundle's validity, names the bundle
+   * that supersedes it, if any, and warns if its latencies come from cold JVMs.
    */
   static String standing(Bundle bundle) throws BundleException {
     return validityAndSuccessor(bundle)
@@ -57,7 +60,8 @@ final class BundleText {
   }
 
   /**
-   * Returns the bundle's key, {@code rvi:<hex>}, which is the prefix of its result ids. If the bundle is incomplete, dots replace the hex digits.
+   * Returns the bundle's key, {@code rvi:<hex>}, which is the prefix of its result ids. If the
+   * bundle is incomplete, dots replace the hex digits.
    */
   static String key(Bundle bundle) {
     return "rvi:"
@@ -68,7 +72,8 @@ final class BundleText {
   }
 
   /**
-   * Checks the bundle's hashes and returns the problems found. Prints a note that lists any files that the check ignores.
+   * Checks the bundle's hashes and returns the problems found. Prints a note that lists any files
+   * that the check ignores.
    */
   static List<String> verify(Bundle bundle, Terminal terminal) throws BundleException {
     List<String> ignored = bundle.desktopFiles();

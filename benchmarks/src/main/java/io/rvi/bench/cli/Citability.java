@@ -19,7 +19,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides in advance whether a run's measured times can be cited, and which settings would make them citable.
+ * Decides in advance whether a run's measured times can be cited, and which settings would make
+ * them citable.
  */
 final class Citability {
   private Citability() {}
@@ -84,7 +85,8 @@ final class Citability {
   }
 
   /**
-   * Returns the settings that restrict the {@code standard} preset to the same timing measurements as the given preview run.
+   * Returns the settings that restrict the {@code standard} preset to the same timing measurements
+   * as the given preview run.
    */
   private static List<String> experiments(PlannedRun run, List<String> given) {
     RunConfig config = run.config();

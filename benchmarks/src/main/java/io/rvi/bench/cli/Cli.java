@@ -78,7 +78,8 @@ final class Cli {
   }
 
   /**
-   * Prints a command's examples if the command has just printed its help. Returns {@code exitCode} unchanged.
+   * Prints a command's examples if the command has just printed its help. Returns {@code exitCode}
+   * unchanged.
    */
   private int withExamples(String command, List<String> options, int exitCode) {
     if (exitCode == ExitCode.FINE && asksForHelp(options)) {
@@ -114,7 +115,8 @@ final class Cli {
   }
 
   /**
-   * Builds the parser. If the first argument names a subcommand, the other subcommands are left out, because building them is slow.
+   * Builds the parser. If the first argument names a subcommand, the other subcommands are left
+   * out, because building them is slow.
    */
   CommandLine commandLine(String first) {
     Terminal terminal = context.terminal();
@@ -164,9 +166,7 @@ final class Cli {
         + group(help, rest, "Servers and tools", List.copyOf(rest.keySet()));
   }
 
-  /**
-   * Formats the named commands as one section of the help, and removes them from {@code rest}.
-   */
+  /** Formats the named commands as one section of the help, and removes them from {@code rest}. */
   private static String group(
       CommandLine.Help help, Map<String, CommandLine.Help> rest, String title, List<String> names) {
     Map<String, CommandLine.Help> group = new LinkedHashMap<>();
@@ -175,7 +175,8 @@ final class Cli {
   }
 
   /**
-   * Creates a placeholder subcommand, whose only purpose is to appear in the help's list of commands.
+   * Creates a placeholder subcommand, whose only purpose is to appear in the help's list of
+   * commands.
    */
   private static CommandSpec described(String summary) {
     CommandSpec spec = CommandSpec.create();

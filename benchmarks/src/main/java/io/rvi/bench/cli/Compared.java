@@ -12,7 +12,8 @@ import java.util.Locale;
  * The result of {@code compare}.
  *
  * @param rows the figures paired by id, or the two figures that the user named
- * @param counterparts pairs of figures that give the same measurement for different backends; empty unless {@code match} is {@code COUNTERPARTS}
+ * @param counterparts pairs of figures that give the same measurement for different backends; empty
+ *     unless {@code match} is {@code COUNTERPARTS}
  */
 record Compared(
     Bundle a,
@@ -22,9 +23,7 @@ record Compared(
     List<Row> rows,
     List<Row> counterparts) {
 
-  /**
-   * How the figures of the two bundles are paired for comparison.
-   */
+  /** How the figures of the two bundles are paired for comparison. */
   enum Match {
     IDS,
     COUNTERPARTS,

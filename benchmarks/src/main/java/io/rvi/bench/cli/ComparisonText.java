@@ -40,7 +40,8 @@ final class ComparisonText {
   private static final Pattern WORKLOAD = Pattern.compile("(partitions|producers|consumers): .*");
 
   /**
-   * Matches differences in the conditions, other than the workload, that are most likely to explain a changed figure. These differences are listed after the workload differences.
+   * Matches differences in the conditions, other than the workload, that are most likely to explain
+   * a changed figure. These differences are listed after the workload differences.
    */
   private static final Pattern MAIN_CONDITION =
       Pattern.compile(
@@ -48,9 +49,7 @@ final class ComparisonText {
               + "|optimizingCompiler|compileThresholdPercent"
               + "|machine/processor.*|(backendPath|disk|plan)/.*): .*");
 
-  /**
-   * Matches the metrics that describe the sample size rather than a backend's behaviour.
-   */
+  /** Matches the metrics that describe the sample size rather than a backend's behaviour. */
   private static final Pattern SAMPLE_SIZE =
       Pattern.compile("(.*\\.)?(trials|acked|checked|max95)");
 
@@ -95,7 +94,9 @@ final class ComparisonText {
   }
 
   /**
-   * Returns all rows, starting with those that are ranked by the size of their change. A figure that was paired with another backend's figure is not also listed as missing from the other bundle.
+   * Returns all rows, starting with those that are ranked by the size of their change. A figure
+   * that was paired with another backend's figure is not also listed as missing from the other
+   * bundle.
    */
   private List<Row> everyRow() {
     Set<FigureId> paired =

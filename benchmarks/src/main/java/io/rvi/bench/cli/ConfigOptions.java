@@ -124,7 +124,8 @@ final class ConfigOptions {
   }
 
   /**
-   * Returns the content that the configuration file had at the first call of {@link #read}, so that it can be stored in the bundle.
+   * Returns the content that the configuration file had at the first call of {@link #read}, so that
+   * it can be stored in the bundle.
    */
   @Nullable ConfigFile file() {
     return content;

@@ -55,7 +55,9 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
   }
 
   /**
-   * Redacts every argument that follows the key of a secret setting. If the user types a space instead of an equals sign, the secret becomes a separate argument, which the error message may quote.
+   * Redacts every argument that follows the key of a secret setting. If the user types a space
+   * instead of an equals sign, the secret becomes a separate argument, which the error message may
+   * quote.
    */
   private static String withoutSecrets(String text, String[] arguments) {
     String hidden = text;
@@ -68,7 +70,8 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
   }
 
   /**
-   * Converts an argument to a path. This replaces picocli's converter, whose error message would include the raw exception.
+   * Converts an argument to a path. This replaces picocli's converter, whose error message would
+   * include the raw exception.
    */
   static Path path(String text) {
     try {
@@ -121,7 +124,8 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
   }
 
   /**
-   * Returns the exit code for a lab failure. The code is {@code MACHINE}, unless the failure was caused by an interruption or by an invalid configuration.
+   * Returns the exit code for a lab failure. The code is {@code MACHINE}, unless the failure was
+   * caused by an interruption or by an invalid configuration.
    */
   private static int exitCodeOfLab(LabException e) {
     Throwable cause = e.getCause();

@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Searches for figures. A figure matches if every search word occurs in its id, its description, its cell or its bundle's name.
+ * Searches for figures. A figure matches if every search word occurs in its id, its description,
+ * its cell or its bundle's name.
  */
 final class FigureSearch {
   /**
@@ -41,7 +42,8 @@ final class FigureSearch {
           .thenComparing(match -> !match.figure().id().cell().contains("-n3-"));
 
   /**
-   * A figure that matches all search words. {@code text} is the figure's value, with the unit spelled out.
+   * A figure that matches all search words. {@code text} is the figure's value, with the unit
+   * spelled out.
    */
   record Match(
       Bundle bundle,
@@ -73,7 +75,9 @@ final class FigureSearch {
   }
 
   /**
-   * Searches the current bundles. If several bundles share a name, only the preferred one is searched, unless a search word is the id or key of another one. Figures of single trials are left out.
+   * Searches the current bundles. If several bundles share a name, only the preferred one is
+   * searched, unless a search word is the id or key of another one. Figures of single trials are
+   * left out.
    */
   List<Match> in(BundleOptions options) throws BundleException, NoSuchBundleException {
     List<Match> matches = new ArrayList<>();
@@ -94,7 +98,8 @@ final class FigureSearch {
   }
 
   /**
-   * Returns the matches with their warning marks and labels, which older bundles do not store. This is a separate step because deriving them for each match takes time.
+   * Returns the matches with their warning marks and labels, which older bundles do not store. This
+   * is a separate step because deriving them for each match takes time.
    */
   static List<Match> withLimits(List<Match> matches) throws BundleException {
     Map<String, Match> byId = new LinkedHashMap<>();

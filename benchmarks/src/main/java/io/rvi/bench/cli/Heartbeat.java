@@ -10,7 +10,8 @@ import java.util.Optional;
  */
 final class Heartbeat {
   /**
-   * The longest time without output before a heartbeat line is due. A run must print a line at least every 30 s, and this value leaves a margin for the polling interval.
+   * The longest time without output before a heartbeat line is due. A run must print a line at
+   * least every 30 s, and this value leaves a margin for the polling interval.
    */
   static final Duration SILENCE_MAX = Duration.ofSeconds(25);
 
@@ -38,9 +39,7 @@ final class Heartbeat {
     lastLineNs = nowNs;
   }
 
-  /**
-   * Returns a heartbeat line if the run has been silent for too long, or empty otherwise.
-   */
+  /** Returns a heartbeat line if the run has been silent for too long, or empty otherwise. */
   synchronized Optional<String> due(long nowNs) {
     if (nowNs - lastLineNs < SILENCE_MAX.toNanos()) {
       return Optional.empty();

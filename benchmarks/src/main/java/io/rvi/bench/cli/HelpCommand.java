@@ -27,7 +27,8 @@ final class HelpCommand implements Callable<Integer> {
   private final ToIntFunction<List<String>> rvi;
 
   /**
-   * Creates the command. {@code rvi} is the function that runs a command line and returns its exit code.
+   * Creates the command. {@code rvi} is the function that runs a command line and returns its exit
+   * code.
    */
   HelpCommand(ToIntFunction<List<String>> rvi) {
     this.rvi = rvi;

@@ -22,7 +22,8 @@ final class HelpExamples {
   private record Example(String arguments, String purpose) {}
 
   /**
-   * Returns the examples of a subcommand, or of {@code rvi} itself. Third-party commands have no examples.
+   * Returns the examples of a subcommand, or of {@code rvi} itself. Third-party commands have no
+   * examples.
    */
   private static List<Example> of(String command) {
     return read()

@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Writes the index of a directory of bundles. If the directory contains published bundles, this command also writes their review page and reports.
+ * Writes the index of a directory of bundles. If the directory contains published bundles, this
+ * command also writes their review page and reports.
  */
 @Command(description = "Rebuild the index of a results directory, or mark bundles as superseded.")
 final class IndexCommand implements Callable<Integer> {

@@ -34,14 +34,16 @@ final class NodeCommand implements Callable<Integer> {
   }
 
   /**
-   * Reads the spec file for one kind of server. It is implemented by the methods of {@link ServerSpecs}.
+   * Reads the spec file for one kind of server. It is implemented by the methods of {@link
+   * ServerSpecs}.
    */
   interface SpecKind {
     String read(Path file, String home, Consumer<String> notes);
   }
 
   /**
-   * Creates a server process. If the spec is invalid, the process reports that in one line of JSON, as it does for any other startup failure.
+   * Creates a server process. If the spec is invalid, the process reports that in one line of JSON,
+   * as it does for any other startup failure.
    */
   static ServerProcess process(Context context, SpecKind kind) {
     Terminal terminal = context.terminal();

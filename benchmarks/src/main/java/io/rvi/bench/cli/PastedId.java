@@ -57,7 +57,8 @@ record PastedId(String bundle, String figure) {
   }
 
   /**
-   * Returns the bundle that a path or link refers to. For the local path of a report, this is the bundle's directory. For a web address or a link from the manual, it is only the bundle's id.
+   * Returns the bundle that a path or link refers to. For the local path of a report, this is the
+   * bundle's directory. For a web address or a link from the manual, it is only the bundle's id.
    */
   private static String bundleOf(String place) {
     Matcher report = REPORT.matcher(place);
@@ -89,7 +90,8 @@ record PastedId(String bundle, String figure) {
   }
 
   /**
-   * Converts an id from a BibTeX citation back to its normal form. The id may come from the citation key or from a field.
+   * Converts an id from a BibTeX citation back to its normal form. The id may come from the
+   * citation key or from a field.
    */
   private static String withoutBibtex(String name) {
     if (name.matches("rvi-[0-9a-f]{" + ResultId.HEX_DIGITS + "}(:.+)?")) {

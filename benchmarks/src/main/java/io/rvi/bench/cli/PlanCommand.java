@@ -28,7 +28,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /**
- * Shows the steps of a run in order, and the results that theory predicts, without running anything.
+ * Shows the steps of a run in order, and the results that theory predicts, without running
+ * anything.
  */
 @Command(description = "Print how long a run takes, what can be cited, and its steps.")
 final class PlanCommand implements Callable<Integer> {

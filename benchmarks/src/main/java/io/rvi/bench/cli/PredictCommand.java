@@ -77,7 +77,8 @@ final class PredictCommand implements Callable<Integer> {
    *
    * @param conditions the effective value of every key
    * @param assumed the keys that the file leaves at their defaults
-   * @param outlooks the pessimistic bounds for each replica count and protocol. Programs rely on the positions in this list, so other designs must not be added to it
+   * @param outlooks the pessimistic bounds for each replica count and protocol. Programs rely on
+   *     the positions in this list, so other designs must not be added to it
    * @param beyondQuantiles the figures that depend on delays outside the given quantiles
    * @param fitted the latencies including measured overheads, or null without {@code --from}
    */

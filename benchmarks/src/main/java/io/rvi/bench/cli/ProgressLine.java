@@ -5,21 +5,24 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Builds the text of the progress line that a run redraws on a terminal. Each step's share of the progress bar is proportional to its planned time. The caller passes in the current time.
+ * Builds the text of the progress line that a run redraws on a terminal. Each step's share of the
+ * progress bar is proportional to its planned time. The caller passes in the current time.
  */
 final class ProgressLine {
   /** The minimum planned time of a step, so that a step without an estimate still moves the bar. */
   private static final double STEP_MIN_S = 1;
 
   /**
-   * The fraction of a step during which the bar advances in proportion to the elapsed time. After that the bar slows down, in case the step takes longer than planned.
+   * The fraction of a step during which the bar advances in proportion to the elapsed time. After
+   * that the bar slows down, in case the step takes longer than planned.
    */
   private static final double AT_PLANNED_PACE = 0.8;
 
   private static final int BAR_WIDTH = 10;
 
   /**
-   * The minimum terminal width for showing the bar and the remaining time. On a narrower terminal they would leave no room for the name of the phase.
+   * The minimum terminal width for showing the bar and the remaining time. On a narrower terminal
+   * they would leave no room for the name of the phase.
    */
   private static final int WIDE_COLUMNS = 79;
 
@@ -35,7 +38,8 @@ final class ProgressLine {
   private boolean hasStepEnded;
 
   /**
-   * The progress, in planned seconds, when this process began its first step. It is above zero for a resumed run. {@code firstStepNs} is the time at which that step began.
+   * The progress, in planned seconds, when this process began its first step. It is above zero for
+   * a resumed run. {@code firstStepNs} is the time at which that step began.
    */
   private double firstPositionS;
 
@@ -50,9 +54,7 @@ final class ProgressLine {
     plannedS = planned.stream().map(time -> Math.max(STEP_MIN_S, time.toMillis() / 1e3)).toList();
   }
 
-  /**
-   * Records the start of the step with the given zero-based index.
-   */
+  /** Records the start of the step with the given zero-based index. */
   synchronized void began(int index, String stepName, long nowNs) {
     if (step < 0) {
       firstPositionS = plannedBefore(index);
@@ -72,9 +74,7 @@ final class ProgressLine {
     phase = what;
   }
 
-  /**
-   * Returns the progress line, truncated to the given width.
-   */
+  /** Returns the progress line, truncated to the given width. */
   synchronized String text(long nowNs, int columns) {
     long seconds = Duration.ofNanos(nowNs - sinceNs).toSeconds();
     String elapsed = String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
@@ -118,9 +118,7 @@ final class ProgressLine {
     return ", about " + Math.max(1, Math.round(leftS / 60)) + " min left";
   }
 
-  /**
-   * Returns the progress so far, in seconds of planned time.
-   */
+  /** Returns the progress so far, in seconds of planned time. */
   private double positionS(long nowNs) {
     return plannedBefore(step)
         + plannedS.get(step) * (hasStepEnded ? 1 : filled(shareOfPlannedTime(nowNs)));

@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   /**
-   * The maximum number of ids that an error message suggests. No more than this many full ids fit in the one-line message.
+   * The maximum number of ids that an error message suggests. No more than this many full ids fit
+   * in the one-line message.
    */
   private static final int CHOICES_MAX = 4;
 
   /**
-   * A current bundle that contains the requested figure. Such bundles are the candidates when an id names a figure but no bundle.
+   * A current bundle that contains the requested figure. Such bundles are the candidates when an id
+   * names a figure but no bundle.
    */
   private record Holder(Catalog.Entry entry, CitedFigure figure) {
     String choice() {
@@ -78,7 +80,9 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   }
 
   /**
-   * Looks for a figure in all current bundles. A bundle may list a figure that it did not measure. Such an entry is ignored if another bundle has a value for the figure, so that it does not make the id ambiguous.
+   * Looks for a figure in all current bundles. A bundle may list a figure that it did not measure.
+   * Such an entry is ignored if another bundle has a value for the figure, so that it does not make
+   * the id ambiguous.
    */
   private static ResolvedId inAnyBundle(BundleOptions options, String id)
       throws BundleException, NoSuchBundleException {
@@ -107,9 +111,7 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
     return new ResolvedId(bundle, StoredReport.figure(bundle, only.figure()));
   }
 
-  /**
-   * Suggests a similar id, preferring figures that have a value.
-   */
+  /** Suggests a similar id, preferring figures that have a value. */
   private static String advice(String id, List<CitedFigure> figures) {
     return Stream.of(figures.stream().filter(one -> one.value() != null).toList(), figures)
         .map(some -> Settings.suggestion(id, some.stream().map(one -> "" + one.id()).toList()))

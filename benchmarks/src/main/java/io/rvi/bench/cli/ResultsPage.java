@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Writes the review page and the current reports for a directory of published bundles.
- */
+/** Writes the review page and the current reports for a directory of published bundles. */
 final class ResultsPage {
   static final String NAME = "index.html";
 
@@ -60,7 +58,8 @@ final class ResultsPage {
   }
 
   /**
-   * Deletes the files in a report's directory that are not in {@code current}, such as charts that the report no longer has.
+   * Deletes the files in a report's directory that are not in {@code current}, such as charts that
+   * the report no longer has.
    */
   private static void removeStale(Path root, Path report, Set<String> current) throws IOException {
     if (!Files.isDirectory(report, LinkOption.NOFOLLOW_LINKS)) {

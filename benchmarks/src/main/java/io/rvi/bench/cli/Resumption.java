@@ -20,7 +20,8 @@ final class Resumption {
   private Resumption() {}
 
   /**
-   * Finds the bundle to resume. The user may name it as in any other command, or give the path of its journal file.
+   * Finds the bundle to resume. The user may name it as in any other command, or give the path of
+   * its journal file.
    *
    * @param root the directory in which ids are looked up
    */

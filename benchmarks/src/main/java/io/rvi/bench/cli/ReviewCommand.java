@@ -113,7 +113,9 @@ final class ReviewCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the estimated duration of a suggested run. If this installation cannot execute the run, for example because Kafka is missing, returns the reason instead. That is not an error, because the suggestion is still valid.
+   * Returns the estimated duration of a suggested run. If this installation cannot execute the run,
+   * for example because Kafka is missing, returns the reason instead. That is not an error, because
+   * the suggestion is still valid.
    */
   private String duration(List<String> settings) {
     try {
@@ -140,7 +142,8 @@ final class ReviewCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the current bundles. Throws if a bundle cannot be opened, because leaving that bundle out could change the answer.
+   * Returns the current bundles. Throws if a bundle cannot be opened, because leaving that bundle
+   * out could change the answer.
    */
   private List<Catalog.Entry> current() throws BundleException {
     List<Catalog.Entry> entries = new ArrayList<>();

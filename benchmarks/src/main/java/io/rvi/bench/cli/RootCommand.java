@@ -23,7 +23,8 @@ import picocli.CommandLine.ScopeType;
     })
 final class RootCommand {
   /**
-   * Whether {@code --verbose} was given. {@link ErrorReporter} reads this option from the parsed arguments, not from this field.
+   * Whether {@code --verbose} was given. {@link ErrorReporter} reads this option from the parsed
+   * arguments, not from this field.
    */
   @Option(
       names = "--verbose",

@@ -78,7 +78,8 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
   }
 
   /**
-   * Suggests a longer run that measures what this run left out. Returns empty unless the preset is {@code smoke} or {@code brief}.
+   * Suggests a longer run that measures what this run left out. Returns empty unless the preset is
+   * {@code smoke} or {@code brief}.
    */
   private Optional<String> next() {
     return Optional.ofNullable(

@@ -12,7 +12,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reports progress on standard error, with one line per trial. On a terminal, a status line below those lines is redrawn every second. Without a terminal, a heartbeat line is printed instead. Baseline trials are numerous and short, so a line is printed for them only if they fail.
+ * Reports progress on standard error, with one line per trial. On a terminal, a status line below
+ * those lines is redrawn every second. Without a terminal, a heartbeat line is printed instead.
+ * Baseline trials are numerous and short, so a line is printed for them only if they fail.
  */
 final class RunProgress implements AutoCloseable {
   private static final String CLEAR_LINE = "\r\u001b[K";
@@ -79,16 +81,15 @@ final class RunProgress implements AutoCloseable {
   }
 
   /**
-   * Sets the name of the current trial's phase. This method prints nothing, so a blocked terminal cannot stall the caller.
+   * Sets the name of the current trial's phase. This method prints nothing, so a blocked terminal
+   * cannot stall the caller.
    */
   void phase(String phase) {
     heartbeat.phase(phase);
     line.phase(phase);
   }
 
-  /**
-   * Returns the line width for all output of a run.
-   */
+  /** Returns the line width for all output of a run. */
   static int width(Terminal terminal) {
     return Math.min(WIDTH_MAX, terminal.columns());
   }
@@ -125,7 +126,8 @@ final class RunProgress implements AutoCloseable {
   }
 
   /**
-   * Shortens a summary to the given width. Only whole clauses are dropped from the end, so that no figure loses its warning marks.
+   * Shortens a summary to the given width. Only whole clauses are dropped from the end, so that no
+   * figure loses its warning marks.
    */
   private static String shorten(String summary, int width) {
     if (summary.length() <= width) {
@@ -135,9 +137,7 @@ final class RunProgress implements AutoCloseable {
     return end < 0 ? "finished" : summary.substring(0, end) + "; ...";
   }
 
-  /**
-   * Prints a permanent line of text, unless output has been silenced.
-   */
+  /** Prints a permanent line of text, unless output has been silenced. */
   synchronized void say(String text) {
     if (!silent) {
       heartbeat.printed(System.nanoTime());
@@ -155,7 +155,8 @@ final class RunProgress implements AutoCloseable {
   }
 
   /**
-   * Erases the status line, so that other code can print to the terminal. A second call does nothing.
+   * Erases the status line, so that other code can print to the terminal. A second call does
+   * nothing.
    */
   @Override
   public synchronized void close() {

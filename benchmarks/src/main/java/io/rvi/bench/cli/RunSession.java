@@ -101,9 +101,7 @@ final class RunSession {
     }
   }
 
-  /**
-   * Like {@link #run}, but runs only the trials that an interrupted run did not finish.
-   */
+  /** Like {@link #run}, but runs only the trials that an interrupted run did not finish. */
   int resume(Fleet fleet, Journal journal, boolean json)
       throws IOException, StartException, InterruptedException, NoSuchBundleException {
     workPlace.open();

@@ -144,7 +144,8 @@ final class SensitivityCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns a context that discards standard output. The decision table that a run would print there is also stored in the run's bundle.
+   * Returns a context that discards standard output. The decision table that a run would print
+   * there is also stored in the run's bundle.
    */
   private Context quiet() {
     Terminal terminal = context.terminal();

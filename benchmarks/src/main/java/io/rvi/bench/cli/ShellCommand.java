@@ -19,7 +19,8 @@ final class ShellCommand {
   private ShellCommand() {}
 
   /**
-   * Returns a command line that runs rvi with the given arguments from this process's working directory.
+   * Returns a command line that runs rvi with the given arguments from this process's working
+   * directory.
    */
   static String of(List<String> arguments) {
     return line(program(), arguments);
@@ -59,7 +60,8 @@ final class ShellCommand {
   }
 
   /**
-   * Returns the words that start rvi. They name the launcher as the user invoked it, because {@code rvi} is often not on the PATH.
+   * Returns the words that start rvi. They name the launcher as the user invoked it, because {@code
+   * rvi} is often not on the PATH.
    */
   private static List<String> program() {
     String launcher = System.getProperty("rvi.launcher", "");

@@ -32,16 +32,15 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Lists the bundles, shows one bundle or one figure, or searches the figures.
- */
+/** Lists the bundles, shows one bundle or one figure, or searches the figures. */
 @Command(description = "List bundles, show one bundle or figure, or search the figures by words.")
 final class ShowCommand implements Callable<Integer> {
 
   private static final int RAW_FILES_MAX = 3;
 
   /**
-   * The maximum number of search results to show. Each result takes two lines, so this many fit on one screen.
+   * The maximum number of search results to show. Each result takes two lines, so this many fit on
+   * one screen.
    */
   private static final int MATCHES_MAX = 10;
 

@@ -9,7 +9,9 @@ import io.rvi.bench.result.Section;
 import java.util.function.Supplier;
 
 /**
- * Saves the partial bundle when the process is told to exit, for example by Ctrl-C. It writes the findings so far and marks the bundle incomplete. A separate shutdown hook in the lab stops the server processes.
+ * Saves the partial bundle when the process is told to exit, for example by Ctrl-C. It writes the
+ * findings so far and marks the bundle incomplete. A separate shutdown hook in the lab stops the
+ * server processes.
  */
 final class ShutdownHandler {
   private final Terminal terminal;
@@ -37,9 +39,7 @@ final class ShutdownHandler {
     this.hook = new Thread(this::keep, "keep-partial-bundle");
   }
 
-  /**
-   * Whether the JVM has begun to shut down. This becomes true before any shutdown hook runs.
-   */
+  /** Whether the JVM has begun to shut down. This becomes true before any shutdown hook runs. */
   static boolean isProcessEnding() {
     try {
       Runtime.getRuntime().removeShutdownHook(new Thread(() -> {}));

@@ -14,7 +14,9 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Runs the trials that are not yet in the journal, and records and reports each one. If {@code printsEarlyTable} is true, it prints the results of the failure trials before it starts the load trials, which take much longer.
+ * Runs the trials that are not yet in the journal, and records and reports each one. If {@code
+ * printsEarlyTable} is true, it prints the results of the failure trials before it starts the load
+ * trials, which take much longer.
  */
 record TrialLoop(
     TrialRunner runner,
@@ -25,7 +27,8 @@ record TrialLoop(
     boolean printsEarlyTable) {
 
   /**
-   * Runs the remaining trials and returns the findings. The findings are incomplete if a host was lost or the process is shutting down.
+   * Runs the remaining trials and returns the findings. The findings are incomplete if a host was
+   * lost or the process is shutting down.
    */
   Findings run(List<Trial> trials) throws InterruptedException {
     progress.expect(trials);

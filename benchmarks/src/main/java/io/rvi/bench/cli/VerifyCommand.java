@@ -19,7 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Implements {@code rvi verify}, which checks the integrity and derived values of bundles.
- * <p>It also checks the numbers and warning marks that are quoted in a bundle's stored text. If a figure is removed from a file, {@code verify} detects that in only two ways: the file's hash has changed, or {@code basis.json} still lists the figure.
+ *
+ * <p>It also checks the numbers and warning marks that are quoted in a bundle's stored text. If a
+ * figure is removed from a file, {@code verify} detects that in only two ways: the file's hash has
+ * changed, or {@code basis.json} still lists the figure.
  */
 @Command(
     description = {
@@ -91,7 +94,8 @@ final class VerifyCommand implements Callable<Integer> {
   }
 
   /**
-   * Verifies a bundle and returns its problems. If the bundle cannot be opened, that is returned as a problem instead of ending the command.
+   * Verifies a bundle and returns its problems. If the bundle cannot be opened, that is returned as
+   * a problem instead of ending the command.
    */
   private List<String> findings(String name) throws NoSuchBundleException {
     try {

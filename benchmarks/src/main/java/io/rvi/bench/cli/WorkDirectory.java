@@ -12,7 +12,8 @@ import java.nio.file.Path;
 /** The directory for the nodes' data. It is removed after the run if the run created it. */
 final class WorkDirectory {
   /**
-   * How long the shutdown hook waits for the directory to become empty. The lab empties it in a separate shutdown hook.
+   * How long the shutdown hook waits for the directory to become empty. The lab empties it in a
+   * separate shutdown hook.
    */
   private static final int EMPTY_WAIT_MS = 5_000;
 
@@ -52,7 +53,8 @@ final class WorkDirectory {
   }
 
   /**
-   * Like {@link #close}, but first waits for the directory to be emptied. Shutdown hooks use this method.
+   * Like {@link #close}, but first waits for the directory to be emptied. Shutdown hooks use this
+   * method.
    */
   void closeOnceEmpty() {
     try {

@@ -76,7 +76,8 @@ public class AgainstFloor {
   @State(Scope.Benchmark)
   public static class Length {
     /**
-     * Warm-up time in seconds. With -1, the warm-up lasts until the cluster reaches a steady state, but at most eight minutes.
+     * Warm-up time in seconds. With -1, the warm-up lasts until the cluster reaches a steady state,
+     * but at most eight minutes.
      */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;

@@ -43,7 +43,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @State(Scope.Benchmark)
 public class AppendThroughput extends LayoutParams {
   /**
-   * Sets the window size, then warms up the cluster with a full window until it reaches a steady state.
+   * Sets the window size, then warms up the cluster with a full window until it reaches a steady
+   * state.
    */
   @Setup(Level.Trial)
   public void warm(LogUnderTest under, Window window) {

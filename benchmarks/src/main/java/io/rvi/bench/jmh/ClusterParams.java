@@ -64,7 +64,9 @@ public class ClusterParams {
   public String dataDir = "";
 
   /**
-   * A file that describes the remote hosts. rvi leaves this parameter empty and passes the file through {@link ForkFiles} instead, so that host names and the file's random path do not appear in JMH's results.
+   * A file that describes the remote hosts. rvi leaves this parameter empty and passes the file
+   * through {@link ForkFiles} instead, so that host names and the file's random path do not appear
+   * in JMH's results.
    */
   @Param("")
   public String hostsFile = "";
@@ -96,7 +98,8 @@ public class ClusterParams {
   }
 
   /**
-   * Disconnects from the remote hosts. JMH calls this after it has torn down the states that use these parameters.
+   * Disconnects from the remote hosts. JMH calls this after it has torn down the states that use
+   * these parameters.
    */
   @TearDown(Level.Trial)
   public void disconnect() {

@@ -75,9 +75,7 @@ final class Combinations {
     return more;
   }
 
-  /**
-   * Returns the cells that one fork measures.
-   */
+  /** Returns the cells that one fork measures. */
   static List<Cell> cells(Map<String, String> params) {
     UnaryOperator<String> value = name -> Objects.requireNonNull(params.get(name), name);
     boolean isPaired = params.containsKey(Combination.BACKENDS);
@@ -108,7 +106,9 @@ final class Combinations {
   }
 
   /**
-   * Adapts the settings to one of a fork's replica counts. As in Kafka, min ISR is capped at the replica count, so that a comparison of replica counts can start at one replica. If min ISR exceeds even the largest count, it is left unchanged and is rejected later.
+   * Adapts the settings to one of a fork's replica counts. As in Kafka, min ISR is capped at the
+   * replica count, so that a comparison of replica counts can start at one replica. If min ISR
+   * exceeds even the largest count, it is left unchanged and is rejected later.
    */
   static Map<String, String> fitted(Map<String, String> settings, int count, int largestCount) {
     Map<String, String> fitted = new TreeMap<>(settings);

@@ -20,33 +20,36 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/**
- * Estimates how long a JMH command takes on an idle two-core machine.
- */
+/** Estimates how long a JMH command takes on an idle two-core machine. */
 final class ExpectedTime {
 
   /** The time to start and stop a fork's JVM. */
   private static final double FORK_S = 2;
 
   /**
-   * The time for one failover event, in seconds. It includes waiting for the cluster to settle, a trial without a fault, the event itself, and the restart of the affected node.
+   * The time for one failover event, in seconds. It includes waiting for the cluster to settle, a
+   * trial without a fault, the event itself, and the restart of the affected node.
    */
   private static final double EVENT_S = 7;
 
   /**
-   * The number of loads in a baseline comparison: the baseline, then the cluster, then the baseline again.
+   * The number of loads in a baseline comparison: the baseline, then the cluster, then the baseline
+   * again.
    */
   private static final int LOADS_AROUND_BASELINE = 3;
 
   /**
-   * A class data sharing archive is built only if the crash trials start at least this many nodes in total. With fewer nodes, building the archive takes more time than it saves.
+   * A class data sharing archive is built only if the crash trials start at least this many nodes
+   * in total. With fewer nodes, building the archive takes more time than it saves.
    */
   private static final int NODES_FOR_ARCHIVE = 10;
 
   private ExpectedTime() {}
 
   /**
-   * Whether to build a class data sharing archive for the servers before the benchmarks run. The archive helps crash trials, which spend most of their time starting servers. Returns false if {@code -jvm} is given, because a different JVM could not use the archive.
+   * Whether to build a class data sharing archive for the servers before the benchmarks run. The
+   * archive helps crash trials, which spend most of their time starting servers. Returns false if
+   * {@code -jvm} is given, because a different JVM could not use the archive.
    */
   static boolean sharesClasses(JmhOptions options, Selection selection) {
     int nodes = 0;
@@ -74,7 +77,8 @@ final class ExpectedTime {
   }
 
   /**
-   * Returns the total number of forks for a parameter combination, summed over all benchmark modes and including warm-up forks.
+   * Returns the total number of forks for a parameter combination, summed over all benchmark modes
+   * and including warm-up forks.
    */
   static int forks(JmhOptions options, Combination one) {
     Collection<Mode> modes = options.getBenchModes();
@@ -83,7 +87,8 @@ final class ExpectedTime {
   }
 
   /**
-   * Returns the total length of JMH's warm-up iterations in seconds, or 0 if the iterations have no fixed length.
+   * Returns the total length of JMH's warm-up iterations in seconds, or 0 if the iterations have no
+   * fixed length.
    */
   static double warmUpIterations(JmhOptions options, BenchmarkListEntry entry) {
     if (!options.isTimed(entry)) {

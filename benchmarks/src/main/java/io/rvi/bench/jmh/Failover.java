@@ -32,16 +32,36 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures how long writes are unavailable after an event such as a leader crash, using the same code as the {@code outage} experiment. <p>The outage is the longest gap between acknowledgements after the event, under an open-loop load that keeps sending. The maximum latency would understate the outage: with a client deadline of two seconds, a ten-second outage would appear to last two seconds. The first iteration is a warm-up, because a JVM's first failover includes class loading. <p>Each iteration waits for the cluster to settle, sleeps for a random time, injects the event, waits for writes to resume, undoes the event and waits for the replicas to catch up. If writes do not resume, as when Raft loses one of two replicas, the fork fails. Network connections go through proxies, because some events cut connections. At the end, the log is read back, and the fork fails if an acknowledged record is missing. <p>The primary score is only the iteration's duration. The secondary results are:
+ * Measures how long writes are unavailable after an event such as a leader crash, using the same
+ * code as the {@code outage} experiment.
+ *
+ * <p>The outage is the longest gap between acknowledgements after the event, under an open-loop
+ * load that keeps sending. The maximum latency would understate the outage: with a client deadline
+ * of two seconds, a ten-second outage would appear to last two seconds. The first iteration is a
+ * warm-up, because a JVM's first failover includes class loading.
+ *
+ * <p>Each iteration waits for the cluster to settle, sleeps for a random time, injects the event,
+ * waits for writes to resume, undoes the event and waits for the replicas to catch up. If writes do
+ * not resume, as when Raft loses one of two replicas, the fork fails. Network connections go
+ * through proxies, because some events cut connections. At the end, the log is read back, and the
+ * fork fails if an acknowledged record is missing.
+ *
+ * <p>The primary score is only the iteration's duration. The secondary results are:
  *
  * <ul>
- * <li>{@code outage}: the gap in acknowledgements
- * <li>{@code healthyGap}: the longest gap in a fault-free trial that runs just before the event
- * <li>{@code timer}: the mean time for the failure detector to fire, computed from the settings; absent if unknown
- * <li>{@code overhead}: {@code outage} minus {@code timer}
- * <li>{@code back}: the time from the event until latency has recovered, which means that it stays within twice the maximum of the half second before the event; absent if no such recovery was observed
- * <li>{@code phase}: the length of the random sleep before the event
- * </ul> <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar Failover -p event=LEADER_KILL -p replicas=3 -i 50}
+ *   <li>{@code outage}: the gap in acknowledgements
+ *   <li>{@code healthyGap}: the longest gap in a fault-free trial that runs just before the event
+ *   <li>{@code timer}: the mean time for the failure detector to fire, computed from the settings;
+ *       absent if unknown
+ *   <li>{@code overhead}: {@code outage} minus {@code timer}
+ *   <li>{@code back}: the time from the event until latency has recovered, which means that it
+ *       stays within twice the maximum of the half second before the event; absent if no such
+ *       recovery was observed
+ *   <li>{@code phase}: the length of the random sleep before the event
+ * </ul>
+ *
+ * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar Failover -p event=LEADER_KILL -p
+ * replicas=3 -i 50}
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

@@ -30,15 +30,14 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   private final Map<BenchmarkParams, List<BenchmarkResult>> finished = new TreeMap<>();
   private final List<IterationResult> iterations = new ArrayList<>();
 
-  /**
-   * The number of forks that the running benchmark has started, including warm-up forks.
-   */
+  /** The number of forks that the running benchmark has started, including warm-up forks. */
   private int begun;
 
   private volatile boolean isStopped;
 
   /**
-   * Creates the collector, which takes ownership of the log stream and the progress display. Call this constructor from the thread that will run JMH.
+   * Creates the collector, which takes ownership of the log stream and the progress display. Call
+   * this constructor from the thread that will run JMH.
    */
   FinishedForks(JmhOptions options, PrintStream log, JmhProgress progress) {
     this.progress = progress;
@@ -49,7 +48,8 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   }
 
   /**
-   * Stops collecting and returns the results so far. After this call, further results are ignored and JMH starts no more forks.
+   * Stops collecting and returns the results so far. After this call, further results are ignored
+   * and JMH starts no more forks.
    */
   synchronized List<RunResult> stop() {
     isStopped = true;
@@ -81,7 +81,8 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   }
 
   /**
-   * Records an iteration's result. The last iteration of a fork includes the teardown, so when its result arrives, the fork's acknowledged records have already been checked.
+   * Records an iteration's result. The last iteration of a fork includes the teardown, so when its
+   * result arrives, the fork's acknowledged records have already been checked.
    */
   @Override
   public synchronized void iterationResult(

@@ -25,13 +25,18 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 
 /**
- * Passes four paths to a fork: the list of SSH hosts, the bundle, the class archive, and the file for reporting lost records. The paths cannot be JMH parameters, because they differ between runs of the same command, and tools use the parameters to identify a series of results. They are passed as the options of this profiler instead. JMH sends profiler options to forks but leaves them out of its results.
+ * Passes four paths to a fork: the list of SSH hosts, the bundle, the class archive, and the file
+ * for reporting lost records. The paths cannot be JMH parameters, because they differ between runs
+ * of the same command, and tools use the parameters to identify a series of results. They are
+ * passed as the options of this profiler instead. JMH sends profiler options to forks but leaves
+ * them out of its results.
  */
 public final class ForkFiles implements InternalProfiler {
   private static final String SEPARATOR = "\n";
 
   /**
-   * The paths for the running iteration. As in {@link TrialFigures}, the field is static because JMH gives the benchmark no reference to the profiler.
+   * The paths for the running iteration. As in {@link TrialFigures}, the field is static because
+   * JMH gives the benchmark no reference to the profiler.
    */
   private static volatile Places current = Places.NONE;
 
@@ -41,7 +46,8 @@ public final class ForkFiles implements InternalProfiler {
   private final Places places;
 
   /**
-   * The paths that a fork needs. A path is empty if there is no such file. This record is serializable because JMH serializes the options that contain it.
+   * The paths that a fork needs. A path is empty if there is no such file. This record is
+   * serializable because JMH serializes the options that contain it.
    *
    * @param raw the bundle's directory for raw files
    * @param losses the file in which {@link #noteLoss} reports lost records
@@ -71,16 +77,15 @@ public final class ForkFiles implements InternalProfiler {
       return new Places(hosts, raw, classes, losses, delay);
     }
 
-    /**
-     * Encodes this record as the profiler's option string.
-     */
+    /** Encodes this record as the profiler's option string. */
     String text() {
       return String.join(SEPARATOR, hosts, raw, classes, losses, fsyncDelay);
     }
   }
 
   /**
-   * Creates the profiler. JMH calls this constructor reflectively, with the option string from {@link Places#text}.
+   * Creates the profiler. JMH calls this constructor reflectively, with the option string from
+   * {@link Places#text}.
    */
   public ForkFiles(String options) {
     String[] paths = options.split(SEPARATOR, 5);
@@ -95,9 +100,7 @@ public final class ForkFiles implements InternalProfiler {
     return current.hosts();
   }
 
-  /**
-   * Opens a lab. If the command has built a class archive, the lab's servers use it.
-   */
+  /** Opens a lab. If the command has built a class archive, the lab's servers use it. */
   static Lab openLab(Path base, Testbed testbed) throws StartException {
     Lab lab = Lab.open(base, testbed);
     if (!current.classes().isEmpty()) {
@@ -107,7 +110,8 @@ public final class ForkFiles implements InternalProfiler {
   }
 
   /**
-   * Copies a trial's raw files to the bundle's directory {@code f<NN>/<name>}, where NN is the next unused number. Does nothing if there is no bundle.
+   * Copies a trial's raw files to the bundle's directory {@code f<NN>/<name>}, where NN is the next
+   * unused number. Does nothing if there is no bundle.
    */
   static void keep(Path trial, String name) throws IOException {
     if (current.raw().isEmpty()) {
@@ -129,7 +133,9 @@ public final class ForkFiles implements InternalProfiler {
   }
 
   /**
-   * Tells the parent command, through a file, that a cell lost acknowledged records. A file is needed because JMH discards the results of warm-ups, and with {@code -foe false} it also discards a fork's exception.
+   * Tells the parent command, through a file, that a cell lost acknowledged records. A file is
+   * needed because JMH discards the results of warm-ups, and with {@code -foe false} it also
+   * discards a fork's exception.
    */
   static void noteLoss(String cell) {
     if (current.losses().isEmpty()) {
@@ -145,9 +151,7 @@ public final class ForkFiles implements InternalProfiler {
     }
   }
 
-  /**
-   * Reads the file in which forks have reported lost records.
-   */
+  /** Reads the file in which forks have reported lost records. */
   static Losses losses(Path file) throws IOException {
     return new Losses(Losses.VERSION, Files.readAllLines(file).stream().distinct().toList());
   }
@@ -158,7 +162,8 @@ public final class ForkFiles implements InternalProfiler {
   }
 
   /**
-   * Makes the paths available to the benchmark. JMH calls this before any setup method runs, including the trial-level ones.
+   * Makes the paths available to the benchmark. JMH calls this before any setup method runs,
+   * including the trial-level ones.
    */
   @Override
   public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {

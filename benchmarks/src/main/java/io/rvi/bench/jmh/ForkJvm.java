@@ -38,7 +38,8 @@ record ForkJvm(String name, String version, String vendor) {
   }
 
   /**
-   * Describes the JVM by version and vendor. Citations use this description, because the JVM's path would mean nothing to a reader.
+   * Describes the JVM by version and vendor. Citations use this description, because the JVM's path
+   * would mean nothing to a reader.
    */
   String inWords() {
     return "Java " + version + " by " + vendor;

@@ -26,14 +26,13 @@ import org.openjdk.jmh.util.Optional;
  */
 final class GivenOptions {
 
-  /**
-   * Where rvi reports an option. Each constant also implies the constants before it.
-   */
+  /** Where rvi reports an option. Each constant also implies the constants before it. */
   private enum Reach {
     /** The option changes no figure, but belongs in the command that repeats the run. */
     REPEATED,
     /**
-     * The option sets how much is measured, so {@code compare} reports it if it differs between two bundles.
+     * The option sets how much is measured, so {@code compare} reports it if it differs between two
+     * bundles.
      */
     COMPARED,
     /** The option changes what is measured, so citations name it. */
@@ -161,16 +160,12 @@ final class GivenOptions {
         : flag;
   }
 
-  /**
-   * Returns the options and their values as command-line arguments.
-   */
+  /** Returns the options and their values as command-line arguments. */
   List<String> arguments() {
     return given.stream().flatMap(one -> Stream.of("-" + one.name(), one.typed())).toList();
   }
 
-  /**
-   * Returns the option values that {@code compare} checks, keyed by option name.
-   */
+  /** Returns the option values that {@code compare} checks, keyed by option name. */
   Map<String, String> compared() {
     Map<String, String> values = new TreeMap<>();
     given.stream()
@@ -179,9 +174,7 @@ final class GivenOptions {
     return values;
   }
 
-  /**
-   * Returns the options that a citation must state, with the most important first.
-   */
+  /** Returns the options that a citation must state, with the most important first. */
   List<String> cited() {
     return given.stream()
         .filter(one -> one.reach() == Reach.CITED)

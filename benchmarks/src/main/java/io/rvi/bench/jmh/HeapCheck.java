@@ -24,7 +24,8 @@ final class HeapCheck {
   private HeapCheck() {}
 
   /**
-   * Returns a warning if the log of any load would exhaust a heap. The warning describes the largest such load. A fork is assumed to have the same heap size as this JVM.
+   * Returns a warning if the log of any load would exhaust a heap. The warning describes the
+   * largest such load. A fork is assumed to have the same heap size as this JVM.
    */
   static Optional<String> warning(JmhOptions options, Selection selection) {
     List<LogHeap> heaps = new ArrayList<>();

@@ -28,7 +28,8 @@ final class JmhAudit {
   }
 
   /**
-   * Ends the audit of an iteration. If a replica dropped out, adds a warning label to the iteration's results.
+   * Ends the audit of an iteration. If a replica dropped out, adds a warning label to the
+   * iteration's results.
    */
   void endIteration() {
     try (LoadAudit.Round ended = Objects.requireNonNull(round)) {
@@ -60,7 +61,8 @@ final class JmhAudit {
   }
 
   /**
-   * Fails the fork if the history shows a violated guarantee, or if some records could not be read back.
+   * Fails the fork if the history shows a violated guarantee, or if some records could not be read
+   * back.
    */
   static void requireRecords(String cell, AckAudit found) {
     if (isViolated(found)) {

@@ -110,7 +110,8 @@ final class JmhBundle {
   }
 
   /**
-   * Opens the file for JMH's log. JMH logs the JVM flags that forks inherit, so the returned stream filters out the launcher's flags, which contain the user's paths.
+   * Opens the file for JMH's log. JMH logs the JVM flags that forks inherit, so the returned stream
+   * filters out the launcher's flags, which contain the user's paths.
    */
   PrintStream openLog() throws IOException {
     List<String> hidden =
@@ -126,7 +127,8 @@ final class JmhBundle {
   }
 
   /**
-   * Records the JVM that runs the forks in the bundle's environment file. This replaces the entry for the current JVM, which takes no measurements.
+   * Records the JVM that runs the forks in the bundle's environment file. This replaces the entry
+   * for the current JVM, which takes no measurements.
    */
   void measureWith(ForkJvm jvm) throws IOException {
     ObjectNode environment =
@@ -139,9 +141,7 @@ final class JmhBundle {
     writer.add(Section.ENV, "environment.json", Json.text(environment));
   }
 
-  /**
-   * Stores JMH's results in the bundle, and returns the path of the results file.
-   */
+  /** Stores JMH's results in the bundle, and returns the path of the results file. */
   Path store(Collection<RunResult> results, Losses losses) throws IOException {
     if (!losses.cells().isEmpty()) {
       writer.add(Section.RAW, Losses.FILE, RunFiles.write(losses));

@@ -60,7 +60,8 @@ public final class JmhCell {
   }
 
   /**
-   * Creates a runner whose forks use the hosts and the disk of the given testbed. The harness's commands use this constructor.
+   * Creates a runner whose forks use the hosts and the disk of the given testbed. The harness's
+   * commands use this constructor.
    */
   public JmhCell(Path work, int forks, Duration warmUpMax, Testbed testbed) {
     this.testbed = testbed;

@@ -109,7 +109,8 @@ public final class JmhCommand {
   }
 
   /**
-   * Like {@link #run}, but also checks that the backends have equivalent settings, and writes a result bundle.
+   * Like {@link #run}, but also checks that the backends have equivalent settings, and writes a
+   * result bundle.
    *
    * @param version the version of rvi, which is recorded in the bundle
    */
@@ -256,7 +257,8 @@ public final class JmhCommand {
   }
 
   /**
-   * Prints the problems with the command-line arguments, and returns the {@code USAGE} exit code. An invalid configuration file or environment variable is not handled here.
+   * Prints the problems with the command-line arguments, and returns the {@code USAGE} exit code.
+   * An invalid configuration file or environment variable is not handled here.
    */
   private int refuse(ConfigException e) {
     e.problems().forEach(problem -> err.println("error: " + problem));

@@ -5,7 +5,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Decides which thread finishes a JMH command: the command's own thread, or a shutdown hook after Ctrl-C. The signal also makes the running fork fail, so both threads may try to finish the command. The thread that comes second waits for the first.
+ * Decides which thread finishes a JMH command: the command's own thread, or a shutdown hook after
+ * Ctrl-C. The signal also makes the running fork fail, so both threads may try to finish the
+ * command. The thread that comes second waits for the first.
  */
 final class JmhInterruption implements AutoCloseable {
   private static final int WAIT_MAX_S = 60;

@@ -56,7 +56,9 @@ final class JmhOptions extends CommandLineOptions {
   static final String OUTPUT = "output";
 
   /**
-   * Maps each list parameter to the ordinary parameter that it corresponds to, such as {@code backends} to {@code backend}. Paired benchmarks use list parameters to measure several values in one fork.
+   * Maps each list parameter to the ordinary parameter that it corresponds to, such as {@code
+   * backends} to {@code backend}. Paired benchmarks use list parameters to measure several values
+   * in one fork.
    */
   static final Map<String, String> LISTS =
       Map.of(Combination.BACKENDS, "backend", Combination.REPLICA_COUNTS, "replicas");
@@ -74,7 +76,8 @@ final class JmhOptions extends CommandLineOptions {
   private boolean failsOnFirstError;
 
   /**
-   * The configured settings that do not take effect as written. The field is transient because only the bundle needs it, and forks do not write the bundle.
+   * The configured settings that do not take effect as written. The field is transient because only
+   * the bundle needs it, and forks do not write the bundle.
    */
   private transient List<Deviation> deviations = List.of();
 
@@ -178,7 +181,8 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /**
-   * Returns the names of the fork and iteration options that appear on the command line. These options set the number of forks, and the number or length of iterations.
+   * Returns the names of the fork and iteration options that appear on the command line. These
+   * options set the number of forks, and the number or length of iterations.
    */
   private Set<String> typedCounts() {
     Map<String, Optional<?>> options =
@@ -290,9 +294,7 @@ final class JmhOptions extends CommandLineOptions {
     places = places.withHosts(file);
   }
 
-  /**
-   * Makes forks start their servers with the given class data sharing archive.
-   */
+  /** Makes forks start their servers with the given class data sharing archive. */
   void shareClasses(Path archive) {
     places = places.withClasses(archive);
   }
@@ -307,9 +309,7 @@ final class JmhOptions extends CommandLineOptions {
     places = places.withLosses(file);
   }
 
-  /**
-   * Makes JMH stop at the first error, even if the user gave {@code -foe false}.
-   */
+  /** Makes JMH stop at the first error, even if the user gave {@code -foe false}. */
   void failOnFirstError() {
     failsOnFirstError = true;
   }
@@ -331,16 +331,12 @@ final class JmhOptions extends CommandLineOptions {
     return verbosity().hasValue() || !givenProfilers().isEmpty() || !forks();
   }
 
-  /**
-   * Whether the benchmarks run in forked JVMs. With {@code -f 0} they run in the current JVM.
-   */
+  /** Whether the benchmarks run in forked JVMs. With {@code -f 0} they run in the current JVM. */
   boolean forks() {
     return getForkCount().orElse(1) > 0;
   }
 
-  /**
-   * Whether the user gave JVM options for the forks, but also disabled forking.
-   */
+  /** Whether the user gave JVM options for the forks, but also disabled forking. */
   boolean ignoresJvmOptions() {
     return !forks()
         && Stream.of(
@@ -358,9 +354,7 @@ final class JmhOptions extends CommandLineOptions {
         .toList();
   }
 
-  /**
-   * Returns the names of the benchmark parameters that were given with {@code -p}.
-   */
+  /** Returns the names of the benchmark parameters that were given with {@code -p}. */
   Set<String> explicitNames() {
     return explicitNames;
   }
@@ -397,7 +391,8 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /**
-   * Returns the JVM given with {@code -jvm}, or none if forking is disabled. Otherwise JMH's results would name a JVM that was never started.
+   * Returns the JVM given with {@code -jvm}, or none if forking is disabled. Otherwise JMH's
+   * results would name a JVM that was never started.
    */
   @Override
   public Optional<String> getJvm() {

@@ -94,7 +94,8 @@ final class JmhPaths {
   }
 
   /**
-   * Fails if another JMH command holds JMH's lock. JMH would detect this too, but only after rvi has calibrated the machine, and that calibration would disturb the other command.
+   * Fails if another JMH command holds JMH's lock. JMH would detect this too, but only after rvi
+   * has calibrated the machine, and that calibration would disturb the other command.
    */
   static void checkLock() throws IOException, StartException {
     Path lock = TemporaryDirectory.probe().resolve("jmh.lock");
@@ -115,7 +116,9 @@ final class JmhPaths {
   }
 
   /**
-   * Checks that the output directory has enough free space. The check that other commands use is unsuitable, because its error message suggests {@code -o}. In a JMH command, that option names JMH's log file.
+   * Checks that the output directory has enough free space. The check that other commands use is
+   * unsuitable, because its error message suggests {@code -o}. In a JMH command, that option names
+   * JMH's log file.
    */
   static void checkSpace(Path output) throws IOException, StartException {
     long free = Files.getFileStore(BundleWriter.nearestExisting(output)).getUsableSpace();

@@ -49,9 +49,7 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.util.UnCloseablePrintStream;
 import org.openjdk.jmh.util.Utils;
 
-/**
- * Runs JMH with validated options, prints the results, and returns the exit code.
- */
+/** Runs JMH with validated options, prints the results, and returns the exit code. */
 final class JmhSession {
 
   /** How long an interrupted fork may take to stop its nodes. */
@@ -187,7 +185,8 @@ final class JmhSession {
   }
 
   /**
-   * Runs JMH with all its output sent to {@code log}. This process's standard streams are redirected too, because JMH copies the output of forks to those streams instead of to its log.
+   * Runs JMH with all its output sent to {@code log}. This process's standard streams are
+   * redirected too, because JMH copies the output of forks to those streams instead of to its log.
    */
   private Collection<RunResult> measureInto(PrintStream log, FinishedForks forks)
       throws RunnerException, StartException, InterruptedException {
@@ -258,7 +257,8 @@ final class JmhSession {
   }
 
   /**
-   * Stops the running fork and saves the results so far. A shutdown hook calls this when the command is interrupted.
+   * Stops the running fork and saves the results so far. A shutdown hook calls this when the
+   * command is interrupted.
    */
   private void interrupted(FinishedForks forks, Path losses) {
     List<RunResult> finished = forks.stop();
@@ -287,7 +287,8 @@ final class JmhSession {
   }
 
   /**
-   * Saves the results that a command measured before it failed or was interrupted, and prints where they are stored.
+   * Saves the results that a command measured before it failed or was interrupted, and prints where
+   * they are stored.
    */
   private void keep(List<RunResult> finished, Losses losses, String reason) throws IOException {
     List<String> places = new ArrayList<>();
@@ -315,7 +316,8 @@ final class JmhSession {
   }
 
   /**
-   * Writes the result file that {@code -rf} or {@code -rff} requests, as JMH does at the end of a command.
+   * Writes the result file that {@code -rf} or {@code -rff} requests, as JMH does at the end of a
+   * command.
    */
   private Optional<String> writeResultFile(List<RunResult> results) {
     if (!options.getResult().hasValue() && !options.getResultFormat().hasValue()) {
@@ -331,7 +333,8 @@ final class JmhSession {
   }
 
   /**
-   * Creates one class data sharing archive for all forks. The forks share it because creating an archive takes as long as a small trial.
+   * Creates one class data sharing archive for all forks. The forks share it because creating an
+   * archive takes as long as a small trial.
    */
   private void shareClasses(Lab lab) throws InterruptedException {
     try {

@@ -43,7 +43,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the settings of a JMH command to the formats that a bundle uses for the settings of a run.
+ * Converts the settings of a JMH command to the formats that a bundle uses for the settings of a
+ * run.
  */
 final class JmhSettings {
 
@@ -54,7 +55,8 @@ final class JmhSettings {
   private final Map<String, List<String>> values = new TreeMap<>();
 
   /**
-   * The run configurations, one for each value of the {@code settings} parameter. A value is skipped if no cluster can start with it.
+   * The run configurations, one for each value of the {@code settings} parameter. A value is
+   * skipped if no cluster can start with it.
    */
   private final List<RunConfig> configs = new ArrayList<>();
 
@@ -90,7 +92,8 @@ final class JmhSettings {
   }
 
   /**
-   * Returns the cells whose min ISR has the value that the user gave. Replica counts for which min ISR was {@linkplain Combinations#fitted lowered} are left out.
+   * Returns the cells whose min ISR has the value that the user gave. Replica counts for which min
+   * ISR was {@linkplain Combinations#fitted lowered} are left out.
    */
   private static List<Cell> withGivenMinInSync(List<Cell> cells, String settings) {
     int largestLowered =
@@ -178,7 +181,8 @@ final class JmhSettings {
   }
 
   /**
-   * Merges the rows for one key by joining each backend's values. The values stay in order, so if the backends differ under any value of {@code settings}, they also differ in the merged row.
+   * Merges the rows for one key by joining each backend's values. The values stay in order, so if
+   * the backends differ under any value of {@code settings}, they also differ in the merged row.
    */
   private static ParitySheet.Row merge(List<ParitySheet.Row> all) {
     List<ParitySheet.Row> rows = all.stream().distinct().toList();
@@ -264,9 +268,7 @@ final class JmhSettings {
         Stream.concat(options.deviations().stream(), unhonoured().stream()).toList());
   }
 
-  /**
-   * Returns the backend-specific settings that do not take effect as written.
-   */
+  /** Returns the backend-specific settings that do not take effect as written. */
   List<Deviation> unhonoured() {
     return configs.stream()
         .flatMap(

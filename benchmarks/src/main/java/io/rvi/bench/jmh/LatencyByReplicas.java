@@ -42,9 +42,19 @@ import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures open-loop append latency of several backends at several replica counts. Each fork is one repetition of the {@code latency} experiment: it warms up one cluster per backend, and then runs all loads in short slices in random order, so that changes in the machine's speed affect all loads alike.
- * <p>The primary score is only the trial's duration. The secondary results, here for three replicas, are {@code isr.n3.p50}, {@code isr.n3.p99}, the baseline's {@code isr.n3.floor.p50} and {@code isr.n3.floor.p99}, and the paired ratio {@code raft.n3.p50.against-isr}. If several flush classes are measured, each name has the flush class after the replica count, as in {@code raft.n3.group.p50.against-isr-flush-none}.
- * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p backend=isr,raft -p replicas=1,3,5}
+ * Measures open-loop append latency of several backends at several replica counts. Each fork is one
+ * repetition of the {@code latency} experiment: it warms up one cluster per backend, and then runs
+ * all loads in short slices in random order, so that changes in the machine's speed affect all
+ * loads alike.
+ *
+ * <p>The primary score is only the trial's duration. The secondary results, here for three
+ * replicas, are {@code isr.n3.p50}, {@code isr.n3.p99}, the baseline's {@code isr.n3.floor.p50} and
+ * {@code isr.n3.floor.p99}, and the paired ratio {@code raft.n3.p50.against-isr}. If several flush
+ * classes are measured, each name has the flush class after the replica count, as in {@code
+ * raft.n3.group.p50.against-isr-flush-none}.
+ *
+ * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p
+ * backend=isr,raft -p replicas=1,3,5}
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -59,7 +69,8 @@ public class LatencyByReplicas {
   static final String AND = "+";
 
   /**
-   * The maximum number of slices into which a load is divided. This constant and the next two match the slicing of the default run and the {@code quick} preset.
+   * The maximum number of slices into which a load is divided. This constant and the next two match
+   * the slicing of the default run and the {@code quick} preset.
    */
   private static final int ROUNDS_MAX = 30;
 
@@ -152,13 +163,15 @@ public class LatencyByReplicas {
     public int recordBytes;
 
     /**
-     * The flush class. If several classes are joined by "+", each fork measures all of them, interleaved.
+     * The flush class. If several classes are joined by "+", each fork measures all of them,
+     * interleaved.
      */
     @Param("none")
     public String flush = "";
 
     /**
-     * Where the nodes run. With {@code embedded}, all nodes share the fork's JVM, which warms up much sooner.
+     * Where the nodes run. With {@code embedded}, all nodes share the fork's JVM, which warms up
+     * much sooner.
      */
     @Param("processes")
     public String topology = "";
@@ -174,7 +187,8 @@ public class LatencyByReplicas {
     public int ratePerSecond;
 
     /**
-     * Warm-up time in seconds. With -1, each backend warms up until it reaches a steady state, but for at most eight minutes.
+     * Warm-up time in seconds. With -1, each backend warms up until it reaches a steady state, but
+     * for at most eight minutes.
      */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;

@@ -150,7 +150,8 @@ public class LogUnderTest {
   }
 
   /**
-   * Warms up the cluster with the benchmark's operation. The warm-up runs only once, even if several threads call this method.
+   * Warms up the cluster with the benchmark's operation. The warm-up runs only once, even if
+   * several threads call this method.
    *
    * @param depth the number of operations that the benchmark keeps in flight
    */
@@ -229,9 +230,7 @@ public class LogUnderTest {
     return clients == null ? open(Layout.SINGLE) : clients;
   }
 
-  /**
-   * Returns the log of the topic's first partition.
-   */
+  /** Returns the log of the topic's first partition. */
   ReplicatedLog log() {
     return clients().partitions().get(0);
   }

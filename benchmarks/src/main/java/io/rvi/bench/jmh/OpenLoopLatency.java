@@ -178,7 +178,9 @@ public class OpenLoopLatency {
     public String arrivals = "";
 
     /**
-     * Warm-up time in seconds. With -1, the warm-up lasts until the cluster reaches a steady state, but at most eight minutes. After a warm-up of fixed length, the load runs unmeasured for the same length again.
+     * Warm-up time in seconds. With -1, the warm-up lasts until the cluster reaches a steady state,
+     * but at most eight minutes. After a warm-up of fixed length, the load runs unmeasured for the
+     * same length again.
      */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;

@@ -17,7 +17,8 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
 /** Rejects the JMH options that would make a benchmark's figures misleading. */
 final class OptionChecks {
   /**
-   * The benchmarks that run a whole trial per call and report only averages. Their results stay correct if one iteration runs several trials.
+   * The benchmarks that run a whole trial per call and report only averages. Their results stay
+   * correct if one iteration runs several trials.
    */
   private static final Set<String> AVERAGED =
       Set.of(
@@ -40,7 +41,8 @@ final class OptionChecks {
   }
 
   /**
-   * Checks the options, and returns a warning for each option that rvi overrides. Call this after the parameters have been normalized.
+   * Checks the options, and returns a warning for each option that rvi overrides. Call this after
+   * the parameters have been normalized.
    */
   static List<String> check(JmhOptions options, Selection selection, Problems problems) {
     OptionChecks checks = new OptionChecks(options, problems);
@@ -93,7 +95,9 @@ final class OptionChecks {
   }
 
   /**
-   * Checks the options of a benchmark that runs a whole trial per call. JMH averages the trials within an iteration, so minimums, totals and counts are correct only with one trial per iteration.
+   * Checks the options of a benchmark that runs a whole trial per call. JMH averages the trials
+   * within an iteration, so minimums, totals and counts are correct only with one trial per
+   * iteration.
    */
   private void checkTrial(BenchmarkListEntry entry) {
     String trial = Selection.name(entry) + " is a whole trial and ";
@@ -110,7 +114,9 @@ final class OptionChecks {
   }
 
   /**
-   * Checks that JMH's operation count will be correct. JMH counts each batch of {@code -bs} calls as {@code -opi} operations. Each call performs exactly one operation, so the two options must be equal.
+   * Checks that JMH's operation count will be correct. JMH counts each batch of {@code -bs} calls
+   * as {@code -opi} operations. Each call performs exactly one operation, so the two options must
+   * be equal.
    */
   private void checkCounting(BenchmarkListEntry entry) {
     int operations = options.getOperationsPerInvocation().orElse(1);

@@ -67,7 +67,8 @@ final class ParameterValues {
   }
 
   /**
-   * Returns a setting type for times in the given unit. It accepts a plain number, or a duration that is a whole multiple of the unit.
+   * Returns a setting type for times in the given unit. It accepts a plain number, or a duration
+   * that is a whole multiple of the unit.
    */
   private static SettingType<Integer> time(String unit) {
     Duration one = SettingType.DURATION.parse("1" + unit);

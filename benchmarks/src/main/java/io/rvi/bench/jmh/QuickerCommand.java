@@ -14,20 +14,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 
-/**
- * A shorter variant of a long JMH command. It gives a quick preview of the same results.
- */
+/** A shorter variant of a long JMH command. It gives a quick preview of the same results. */
 record QuickerCommand(List<String> arguments, Duration expected) {
   private static final Duration LONG = Duration.ofMinutes(10);
 
   /**
-   * The character that marks the start of each argument when the arguments are joined into one string for editing. No argument can contain this character.
+   * The character that marks the start of each argument when the arguments are joined into one
+   * string for editing. No argument can contain this character.
    */
   private static final String START = "\0";
 
-  /**
-   * The ways to shorten a command, ordered from least to most effect on what is measured.
-   */
+  /** The ways to shorten a command, ordered from least to most effect on what is measured. */
   private static final List<Shortcut> SHORTCUTS =
       List.of(
           Shortcut.ofOptions("f|wf", "-f", "1"),

@@ -82,7 +82,8 @@ public class SaturationAgainstFloor {
     public int depth;
 
     /**
-     * Warm-up time in seconds. With -1, the warm-up lasts until the cluster reaches a steady state, but at most eight minutes.
+     * Warm-up time in seconds. With -1, the warm-up lasts until the cluster reaches a steady state,
+     * but at most eight minutes.
      */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;

@@ -28,7 +28,9 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
 
 /**
- * The benchmarks that a command line selects. JMH silently ignores unknown parameters, and patterns that match no benchmark. After a typo, JMH would therefore measure something other than what was requested. This class reports both mistakes.
+ * The benchmarks that a command line selects. JMH silently ignores unknown parameters, and patterns
+ * that match no benchmark. After a typo, JMH would therefore measure something other than what was
+ * requested. This class reports both mistakes.
  */
 final class Selection {
   private final List<BenchmarkListEntry> all;
@@ -77,9 +79,7 @@ final class Selection {
     return selected.stream().distinct().toList();
   }
 
-  /**
-   * Maps the name of each selected benchmark to the name of the corresponding experiment.
-   */
+  /** Maps the name of each selected benchmark to the name of the corresponding experiment. */
   Map<String, String> experiments() {
     Map<String, String> experiments = new TreeMap<>();
     for (BenchmarkListEntry entry : selected) {
@@ -171,7 +171,9 @@ final class Selection {
   }
 
   /**
-   * Adds a parameter's values to the map. A list parameter such as {@code backends} is split into its elements, which are added under the corresponding ordinary parameter, such as {@code backend}.
+   * Adds a parameter's values to the map. A list parameter such as {@code backends} is split into
+   * its elements, which are added under the corresponding ordinary parameter, such as {@code
+   * backend}.
    */
   private static void add(String name, List<String> values, Map<String, List<String>> parameters) {
     String joined = JmhOptions.LISTS.get(name);

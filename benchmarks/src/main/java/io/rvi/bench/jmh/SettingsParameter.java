@@ -37,7 +37,10 @@ final class SettingsParameter {
   }
 
   /**
-   * Appends each command-line value of {@code settings} to each configured value. For each command-line value, combinations with the same effect are kept only once. For example, a min ISR on the command line overrides a configured sweep of min ISR, which makes all steps of the sweep equivalent.
+   * Appends each command-line value of {@code settings} to each configured value. For each
+   * command-line value, combinations with the same effect are kept only once. For example, a min
+   * ISR on the command line overrides a configured sweep of min ISR, which makes all steps of the
+   * sweep equivalent.
    */
   static List<String> cross(List<String> configured, List<String> typed) {
     Map<List<Object>, String> byMeaning = new LinkedHashMap<>();

@@ -35,7 +35,8 @@ public final class TrialFigures implements InternalProfiler {
   private static final List<Reported> REPORTED = new ArrayList<>();
 
   /**
-   * Whether this profiler is attached to JMH. It is not attached if JMH is started from an IDE, for example.
+   * Whether this profiler is attached to JMH. It is not attached if JMH is started from an IDE, for
+   * example.
    */
   private static final AtomicBoolean IS_ATTACHED = new AtomicBoolean();
 
@@ -63,9 +64,7 @@ public final class TrialFigures implements InternalProfiler {
         });
   }
 
-  /**
-   * Like {@link #report}, but for a non-negative count.
-   */
+  /** Like {@link #report}, but for a non-negative count. */
   static void count(String name, long count, String unit) {
     report(name, (double) count, unit);
   }
@@ -92,7 +91,8 @@ public final class TrialFigures implements InternalProfiler {
   }
 
   /**
-   * A result whose average includes only the iterations that reported it. With JMH's {@code ScalarResult}, an iteration that did not report the result would count as zero.
+   * A result whose average includes only the iterations that reported it. With JMH's {@code
+   * ScalarResult}, an iteration that did not report the result would count as zero.
    */
   private static final class Reported extends Result<Reported> {
     private static final long serialVersionUID = 1;

@@ -28,7 +28,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The process that ssh or kubectl starts on a host. It answers the harness's requests over standard input and output. When its lease ends, it removes the processes, firewall table and files that it created.
+ * The process that ssh or kubectl starts on a host. It answers the harness's requests over standard
+ * input and output. When its lease ends, it removes the processes, firewall table and files that it
+ * created.
  */
 final class HostAgent {
   private HostAgent() {}

@@ -37,12 +37,14 @@ public final class KillCampaign {
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
   /**
-   * How long after its deadline an operation may end. This margin tolerates scheduling delays under load, but still detects a hung operation.
+   * How long after its deadline an operation may end. This margin tolerates scheduling delays under
+   * load, but still detects a hung operation.
    */
   private static final Duration DEADLINE_SLACK = Duration.ofSeconds(2);
 
   /**
-   * The time between kills. It includes the time for the killed process to restart and rejoin the ISR.
+   * The time between kills. It includes the time for the killed process to restart and rejoin the
+   * ISR.
    */
   private static final Duration EVERY = Duration.ofSeconds(5);
 

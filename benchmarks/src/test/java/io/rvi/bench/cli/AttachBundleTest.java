@@ -32,7 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests reading the bundles that {@code attach} writes. The fixture bundle has version 1 of {@code attach.json}. It comes from a run that killed a broker in a cluster with three replicas and min ISR 3.
+ * Tests reading the bundles that {@code attach} writes. The fixture bundle has version 1 of {@code
+ * attach.json}. It comes from a run that killed a broker in a cluster with three replicas and min
+ * ISR 3.
  */
 final class AttachBundleTest {
   private static final long MS = 1_000_000;

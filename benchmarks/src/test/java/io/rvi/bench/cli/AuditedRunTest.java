@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class AuditedRunTest {
   /**
-   * The settings that all tests share. They use several partitions because such a run measures no baseline, which makes the tests faster.
+   * The settings that all tests share. They use several partitions because such a run measures no
+   * baseline, which makes the tests faster.
    */
   private static final String COMMON =
       "preset=smoke topology=embedded replicas=3 crashes=false duration=1s warmup=100ms"

@@ -196,7 +196,8 @@ final class CompareCommandTest {
   }
 
   /**
-   * Writes the bundle of a sample-mode benchmark. The bundle uses the first format version of {@code config/jmh.json}, which kept times in the benchmark's unit.
+   * Writes the bundle of a sample-mode benchmark. The bundle uses the first format version of
+   * {@code config/jmh.json}, which kept times in the benchmark's unit.
    */
   private Path jmh(int forks, double time, String unit) throws IOException {
     String benchmark = "io.rvi.bench.jmh.AppendLatency.append";

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that if a run does not honour a user's setting, it prints a note and records that in the bundle.
+ * Checks that if a run does not honour a user's setting, it prints a note and records that in the
+ * bundle.
  */
 final class DeviationsTest {
   @TempDir private Path temp;

@@ -150,7 +150,8 @@ final class DistanceRunTest {
   }
 
   /**
-   * Asserts a lower bound on the median latency. The median is taken from the load's recorded times, because the bundle withholds the figure if a machine stall saturates the load.
+   * Asserts a lower bound on the median latency. The median is taken from the load's recorded
+   * times, because the bundle withholds the figure if a machine stall saturates the load.
    */
   private static void assertMedianAbove(double ms, DistanceFigures row, Bundle bundle)
       throws Exception {

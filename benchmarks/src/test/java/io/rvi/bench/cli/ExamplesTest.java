@@ -21,11 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that the example configurations run unchanged, and take about as long as their comments state.
+ * Checks that the example configurations run unchanged, and take about as long as their comments
+ * state.
  */
 final class ExamplesTest {
   /**
-   * The factor by which an example's planned duration may differ from its stated duration. A tolerance is needed because the planned duration is rounded up and the estimates may change.
+   * The factor by which an example's planned duration may differ from its stated duration. A
+   * tolerance is needed because the planned duration is rounded up and the estimates may change.
    */
   private static final double TIME_WITHIN = 1.4;
 

@@ -38,7 +38,8 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
- * Checks that when one of several cells fails, the table keeps that cell's row and marks it as failed, and the run fails.
+ * Checks that when one of several cells fails, the table keeps that cell's row and marks it as
+ * failed, and the run fails.
  */
 final class FailedCellTest {
   @Test

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests commands that write their output to {@code /dev/full}.
- */
+/** Tests commands that write their output to {@code /dev/full}. */
 @EnabledOnOs(OS.LINUX)
 @Tag("slow")
 final class FullDiskTest {

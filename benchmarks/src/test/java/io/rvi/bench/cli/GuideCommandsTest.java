@@ -60,7 +60,8 @@ final class GuideCommandsTest {
   }
 
   /**
-   * Checks only the plan for the README's example. Producing the README's sample table needs clusters, so {@code .ci/install readme} checks the table.
+   * Checks only the plan for the README's example. Producing the README's sample table needs
+   * clusters, so {@code .ci/install readme} checks the table.
    */
   @Test
   void shouldPlanTheReadmesQuestion() throws IOException {
@@ -103,7 +104,8 @@ final class GuideCommandsTest {
   }
 
   /**
-   * Runs a command and requires exit code 0. Any files that the command writes are redirected to a directory outside the repository.
+   * Runs a command and requires exit code 0. Any files that the command writes are redirected to a
+   * directory outside the repository.
    */
   private String run(DocumentedCommand command) {
     List<String> arguments = new ArrayList<>(command.options());

@@ -26,9 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class KilledRunTest {
   private static final int KILLS = 20;
 
-  /**
-   * The approximate duration of one uninterrupted run on an idle machine.
-   */
+  /** The approximate duration of one uninterrupted run on an idle machine. */
   private static final int RUN_MS = 5_000;
 
   @TempDir Path temp;

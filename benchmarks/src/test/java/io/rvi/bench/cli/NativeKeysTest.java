@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that keys which are passed through to Kafka are validated against Kafka's configuration definitions before a run.
+ * Checks that keys which are passed through to Kafka are validated against Kafka's configuration
+ * definitions before a run.
  */
 final class NativeKeysTest {
   private final Shell shell = new Shell();

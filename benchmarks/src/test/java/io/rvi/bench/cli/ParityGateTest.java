@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks runs in which the backends differ in a setting that must be equal for a fair comparison. Such a run must either be rejected, or be flagged in every output that compares the backends.
+ * Checks runs in which the backends differ in a setting that must be equal for a fair comparison.
+ * Such a run must either be rejected, or be flagged in every output that compares the backends.
  */
 @Tag("slow")
 final class ParityGateTest {
@@ -106,7 +107,8 @@ final class ParityGateTest {
   }
 
   /**
-   * These presets use Kafka's or Ratis's default settings, which differ from the other backend's settings. Each preset must allow exactly those differences.
+   * These presets use Kafka's or Ratis's default settings, which differ from the other backend's
+   * settings. Each preset must allow exactly those differences.
    */
   @ParameterizedTest
   @CsvSource(

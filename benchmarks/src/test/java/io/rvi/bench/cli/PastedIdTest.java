@@ -6,7 +6,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the extraction of ids from pasted text. In the test cases, KEY stands for a bundle's digest and FIG for a figure's id.
+ * Tests the extraction of ids from pasted text. In the test cases, KEY stands for a bundle's digest
+ * and FIG for a figure's id.
  */
 final class PastedIdTest {
   @ParameterizedTest

@@ -23,20 +23,23 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists the parts of each preset's plan that determine its result ids, one per line, as in {@code standard outage isr-n3-none-1024 leader-kill}. Numbers of trials and their order are left out.
- * <p>{@code .ci/compat} also compiles this file alone against every release. This class therefore reads only the JSON output of {@code rvi plan} and {@code rvi config}, which stays compatible across releases.
+ * Lists the parts of each preset's plan that determine its result ids, one per line, as in {@code
+ * standard outage isr-n3-none-1024 leader-kill}. Numbers of trials and their order are left out.
+ *
+ * <p>{@code .ci/compat} also compiles this file alone against every release. This class therefore
+ * reads only the JSON output of {@code rvi plan} and {@code rvi config}, which stays compatible
+ * across releases.
  */
 final class PlannedWork {
-  /**
-   * The preset name that is listed for a run without a preset.
-   */
+  /** The preset name that is listed for a run without a preset. */
   private static final String DEFAULT = "default";
 
   /** The minimum number of appends for a p99. */
   private static final int P99_APPENDS = 2_990;
 
   /**
-   * The first version of the analysis rules in which loads are paired and a verdict needs five repetitions instead of ten.
+   * The first version of the analysis rules in which loads are paired and a verdict needs five
+   * repetitions instead of ten.
    */
   private static final int PAIRED_RULES = 7;
 
@@ -65,9 +68,7 @@ final class PlannedWork {
     Files.write(Path.of(arguments[0]), all());
   }
 
-  /**
-   * Returns the sorted lines for the default run and for every preset.
-   */
+  /** Returns the sorted lines for the default run and for every preset. */
   static Set<String> all() {
     Set<String> all = new TreeSet<>();
     Stream.concat(Stream.of(DEFAULT), Stream.of(Preset.values()).map(Preset::label))
@@ -129,7 +130,8 @@ final class PlannedWork {
   }
 
   /**
-   * Adds the lines for one step. The steps are the only part of a plan that says which events and which slow-follower settings apply to a cell.
+   * Adds the lines for one step. The steps are the only part of a plan that says which events and
+   * which slow-follower settings apply to a cell.
    */
   private void step(JsonNode step) {
     if (step.has("spec")) {

@@ -54,7 +54,9 @@ final class PublicNames {
   }
 
   /**
-   * Writes the lists of names. The first argument is {@code commands} or {@code bundles}, and the second is the output directory. Each bundle's names go to a separate file, so that a name missing from an older bundle is detected even if a newer bundle still has that name.
+   * Writes the lists of names. The first argument is {@code commands} or {@code bundles}, and the
+   * second is the output directory. Each bundle's names go to a separate file, so that a name
+   * missing from an older bundle is detected even if a newer bundle still has that name.
    */
   public static void main(String[] arguments) throws Exception {
     PublicNames list = new PublicNames();

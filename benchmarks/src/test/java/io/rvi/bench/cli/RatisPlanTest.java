@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests plans that compare the modified Ratis with the unmodified one.
- */
+/** Tests plans that compare the modified Ratis with the unmodified one. */
 final class RatisPlanTest {
   private final Shell shell = new Shell();
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that invalid input is rejected with a message that gives the cause. In these fixtures, " / " starts a new line.
+ * Checks that invalid input is rejected with a message that gives the cause. In these fixtures, " /
+ * " starts a new line.
  */
 final class RejectedInputTest {
   @TempDir private Path temp;

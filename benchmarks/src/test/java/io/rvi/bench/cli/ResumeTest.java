@@ -46,9 +46,7 @@ final class ResumeTest {
   private static final long SEED = 42;
   private static final Duration WAIT = Duration.ofMinutes(2);
 
-  /**
-   * The number of lines in a journal before its first trial.
-   */
+  /** The number of lines in a journal before its first trial. */
   private static final int HEADER = 2;
 
   private static final String CONFIG =
@@ -117,7 +115,8 @@ final class ResumeTest {
   }
 
   /**
-   * Resumes a bundle that is already closed. The test closes the bundle in the same way as a run that has lost a host.
+   * Resumes a bundle that is already closed. The test closes the bundle in the same way as a run
+   * that has lost a host.
    */
   @Test
   void shouldContinueAClosedBundleInACopyAfterCtrlC() throws Exception {
@@ -184,7 +183,8 @@ final class ResumeTest {
   }
 
   /**
-   * Checks that a version 1 journal can be opened. Version 1 does not store resolved paths, so paths are compared as text.
+   * Checks that a version 1 journal can be opened. Version 1 does not store resolved paths, so
+   * paths are compared as text.
    */
   private void assertOpensAsVersion1(Path bundle) throws IOException {
     String journal = Files.readString(journalFile());

@@ -19,7 +19,8 @@ import tools.jackson.databind.JsonNode;
 /** Checks the answers to common design questions, using the published bundles. */
 final class ReviewAnswersTest {
   /**
-   * Each expected answer lists the protocol, the replica count, min ISR, whether fsync is used, the number of coordinators and the number of machines.
+   * Each expected answer lists the protocol, the replica count, min ISR, whether fsync is used, the
+   * number of coordinators and the number of machines.
    */
   @ParameterizedTest
   @CsvSource(

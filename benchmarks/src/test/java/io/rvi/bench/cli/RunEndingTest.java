@@ -24,9 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the last lines that a run prints.
- */
+/** Tests the last lines that a run prints. */
 final class RunEndingTest {
   @TempDir Path temp;
 

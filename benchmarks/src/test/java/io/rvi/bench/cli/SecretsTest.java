@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that secrets never appear in a message or a stored file. In these fixtures, " / " starts a new line.
+ * Checks that secrets never appear in a message or a stored file. In these fixtures, " / " starts a
+ * new line.
  */
 final class SecretsTest {
   private static final String SECRET = "hunter2";

@@ -123,7 +123,8 @@ final class ServerCommandsTest {
   }
 
   /**
-   * Creates an rvi installation whose jar refers to this test's class path, and returns the path of its launcher.
+   * Creates an rvi installation whose jar refers to this test's class path, and returns the path of
+   * its launcher.
    */
   private Path install() throws IOException {
     Manifest manifest = new Manifest();

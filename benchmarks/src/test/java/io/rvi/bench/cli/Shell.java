@@ -26,9 +26,7 @@ final class Shell {
     this.environment = environment;
   }
 
-  /**
-   * Runs a command, checks its exit code and returns its standard output.
-   */
+  /** Runs a command, checks its exit code and returns its standard output. */
   String run(int exitCode, Object... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     runInto(out, exitCode, Stream.of(arguments).map(Object::toString).toList());

@@ -28,11 +28,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that every configuration key that can change a figure appears in the table printed by {@code cite}.
+ * Checks that every configuration key that can change a figure appears in the table printed by
+ * {@code cite}.
  */
 final class StatedSettingsTest {
   /**
-   * The id of a published bundle that contains latencies and stalls. These tests replace its settings.
+   * The id of a published bundle that contains latencies and stalls. These tests replace its
+   * settings.
    */
   private static final String DESIGNS = "20261230T062655Z-fd431d2f";
 
@@ -44,7 +46,8 @@ final class StatedSettingsTest {
           "experiment=latency,tolerance,outage,slow,rate,durability,detection,deployment,distance");
 
   /**
-   * The keys that only add or remove rows, columns or trials. Each key is listed with an example value that has this effect.
+   * The keys that only add or remove rows, columns or trials. Each key is listed with an example
+   * value that has this effect.
    */
   private static final List<String> SELECTING =
       List.of(
@@ -87,7 +90,8 @@ final class StatedSettingsTest {
           "jmh=true");
 
   /**
-   * The keys that the tables report from the measured trials and cells, not from the configuration. {@link #shouldStateTheLoadAsMeasured} tests these keys.
+   * The keys that the tables report from the measured trials and cells, not from the configuration.
+   * {@link #shouldStateTheLoadAsMeasured} tests these keys.
    */
   private static final Set<String> AS_MEASURED =
       Set.of("recordBytes", "ratePerSecond", "outageRatePerSecond", "isr.min.insync.replicas");
@@ -180,9 +184,7 @@ final class StatedSettingsTest {
     return new RunConfigReader(Lab.backends()).read(new ConfigSources(null, Map.of(), keys));
   }
 
-  /**
-   * Returns the table that {@code cite} would print if the run had stored the given settings.
-   */
+  /** Returns the table that {@code cite} would print if the run had stored the given settings. */
   private static String table(ReportData run, RunConfig config, List<Assignment> settings) {
     Conditions conditions =
         Conditions.of(run.conditions().standing(), ConfigJson.writePublic(settings), "{}");

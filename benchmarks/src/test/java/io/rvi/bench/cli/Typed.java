@@ -18,7 +18,8 @@ import tools.jackson.databind.JsonNode;
 /** The outcome of one command, run in this process. */
 record Typed(int code, String out, String err) {
   /**
-   * The built-in backends. The test backends are left out, because their configuration keys duplicate those of the built-in backends.
+   * The built-in backends. The test backends are left out, because their configuration keys
+   * duplicate those of the built-in backends.
    */
   private static final List<LogBackend> BACKENDS =
       Stream.of("isr", "memory", "raft").map(Lab::backend).toList();
@@ -50,9 +51,7 @@ record Typed(int code, String out, String err) {
     return new Typed(code, out.toString(UTF_8), err.toString(UTF_8));
   }
 
-  /**
-   * Asserts that the command succeeded, and returns its standard output parsed as JSON.
-   */
+  /** Asserts that the command succeeded, and returns its standard output parsed as JSON. */
   JsonNode json() {
     assertThat(code).as(err).isZero();
     return Json.parse(out);

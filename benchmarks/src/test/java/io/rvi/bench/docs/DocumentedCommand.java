@@ -20,16 +20,12 @@ public record DocumentedCommand(
               + WORD
               + ")+)");
 
-  /**
-   * Returns the commands shown on all documentation pages.
-   */
+  /** Returns the commands shown on all documentation pages. */
   public static List<DocumentedCommand> all() throws IOException {
     return Page.all().stream().flatMap(page -> on(page).stream()).toList();
   }
 
-  /**
-   * Returns the commands shown on the given page.
-   */
+  /** Returns the commands shown on the given page. */
   public static List<DocumentedCommand> on(Page page) {
     return page.code()
         .map(COMMAND::matcher)
@@ -65,7 +61,9 @@ public record DocumentedCommand(
   }
 
   /**
-   * Returns the arguments after the subcommand. If a configuration file is in the repository, its path is made absolute. If the reader is meant to write the file, as in {@code -c my.yaml}, the option is left out.
+   * Returns the arguments after the subcommand. If a configuration file is in the repository, its
+   * path is made absolute. If the reader is meant to write the file, as in {@code -c my.yaml}, the
+   * option is left out.
    */
   public List<String> options() {
     List<String> options = new ArrayList<>(arguments.subList(1, arguments.size()));

@@ -19,7 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Checks the manifests against requirements that are common in real Kubernetes clusters. The single-node cluster of {@code .ci/kubernetes} does not have these requirements.
+ * Checks the manifests against requirements that are common in real Kubernetes clusters. The
+ * single-node cluster of {@code .ci/kubernetes} does not have these requirements.
  */
 final class KubernetesManifestsTest {
   @ParameterizedTest
@@ -57,7 +58,8 @@ final class KubernetesManifestsTest {
   }
 
   /**
-   * In {@code zones}, each letter stands for one node and names its zone. The guide requires the layout "aabc" for three hosts, and "aabbcc" for five.
+   * In {@code zones}, each letter stands for one node and names its zone. The guide requires the
+   * layout "aabc" for three hosts, and "aabbcc" for five.
    */
   @ParameterizedTest
   @CsvSource({"3, aabc", "3, aaabc", "3, aabbc", "3, aabbcc", "5, aabbcc"})

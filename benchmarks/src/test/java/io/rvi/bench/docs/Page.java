@@ -33,7 +33,8 @@ public record Page(Path file, String text) {
       List.of("common-api", "isr-impl", "raft-impl", "reference-impl", "benchmarks");
 
   /**
-   * Returns the project's Markdown pages, without any reviews and notes that a user keeps in the checkout.
+   * Returns the project's Markdown pages, without any reviews and notes that a user keeps in the
+   * checkout.
    */
   public static List<Page> all() throws IOException {
     return ofCheckout(ROOT);
@@ -112,7 +113,8 @@ public record Page(Path file, String text) {
   }
 
   /**
-   * Returns the page's code spans and the lines of its code blocks. Shell continuation lines are joined.
+   * Returns the page's code spans and the lines of its code blocks. Shell continuation lines are
+   * joined.
    */
   Stream<String> code() {
     return Stream.concat(

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Fails if a generated table in the manual is stale. If {@code UPDATE_DOCS} is set, it rewrites the table instead.
+ * Fails if a generated table in the manual is stale. If {@code UPDATE_DOCS} is set, it rewrites the
+ * table instead.
  */
 final class ReferencePagesTest {
   private static final String UPDATE =
@@ -34,7 +35,8 @@ final class ReferencePagesTest {
   private static final String NEVER_JUDGED = "C(17|2[2-7]|29|3[0-2])";
 
   /**
-   * The sections of configuration.md. Each paragraph gives a section's heading and then its keys. The main keys are those that {@code rvi config} lists first.
+   * The sections of configuration.md. Each paragraph gives a section's heading and then its keys.
+   * The main keys are those that {@code rvi config} lists first.
    */
   private static final String KEY_GROUPS =
       """

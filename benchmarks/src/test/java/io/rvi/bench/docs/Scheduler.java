@@ -11,7 +11,9 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Applies Kubernetes' required rules of affinity, anti-affinity and topology spread to pod templates. Each node has room for one pod. Preferred rules are ignored, because other preferences can outweigh them.
+ * Applies Kubernetes' required rules of affinity, anti-affinity and topology spread to pod
+ * templates. Each node has room for one pod. Preferred rules are ignored, because other preferences
+ * can outweigh them.
  *
  * @param zones one letter for each node, which names its zone
  * @param placed the pod on each node that has one
@@ -20,7 +22,8 @@ record Scheduler(String zones, Map<Integer, JsonNode> placed) {
   private static final String REQUIRED = "/requiredDuringSchedulingIgnoredDuringExecution";
 
   /**
-   * Tries every order of the pods and every permitted node, and returns the states that leave a pod pending.
+   * Tries every order of the pods and every permitted node, and returns the states that leave a pod
+   * pending.
    */
   static Set<String> deadEnds(String zones, List<JsonNode> pods) {
     Set<String> found = new TreeSet<>();

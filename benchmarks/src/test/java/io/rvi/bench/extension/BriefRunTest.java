@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests whole runs of the preset {@code brief} on in-memory backends.
- */
+/** Tests whole runs of the preset {@code brief} on in-memory backends. */
 @Tag("slow")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 final class BriefRunTest {

@@ -31,7 +31,8 @@ import java.util.TreeSet;
 import java.util.logging.Logger;
 
 /**
- * The application that {@link EmbeddingTest} runs. It exits with code 1 after a failed check or an uncaught exception.
+ * The application that {@link EmbeddingTest} runs. It exits with code 1 after a failed check or an
+ * uncaught exception.
  */
 final class EmbeddingApplication {
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
@@ -50,7 +51,8 @@ final class EmbeddingApplication {
   private EmbeddingApplication() {}
 
   /**
-   * Runs the application. The arguments are a backend name, a directory, the ZooKeeper address and one address for each node.
+   * Runs the application. The arguments are a backend name, a directory, the ZooKeeper address and
+   * one address for each node.
    */
   public static void main(String[] args) throws Exception {
     Thread.UncaughtExceptionHandler own = (thread, failure) -> fail(failure);
@@ -115,7 +117,8 @@ final class EmbeddingApplication {
   }
 
   /**
-   * Returns the JVM's global state: system properties, MBeans, shutdown hooks and the root logging configuration.
+   * Returns the JVM's global state: system properties, MBeans, shutdown hooks and the root logging
+   * configuration.
    */
   private static Set<String> jvmState() throws ReflectiveOperationException {
     // Read the time zone and the logger first, because the JDK adds a property and a shutdown hook

@@ -21,14 +21,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Copies of the ISR backend under other names. They are registered only in the jars that tests build.
+ * Copies of the ISR backend under other names. They are registered only in the jars that tests
+ * build.
  */
 public final class OutsideBackends {
   private OutsideBackends() {}
 
-  /**
-   * A backend that declares its protocol, and declares one experiment as unsupported.
-   */
+  /** A backend that declares its protocol, and declares one experiment as unsupported. */
   public static final class Declared extends Copy {
     @Override
     public String name() {
@@ -46,9 +45,7 @@ public final class OutsideBackends {
     }
   }
 
-  /**
-   * A backend that implements only the methods that the first release required.
-   */
+  /** A backend that implements only the methods that the first release required. */
   public static final class Undeclared extends Copy {
     @Override
     public String name() {
@@ -56,9 +53,7 @@ public final class OutsideBackends {
     }
   }
 
-  /**
-   * A backend that has the same name as a built-in backend.
-   */
+  /** A backend that has the same name as a built-in backend. */
   public static final class Duplicate extends Copy {
     @Override
     public String name() {

@@ -111,7 +111,8 @@ public final class RecoveringBackends {
     }
 
     /**
-     * Wraps a client or a log so that every {@code append} completes late. The logs that a wrapped client opens are wrapped too.
+     * Wraps a client or a log so that every {@code append} completes late. The logs that a wrapped
+     * client opens are wrapped too.
      */
     private static <T> T proxy(Class<T> type, T real) {
       InvocationHandler handler =

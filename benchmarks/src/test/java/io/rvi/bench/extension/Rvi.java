@@ -24,7 +24,8 @@ import java.util.zip.ZipOutputStream;
  */
 record Rvi(Path directory, List<Path> extraClassPath) {
   /**
-   * Runs rvi with space-separated arguments, checks its exit code, and returns its standard output and standard error.
+   * Runs rvi with space-separated arguments, checks its exit code, and returns its standard output
+   * and standard error.
    */
   String run(int exitCode, String arguments) throws Exception {
     String classPath =

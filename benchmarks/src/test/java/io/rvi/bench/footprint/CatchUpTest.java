@@ -45,12 +45,14 @@ class CatchUpTest {
   private static final int IN_FLIGHT = 512;
 
   /**
-   * The number of appends that the steady load starts at once. Appends are grouped because waking the sender for each one would take a whole CPU from the cluster.
+   * The number of appends that the steady load starts at once. Appends are grouped because waking
+   * the sender for each one would take a whole CPU from the cluster.
    */
   private static final int GROUP = 64;
 
   /**
-   * The maximum number of append groups in flight. Beyond this limit, a producer skips appends, because queueing them would take CPU time from a cluster that is already short of it.
+   * The maximum number of append groups in flight. Beyond this limit, a producer skips appends,
+   * because queueing them would take CPU time from a cluster that is already short of it.
    */
   private static final int GROUPS_MAX = 128;
 
@@ -70,18 +72,15 @@ class CatchUpTest {
 
   /** Why the follower is behind. */
   private enum Away {
-    /**
-     * The follower's process was paused.
-     */
+    /** The follower's process was paused. */
     PAUSED,
-    /**
-     * The follower's process was killed and restarted, so its JVM is cold.
-     */
+    /** The follower's process was killed and restarted, so its JVM is cold. */
     KILLED
   }
 
   /**
-   * Runs one measurement. The arguments are a backend, the MiB that the follower misses, a directory, {@code PAUSED} or {@code KILLED}, and any settings as {@code key=value}.
+   * Runs one measurement. The arguments are a backend, the MiB that the follower misses, a
+   * directory, {@code PAUSED} or {@code KILLED}, and any settings as {@code key=value}.
    */
   public static void main(String[] args) throws Exception {
     Map<String, String> settings = new HashMap<>();
@@ -98,9 +97,11 @@ class CatchUpTest {
    *
    * @param saturatedPerSecond the saturation rate of 1 KiB appends with all replicas up
    * @param missedMiB the payload that the follower lacked when it returned
-   * @param caughtUpMiBps the rate at which the follower fetched payload, from its first new record until it had caught up
+   * @param caughtUpMiBps the rate at which the follower fetched payload, from its first new record
+   *     until it had caught up
    * @param copiedMiBps the rate of a file copy under the same load
-   * @param aloneRate the share of scheduled appends that committed before the follower returned; they are scheduled at half of the saturation rate
+   * @param aloneRate the share of scheduled appends that committed before the follower returned;
+   *     they are scheduled at half of the saturation rate
    * @param keptRate the share of scheduled appends that committed while the follower caught up
    */
   private record Result(
@@ -226,7 +227,8 @@ class CatchUpTest {
   }
 
   /**
-   * Returns the partition's state as its leader reports it. Retries if the leader does not respond in time.
+   * Returns the partition's state as its leader reports it. Retries if the leader does not respond
+   * in time.
    */
   private static TopicDescription.Partition partition(Cluster cluster) throws Exception {
     TopicDescription.Partition[] last = {described(cluster)};
@@ -246,7 +248,8 @@ class CatchUpTest {
   }
 
   /**
-   * Waits until a replica's log end offset is above the given offset, and returns the log end offset.
+   * Waits until a replica's log end offset is above the given offset, and returns the log end
+   * offset.
    */
   private static long awaitEnd(Cluster cluster, NodeId node, long above) throws Exception {
     long[] end = {0};

@@ -29,9 +29,7 @@ class IdleClusterTest {
   private static final String TOPIC = "idle";
   private static final int CLIENTS = 1_000;
 
-  /**
-   * The time that a newly started JVM needs to compile the code that an idle node runs.
-   */
+  /** The time that a newly started JVM needs to compile the code that an idle node runs. */
   private static final Duration SETTLING = Duration.ofSeconds(70);
 
   private static final Duration MEASURED = Duration.ofSeconds(20);

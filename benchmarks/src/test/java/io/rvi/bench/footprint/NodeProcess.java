@@ -12,9 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Reads the resource use of a node's process from outside that process. It works only on Linux.
- */
+/** Reads the resource use of a node's process from outside that process. It works only on Linux. */
 record NodeProcess(long pid) {
   private static final String RESIDENT = "VmRSS:";
   private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");

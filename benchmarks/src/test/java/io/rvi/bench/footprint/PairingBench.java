@@ -38,12 +38,20 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the paired measurement method on real multi-process clusters, at 100 appends a second. It prints ratios with their intervals, and exits with 1 if any ratio misses its target.
+ * Validates the paired measurement method on real multi-process clusters, at 100 appends a second.
+ * It prints ratios with their intervals, and exits with 1 if any ratio misses its target.
  *
  * <ul>
- * <li>{@code itself BACKEND REPETITIONS WARM_UP_MAX_S DIRECTORY}: two fresh clusters of three nodes per repetition. The interval of their ratio should contain 1, and lie above 1 once the client holds back each acknowledgement by 15% of its latency.
- * <li>{@code neighbour BACKEND,NEIGHBOUR... BLOCKS WARM_UP_MAX_S DIRECTORY}: five nodes of each backend, with topics of one to five replicas. Each block measures every cluster twice: while the other clusters are idle, and while they are paused. The effect should be under 5%.
- * <li>{@code thresholds BACKEND REPETITIONS WARM_UP_MAX_S DIRECTORY}: like {@code itself}, but the second cluster has a quarter of the JIT thresholds. The ratio should be within 10% of 1.
+ *   <li>{@code itself BACKEND REPETITIONS WARM_UP_MAX_S DIRECTORY}: two fresh clusters of three
+ *       nodes per repetition. The interval of their ratio should contain 1, and lie above 1 once
+ *       the client holds back each acknowledgement by 15% of its latency.
+ *   <li>{@code neighbour BACKEND,NEIGHBOUR... BLOCKS WARM_UP_MAX_S DIRECTORY}: five nodes of each
+ *       backend, with topics of one to five replicas. Each block measures every cluster twice:
+ *       while the other clusters are idle, and while they are paused. The effect should be under
+ *       5%.
+ *   <li>{@code thresholds BACKEND REPETITIONS WARM_UP_MAX_S DIRECTORY}: like {@code itself}, but
+ *       the second cluster has a quarter of the JIT thresholds. The ratio should be within 10% of
+ *       1.
  * </ul>
  */
 public final class PairingBench {
@@ -57,7 +65,8 @@ public final class PairingBench {
           DEADLINE);
 
   /**
-   * The load that runs while the neighbouring clusters are paused. It is shorter than the failure detection time, because an election would leave those clusters busy with JIT compilation.
+   * The load that runs while the neighbouring clusters are paused. It is shorter than the failure
+   * detection time, because an election would leave those clusters busy with JIT compilation.
    */
   private static final OpenLoopPlan BRIEF_SLICE =
       new OpenLoopPlan(
@@ -71,7 +80,8 @@ public final class PairingBench {
   private static final double EQUIVALENT_WITHIN = 0.1;
 
   /**
-   * The wait before each brief slice of load. It lets resumed nodes catch up on the heartbeats that the pause delayed.
+   * The wait before each brief slice of load. It lets resumed nodes catch up on the heartbeats that
+   * the pause delayed.
    */
   private static final Duration SETTLING = Duration.ofMillis(200);
 
@@ -123,7 +133,8 @@ public final class PairingBench {
   }
 
   /**
-   * The median latencies of each slice of load, in three series: a cluster with default JVMs, a second cluster, and that second cluster with delayed acknowledgements.
+   * The median latencies of each slice of load, in three series: a cluster with default JVMs, a
+   * second cluster, and that second cluster with delayed acknowledgements.
    */
   private record Pairs(List<Series> first, List<Series> second, List<Series> slowed) {}
 

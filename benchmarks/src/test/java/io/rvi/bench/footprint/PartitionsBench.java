@@ -180,7 +180,8 @@ final class PartitionsBench {
   }
 
   /**
-   * Appends one record. It retries once, so that a recovery that outlasts the request deadline is still timed.
+   * Appends one record. It retries once, so that a recovery that outlasts the request deadline is
+   * still timed.
    */
   private static CompletableFuture<?> served(ReplicatedLog log) {
     return log.append(RECORDS.stamped(0))

@@ -51,7 +51,8 @@ final class RetainedRestartBench {
   }
 
   /**
-   * Fills the log until {@code count} records have been written, and returns the median restart time in seconds.
+   * Fills the log until {@code count} records have been written, and returns the median restart
+   * time in seconds.
    */
   private static double measure(RetainingCluster under, long written, long count) throws Exception {
     under.fill(RECORDS, count - written);

@@ -21,7 +21,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A cluster of node processes with one partition and a size limit on its log. The nodes use the default heap size.
+ * A cluster of node processes with one partition and a size limit on its log. The nodes use the
+ * default heap size.
  */
 record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
   private static final String TOPIC = "retained";
@@ -82,7 +83,8 @@ record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
   }
 
   /**
-   * Returns the total size of a file or directory. Unlike {@code Files.walk}, this tolerates files that are deleted meanwhile.
+   * Returns the total size of a file or directory. Unlike {@code Files.walk}, this tolerates files
+   * that are deleted meanwhile.
    */
   private static long size(File file) {
     File[] children = file.listFiles();

@@ -31,8 +31,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Measures the warm-up, latency and throughput of several three-node clusters in interleaved rounds, and prints them as ratios to the last cluster. Records are 1 KiB and the flush class is {@code none}.
- * <p>Arguments: {@code ROUNDS DIRECTORY PARTITIONS BACKEND[,key=value|,-JvmFlag...]...}. With more than one partition, throughput is also measured on a topic of that size. The clusters warm up in the order given, so the client code of a later cluster may already be compiled.
+ * Measures the warm-up, latency and throughput of several three-node clusters in interleaved
+ * rounds, and prints them as ratios to the last cluster. Records are 1 KiB and the flush class is
+ * {@code none}.
+ *
+ * <p>Arguments: {@code ROUNDS DIRECTORY PARTITIONS BACKEND[,key=value|,-JvmFlag...]...}. With more
+ * than one partition, throughput is also measured on a topic of that size. The clusters warm up in
+ * the order given, so the client code of a later cluster may already be compiled.
  */
 final class SideBySideBench {
   private static final int NODES = 3;
@@ -44,7 +49,8 @@ final class SideBySideBench {
       new WarmUpLimits(Duration.ZERO, Duration.ofMinutes(5));
 
   /**
-   * The number of initial rounds that are not counted. Each kind of load runs new code, which the JIT compiles during these rounds.
+   * The number of initial rounds that are not counted. Each kind of load runs new code, which the
+   * JIT compiles during these rounds.
    */
   private static final int UNCOUNTED_ROUNDS = 3;
 

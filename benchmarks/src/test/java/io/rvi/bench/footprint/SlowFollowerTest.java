@@ -41,7 +41,8 @@ class SlowFollowerTest {
       new JvmSpec(128, List.of("-XX:+UseSerialGC", "-XX:MaxDirectMemorySize=64m"));
 
   /**
-   * With these settings, the follower leaves the ISR while it is paused, but never loses its session.
+   * With these settings, the follower leaves the ISR while it is paused, but never loses its
+   * session.
    */
   private static final Map<String, String> SETTINGS =
       Map.of("flush", "none", "failureDetection", "10s", "replica.lag.time.max", "300ms");
@@ -63,9 +64,7 @@ class SlowFollowerTest {
         .isLessThan(result.firstHalfMiB() + 32);
   }
 
-  /**
-   * Runs one measurement. The arguments are a directory and the duration in seconds.
-   */
+  /** Runs one measurement. The arguments are a directory and the duration in seconds. */
   public static void main(String[] args) throws Exception {
     System.out.println(run(Path.of(args[0]), Duration.ofSeconds(Long.parseLong(args[1]))));
   }

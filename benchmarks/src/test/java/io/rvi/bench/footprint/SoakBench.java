@@ -21,9 +21,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Shows whether heap use, disk use and latency stay constant under retention. All backends run at the same time, each on three node processes with the default heap. Each gets an open loop of 10,000 records a second, with 100-byte records and without fsync. Heap and disk use are the maximum over the nodes.
- * <p>Arguments: {@code DIRECTORY LENGTH PERIOD RETENTION BACKEND[,key=value]...}, such as {@code soak.tmp 30min 5min 64MiB isr raft}. The exit code is 1 if a check fails.
- * <p>Measuring a heap takes a full collection. Appends that overlap one, or follow it closely, are counted but not timed.
+ * Shows whether heap use, disk use and latency stay constant under retention. All backends run at
+ * the same time, each on three node processes with the default heap. Each gets an open loop of
+ * 10,000 records a second, with 100-byte records and without fsync. Heap and disk use are the
+ * maximum over the nodes.
+ *
+ * <p>Arguments: {@code DIRECTORY LENGTH PERIOD RETENTION BACKEND[,key=value]...}, such as {@code
+ * soak.tmp 30min 5min 64MiB isr raft}. The exit code is 1 if a check fails.
+ *
+ * <p>Measuring a heap takes a full collection. Appends that overlap one, or follow it closely, are
+ * counted but not timed.
  */
 final class SoakBench {
   private static final int NODES = 3;
@@ -41,7 +48,8 @@ final class SoakBench {
   private static final int WARM_UP_RECORDS = 100_000;
 
   /**
-   * How long appends are not timed after a full collection, so that the backlog from the pause can drain.
+   * How long appends are not timed after a full collection, so that the backlog from the pause can
+   * drain.
    */
   private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(1);
 

@@ -10,7 +10,8 @@ import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * The measurements of one cluster in one period of a soak test. An append belongs to the period in which it was due.
+ * The measurements of one cluster in one period of a soak test. An append belongs to the period in
+ * which it was due.
  */
 final class SoakPeriod {
   static final String HEADER =
@@ -28,9 +29,7 @@ final class SoakPeriod {
   private long refused;
   private long failed;
 
-  /**
-   * One condition that a soak test checks, and whether it was met.
-   */
+  /** One condition that a soak test checks, and whether it was met. */
   record Check(boolean holds, String text) {
     @Override
     public String toString() {
@@ -75,14 +74,16 @@ final class SoakPeriod {
   }
 
   /**
-   * Returns the mean heap use. The peak is not used, because there are too few samples to catch the top of the heap's sawtooth pattern.
+   * Returns the mean heap use. The peak is not used, because there are too few samples to catch the
+   * top of the heap's sawtooth pattern.
    */
   private synchronized double heapMiB() {
     return heap.getAverage() / MIB;
   }
 
   /**
-   * Returns the peak disk use. The mean is not used: a period covers only a few cycles of the disk's sawtooth pattern, so the mean would depend on where the period begins.
+   * Returns the peak disk use. The mean is not used: a period covers only a few cycles of the
+   * disk's sawtooth pattern, so the mean would depend on where the period begins.
    */
   private synchronized double diskMiB() {
     return disk.getMax() / MIB;

@@ -8,7 +8,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the messages of a JMH fork reveal no host name. These messages end up in a bundle's JMH log.
+ * Checks that the messages of a JMH fork reveal no host name. These messages end up in a bundle's
+ * JMH log.
  */
 final class ClusterParamsTest {
   @Test

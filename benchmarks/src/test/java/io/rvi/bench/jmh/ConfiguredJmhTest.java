@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that each configuration key has the same effect on a JMH command as on {@code rvi run}, or else that rvi reports the difference.
+ * Checks that each configuration key has the same effect on a JMH command as on {@code rvi run}, or
+ * else that rvi reports the difference.
  */
 final class ConfiguredJmhTest {
   /** Values to try for a key. Each type of key accepts at least one of them. */

@@ -11,11 +11,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that the JMH commands in the manual can be parsed, and that their benchmarks and parameters exist.
+ * Checks that the JMH commands in the manual can be parsed, and that their benchmarks and
+ * parameters exist.
  */
 final class DocumentedJmhTest {
   /**
-   * The arguments of the published run that compares replica counts. It combines one replica with min ISR 2, so rvi must print a warning.
+   * The arguments of the published run that compares replica counts. It combines one replica with
+   * min ISR 2, so rvi must print a warning.
    */
   private static final List<String> FROM_ONE_REPLICA =
       List.of("replicas=1,2,3,4,5", "settings=min.insync.replicas=2");

@@ -31,14 +31,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Tests how a JMH command ends on in-memory backends, both with and without a result bundle.
- */
+/** Tests how a JMH command ends on in-memory backends, both with and without a result bundle. */
 @Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class JmhEndingTest {
   /**
-   * A command that runs a fixed number of appends, so that even a slow machine reaches the append that the backend loses.
+   * A command that runs a fixed number of appends, so that even a slow machine reaches the append
+   * that the backend loses.
    */
   private static final String APPENDS = "AppendLatency -p replicas=1 -wi 0 -bm ss -bs 30 -opi 30";
 

@@ -15,9 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests how a configuration file, environment variables and JMH's options are combined.
- */
+/** Tests how a configuration file, environment variables and JMH's options are combined. */
 final class JmhOptionsTest {
   private final List<String> warnings = new ArrayList<>();
 

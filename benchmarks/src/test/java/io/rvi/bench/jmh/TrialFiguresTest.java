@@ -26,9 +26,7 @@ import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/**
- * Checks how reported figures pass through JMH's aggregation into its JSON output.
- */
+/** Checks how reported figures pass through JMH's aggregation into its JSON output. */
 final class TrialFiguresTest {
   private static final IterationParams ITERATION =
       new IterationParams(IterationType.MEASUREMENT, 1, TimeValue.seconds(1), 1);

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A harness in a separate process, for tests of what happens when a harness dies. It starts a cluster of two nodes, pauses the second node, prints the pids of its children, and waits until its standard input is closed.
+ * A harness in a separate process, for tests of what happens when a harness dies. It starts a
+ * cluster of two nodes, pauses the second node, prints the pids of its children, and waits until
+ * its standard input is closed.
  */
 final class HarnessProcess {
   private HarnessProcess() {}

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the garbage collection that runs before a load. {@code LatencyRunTest} covers nodes that run in separate processes.
+ * Tests the garbage collection that runs before a load. {@code LatencyRunTest} covers nodes that
+ * run in separate processes.
  */
 final class HeapsTest {
   @Test

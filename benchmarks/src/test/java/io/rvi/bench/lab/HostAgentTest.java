@@ -14,7 +14,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the host agent in a separate process, which is started in the same way as ssh would start it.
+ * Runs the host agent in a separate process, which is started in the same way as ssh would start
+ * it.
  */
 @EnabledOnOs(OS.LINUX)
 final class HostAgentTest {

@@ -28,7 +28,8 @@ final class JavaExampleTest {
   private static final String JMH_GUIDE = "docs/guide/jmh.md";
 
   /**
-   * The source of a class that calls a benchmark as JMH would. It must come first in the file, because Java's source launcher runs the first class.
+   * The source of a class that calls a benchmark as JMH would. It must come first in the file,
+   * because Java's source launcher runs the first class.
    */
   private static final String BENCHMARK_DRIVER =
       """
@@ -71,7 +72,8 @@ final class JavaExampleTest {
   }
 
   /**
-   * Runs the benchmark directly from its source. The build with the example's {@code pom.xml} is tested by {@code .ci/install library}.
+   * Runs the benchmark directly from its source. The build with the example's {@code pom.xml} is
+   * tested by {@code .ci/install library}.
    */
   @Test
   void shouldRunTheBenchmarkOfTheGuide() throws Exception {
@@ -87,9 +89,7 @@ final class JavaExampleTest {
     assertThat(run(source, arguments).lines()).contains("offset 0: hello");
   }
 
-  /**
-   * Runs a program, requires it to exit with code 0, and returns what it printed.
-   */
+  /** Runs a program, requires it to exit with code 0, and returns what it printed. */
   private String run(Path source, List<String> arguments) throws Exception {
     Path output = directory.resolve("output.txt");
     List<String> command = new ArrayList<>();

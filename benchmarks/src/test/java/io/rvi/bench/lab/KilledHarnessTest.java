@@ -26,7 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Kills the harness of a fault campaign halfway, while nodes, mounts and networks exist and the load is running. Everything that the harness leaves behind must be gone by the time the next harness has started, at the latest.
+ * Kills the harness of a fault campaign halfway, while nodes, mounts and networks exist and the
+ * load is running. Everything that the harness leaves behind must be gone by the time the next
+ * harness has started, at the latest.
  */
 @Tag("clusters")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that Kafka's processes end when their harness is killed. Unlike our own servers, Kafka does not watch its parent process, so the lab has to end Kafka itself.
+ * Checks that Kafka's processes end when their harness is killed. Unlike our own servers, Kafka
+ * does not watch its parent process, so the lab has to end Kafka itself.
  */
 @Tag("clusters")
 final class KilledKafkaHarnessTest {

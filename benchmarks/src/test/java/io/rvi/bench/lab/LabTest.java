@@ -56,7 +56,8 @@ class LabTest {
   }
 
   /**
-   * Class sharing is unavailable here, because a JVM archives only classes from jars, and this test's classes are in directories.
+   * Class sharing is unavailable here, because a JVM archives only classes from jars, and this
+   * test's classes are in directories.
    */
   @Test
   void shouldStartServersAsEverWhereClassesCannotBeShared() throws Exception {

@@ -12,9 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Checks that native (non-JVM) servers exit when their harness is killed.
- */
+/** Checks that native (non-JVM) servers exit when their harness is killed. */
 final class NativeServers {
   private NativeServers() {}
 

@@ -19,7 +19,8 @@ public record SmallDisk(LoopVolume volume) implements AutoCloseable {
   }
 
   /**
-   * Unmounts the disk, and fails if files were left open. The open files are listed first, because a garbage collection could close them while the unmount is retried.
+   * Unmounts the disk, and fails if files were left open. The open files are listed first, because
+   * a garbage collection could close them while the unmount is retried.
    */
   @Override
   public void close() throws IOException {

@@ -5,14 +5,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A file system whose image is stored on a second file system, so that faults can be injected below the first.
+ * A file system whose image is stored on a second file system, so that faults can be injected below
+ * the first.
  */
 record StackedVolume(LoopVolume below, LoopVolume disk) implements AutoCloseable {
   private static final int DISK_MIB = 384;
 
-  /**
-   * Creates the two volumes, or skips the test if the host cannot create loop volumes.
-   */
+  /** Creates the two volumes, or skips the test if the host cannot create loop volumes. */
   static StackedVolume create(Path directory) throws IOException {
     Waits.assume(LoopVolume.unavailable(directory));
     LoopVolume below = LoopVolume.create(directory.toRealPath().resolve("below"), 2 * DISK_MIB);

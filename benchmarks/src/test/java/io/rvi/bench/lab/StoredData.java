@@ -27,7 +27,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Writes a cluster's data with the released jar, or checks that data with the current jar. {@code .ci/compat} runs this class with a time limit.
+ * Writes a cluster's data with the released jar, or checks that data with the current jar. {@code
+ * .ci/compat} runs this class with a time limit.
  */
 final class StoredData {
   private static final String NAME = "compat";
@@ -52,7 +53,8 @@ final class StoredData {
   }
 
   /**
-   * Writes or checks the data. The arguments are {@code write} or {@code check}, and the data directory.
+   * Writes or checks the data. The arguments are {@code write} or {@code check}, and the data
+   * directory.
    */
   public static void main(String[] arguments) {
     Path root = Path.of(arguments[1]);
@@ -74,7 +76,8 @@ final class StoredData {
   }
 
   /**
-   * Writes data with several segments and two leader epochs. It then crashes one node and stops the other two.
+   * Writes data with several segments and two leader epochs. It then crashes one node and stops the
+   * other two.
    */
   private void write(ZooKeeperHost zooKeeper) throws Exception {
     try (LogClient client = start(zooKeeper)) {

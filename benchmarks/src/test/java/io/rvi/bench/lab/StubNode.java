@@ -126,7 +126,8 @@ final class StubNode implements LogNode {
   }
 
   /**
-   * Sends an echo request to a peer. It waits longer than the caller does, so that the caller times out instead of getting an error.
+   * Sends an echo request to a peer. It waits longer than the caller does, so that the caller times
+   * out instead of getting an error.
    */
   private static String relay(Endpoint peer, String text) throws IOException {
     return ask(peer, "echo " + text, 2 * ANSWER_WAIT_MS);

@@ -44,12 +44,14 @@ final class SyncCallsTest {
   private static final int APPENDS = 50;
 
   /**
-   * The payload of every record. The test finds log files by searching for this text, because each backend names its files differently.
+   * The payload of every record. The test finds log files by searching for this text, because each
+   * backend names its files differently.
    */
   private static final String RECORD = "a record of SyncCallsTest";
 
   /**
-   * How many bytes of a file are searched. This covers everything that a test writes, but not all the space that a backend preallocates.
+   * How many bytes of a file are searched. This covers everything that a test writes, but not all
+   * the space that a backend preallocates.
    */
   private static final int SEARCHED_BYTES = 1 << 20;
 

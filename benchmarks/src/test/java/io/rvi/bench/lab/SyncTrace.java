@@ -13,9 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Traces the fsync and fdatasync calls of running processes with strace.
- */
+/** Traces the fsync and fdatasync calls of running processes with strace. */
 final class SyncTrace implements AutoCloseable {
   /**
    * Matches the start of a call, which strace prints even if another thread interrupts the line.
@@ -59,9 +57,7 @@ final class SyncTrace implements AutoCloseable {
         });
   }
 
-  /**
-   * Detaches strace, and returns the number of sync calls for each file or directory.
-   */
+  /** Detaches strace, and returns the number of sync calls for each file or directory. */
   Map<Path, Long> finish() throws IOException {
     close();
     return CALL.matcher(Files.readString(calls))

@@ -23,17 +23,20 @@ import java.util.stream.IntStream;
  */
 final class AbsenceSchedule {
   /**
-   * The number of ordinary rounds between two absences. The first absence follows the first round of {@link Schedule}.
+   * The number of ordinary rounds between two absences. The first absence follows the first round
+   * of {@link Schedule}.
    */
   static final int ROUNDS_APART = 4;
 
   /**
-   * How long the absent node stays down. This is long enough for gRPC's default reconnect backoff to grow to about half a minute.
+   * How long the absent node stays down. This is long enough for gRPC's default reconnect backoff
+   * to grow to about half a minute.
    */
   static final int ABSENCE_SECONDS = 50;
 
   /**
-   * A wait that is long enough for every producer to append, so that an isolated leader gets entries that no other replica has.
+   * A wait that is long enough for every producer to append, so that an isolated leader gets
+   * entries that no other replica has.
    */
   private static final int APPENDS_MS = 400;
 
@@ -46,7 +49,8 @@ final class AbsenceSchedule {
   private final List<NodeId> present;
 
   /**
-   * Whether this absence has an even number. Some scenes have two variants, and this flag selects one, because playing both in every round would take too long.
+   * Whether this absence has an even number. Some scenes have two variants, and this flag selects
+   * one, because playing both in every round would take too long.
    */
   private final boolean isEven;
 
@@ -105,7 +109,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Restarts the absent node and kills the leader of partition 2. That partition then has only the returned node and the witness, and neither was its leader.
+   * Restarts the absent node and kills the leader of partition 2. That partition then has only the
+   * returned node and the witness, and neither was its leader.
    */
   private void returnFrom(Fault.Absence absence, NodeId leader) {
     if (!isEven) {
@@ -137,7 +142,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Leaves a cut in place for a while and checks progress twice. The second check catches a node that starts to disturb the others only after its timeout has expired.
+   * Leaves a cut in place for a while and checks progress twice. The second check catches a node
+   * that starts to disturb the others only after its timeout has expired.
    */
   private void lasting(Fault.Cut cut) {
     check(inject(cut, 0));
@@ -189,7 +195,8 @@ final class AbsenceSchedule {
   }
 
   /**
-   * Makes the quorum depend on a node that has missed large records. The node's links are slowed, so that each record takes one to two seconds to arrive.
+   * Makes the quorum depend on a node that has missed large records. The node's links are slowed,
+   * so that each record takes one to two seconds to arrive.
    */
   private void slowLinks() {
     NodeId node = pick(present);

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the properties of absence rounds that the campaign's verdict relies on.
- */
+/** Tests the properties of absence rounds that the campaign's verdict relies on. */
 final class AbsenceScheduleTest {
   @Test
   void shouldDependOnlyOnTheSeed() {

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 
 /**
  * Takes crash-consistent copies of data directories and restores them.
- * <p>A copy includes the lock file, which is harmless because a lock is released when its process exits. ISR's boot token is stored outside the directory and is not changed, so a node cannot use it to tell a rollback from a process crash.
+ *
+ * <p>A copy includes the lock file, which is harmless because a lock is released when its process
+ * exits. ISR's boot token is stored outside the directory and is not changed, so a node cannot use
+ * it to tell a rollback from a process crash.
  */
 final class Backups {
   private final Cluster cluster;
@@ -45,7 +48,8 @@ final class Backups {
   }
 
   /**
-   * Copies a node's data directory, and returns false if a file changed during the copy. That can happen if a system call was in flight when the node was paused.
+   * Copies a node's data directory, and returns false if a file changed during the copy. That can
+   * happen if a system call was in flight when the node was paused.
    */
   private boolean copy(NodeId node) throws IOException {
     if (Files.exists(backup(node))) {

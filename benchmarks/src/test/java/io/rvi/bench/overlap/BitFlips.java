@@ -27,7 +27,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class BitFlips {
   /**
-   * The number of records by which the load's readers must be ahead of the damaged record. The readers must stay out of the damaged segment, because they treat a storage error as a bug.
+   * The number of records by which the load's readers must be ahead of the damaged record. The
+   * readers must stay out of the damaged segment, because they treat a storage error as a bug.
    */
   private static final int READER_LEAD = 3 * Layout.SEGMENT_BYTES / Layout.RECORD_BYTES;
 
@@ -94,7 +95,8 @@ final class BitFlips {
   }
 
   /**
-   * Flips a bit of a random old record and returns that record. Returns empty if the chosen record is unsuitable.
+   * Flips a bit of a random old record and returns that record. Returns empty if the chosen record
+   * is unsuitable.
    */
   private Optional<Target> damage(ReplicatedLog log, Path segments, Random random)
       throws Exception {
@@ -135,7 +137,9 @@ final class BitFlips {
   }
 
   /**
-   * Makes the node read the damaged record, and returns whether the node's status names the damaged file. A correct read result proves nothing: it may come from a cache that still has the record, or from a preferred leader that has taken the partition back.
+   * Makes the node read the damaged record, and returns whether the node's status names the damaged
+   * file. A correct read result proves nothing: it may come from a cache that still has the record,
+   * or from a preferred leader that has taken the partition back.
    */
   private boolean provoke(NodeId node, ReplicatedLog log, Target target) throws Exception {
     if (reports(node, target)) {

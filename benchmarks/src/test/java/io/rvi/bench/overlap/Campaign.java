@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  */
 final class Campaign {
   /**
-   * The minimum number of requests that each client must complete successfully, per injected fault. For comparison, an undisturbed reader completes two or more.
+   * The minimum number of requests that each client must complete successfully, per injected fault.
+   * For comparison, an undisturbed reader completes two or more.
    */
   private static final double SUCCESSES_MIN = 0.25;
 
@@ -41,7 +42,8 @@ final class Campaign {
   private static final double COMPLETED_MOVES_MIN = 0.1;
 
   /**
-   * The minimum share of rollbacks that must change a file. Some rollbacks change nothing, because a node without a replica may have written nothing since its backup.
+   * The minimum share of rollbacks that must change a file. Some rollbacks change nothing, because
+   * a node without a replica may have written nothing since its backup.
    */
   private static final double EFFECTIVE_ROLLBACKS_MIN = 0.5;
 
@@ -186,7 +188,8 @@ final class Campaign {
   }
 
   /**
-   * Plays rollback or absence scenes. Their requests, leader transfers and reassignments do not count towards the minimums that the ordinary rounds must reach.
+   * Plays rollback or absence scenes. Their requests, leader transfers and reassignments do not
+   * count towards the minimums that the ordinary rounds must reach.
    */
   private void playScenes(List<Step> round, Outages outages, Load load) throws Exception {
     // Wait for earlier transfers and reassignments, because a late one would undo this round's

@@ -5,9 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One producer or reader of one partition. It tracks the progress of its requests.
- */
+/** One producer or reader of one partition. It tracks the progress of its requests. */
 final class Client {
   private final String name;
   private final Supplier<CompletableFuture<?>> request;

@@ -9,9 +9,7 @@ import io.rvi.bench.lab.Waits;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests which requests count as progress, and which failures are tolerated.
- */
+/** Tests which requests count as progress, and which failures are tolerated. */
 final class ClientTest {
   private final CompletableFuture<Boolean> response = new CompletableFuture<>();
   private final Client client = new Client("producer", () -> response);

@@ -27,9 +27,7 @@ final class Directories {
     }
   }
 
-  /**
-   * Returns the content of every file, keyed by its path relative to the root.
-   */
+  /** Returns the content of every file, keyed by its path relative to the root. */
   static Map<Path, ByteBuffer> contents(Path root) throws IOException {
     Map<Path, ByteBuffer> contents = new TreeMap<>();
     try (Stream<Path> tree = Files.walk(root)) {

@@ -12,12 +12,14 @@ sealed interface Fault {
   /** A fault that lasts until the schedule heals it. */
   sealed interface Outage extends Fault {
     /**
-     * Returns the nodes and links that this outage reserves. No other outage may use them at the same time.
+     * Returns the nodes and links that this outage reserves. No other outage may use them at the
+     * same time.
      */
     Set<Set<Party>> resources();
 
     /**
-     * Returns the name of this kind of outage. The summary groups the waits for progress by this name.
+     * Returns the name of this kind of outage. The summary groups the waits for progress by this
+     * name.
      */
     default String kind() {
       return getClass().getSimpleName();
@@ -39,9 +41,7 @@ sealed interface Fault {
   /** An outage that damages what a node has stored. */
   sealed interface StorageFault extends NodeOutage {}
 
-  /**
-   * An outage that requires the node's data to be on a loop volume.
-   */
+  /** An outage that requires the node's data to be on a loop volume. */
   sealed interface DiskOutage extends NodeOutage {}
 
   /** SIGKILL, healed by a restart. */
@@ -85,7 +85,8 @@ sealed interface Fault {
   record BitFlip(NodeId node, long seed) implements StorageFault {}
 
   /**
-   * Limits the bandwidth from every other node to this node. The same links may be cut at the same time.
+   * Limits the bandwidth from every other node to this node. The same links may be cut at the same
+   * time.
    */
   record SlowLinks(NodeId node, int bytesPerSecond) implements Outage {
     @Override
@@ -96,15 +97,14 @@ sealed interface Fault {
 
   /** Cuts every link between two disjoint groups. */
   record Cut(List<Party> from, List<Party> to, Style style) implements Outage {
-    /**
-     * How the cut appears to the two groups.
-     */
+    /** How the cut appears to the two groups. */
     enum Style {
       SILENT,
       ONE_WAY,
       RESET,
       /**
-       * Connections from the first group are refused, but the second group can still connect to the first.
+       * Connections from the first group are refused, but the second group can still connect to the
+       * first.
        */
       OUTBOUND_REFUSED
     }

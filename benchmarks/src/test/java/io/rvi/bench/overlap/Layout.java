@@ -17,12 +17,14 @@ final class Layout {
   static final int RECORD_BYTES = 128;
 
   /**
-   * The size of a large record. Such a record needs new blocks, so it cannot fit on a full disk, and it takes longer than the failure detection time to cross a slow link.
+   * The size of a large record. Such a record needs new blocks, so it cannot fit on a full disk,
+   * and it takes longer than the failure detection time to cross a slow link.
    */
   static final int LARGE_RECORD_BYTES = 512 << 10;
 
   /**
-   * The cluster's nodes. There is one more node than there are replicas, so that a reassignment has a target.
+   * The cluster's nodes. There is one more node than there are replicas, so that a reassignment has
+   * a target.
    */
   static final List<NodeId> NODES =
       IntStream.rangeClosed(1, REPLICAS + 1).mapToObj(NodeId::new).toList();

@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes a given node a leader. This is needed because a schedule names its nodes in advance, to avoid conflicting outages, but cannot know which nodes will be leaders.
+ * Makes a given node a leader. This is needed because a schedule names its nodes in advance, to
+ * avoid conflicting outages, but cannot know which nodes will be leaders.
  */
 final class Leaders {
   private final Cluster cluster;
@@ -47,15 +48,14 @@ final class Leaders {
     return led;
   }
 
-  /**
-   * Makes a node the leader of a partition, and retries the transfer until it succeeds.
-   */
+  /** Makes a node the leader of a partition, and retries the transfer until it succeeds. */
   void lead(int partition, NodeId node) throws Exception {
     Polls.until(node + " to lead partition " + partition, () -> transfer(partition, node));
   }
 
   /**
-   * Moves a partition to the given replicas, and retries the reassignment until it succeeds. The first replica becomes the preferred leader.
+   * Moves a partition to the given replicas, and retries the reassignment until it succeeds. The
+   * first replica becomes the preferred leader.
    */
   void place(int partition, List<NodeId> replicas) throws Exception {
     Polls.until("partition " + partition + " on " + replicas, () -> reassign(partition, replicas));

@@ -25,12 +25,14 @@ final class Load implements AutoCloseable {
   private static final long TICK_MS = 250;
 
   /**
-   * The settings of producers and readers. Their deadline is shorter than the long outages, so that some appends end with an unknown outcome.
+   * The settings of producers and readers. Their deadline is shorter than the long outages, so that
+   * some appends end with an unknown outcome.
    */
   private static final Map<String, String> SETTINGS = Map.of("request.deadline", "3s");
 
   /**
-   * The settings of the client that sends probe appends. Its deadline is long enough for a large record to cross a slow link without being sent twice.
+   * The settings of the client that sends probe appends. Its deadline is long enough for a large
+   * record to cross a slow link without being sent twice.
    */
   private static final Map<String, String> PROBE_SETTINGS = Map.of("request.deadline", "20s");
 
@@ -79,7 +81,8 @@ final class Load implements AutoCloseable {
   }
 
   /**
-   * Suspends the load and waits for the requests in flight. Until {@link #resume} is called, only new probe appends can be acknowledged.
+   * Suspends the load and waits for the requests in flight. Until {@link #resume} is called, only
+   * new probe appends can be acknowledged.
    */
   void suspend() throws Exception {
     synchronized (this) {
@@ -93,7 +96,8 @@ final class Load implements AutoCloseable {
   }
 
   /**
-   * Fails if an offset was acknowledged twice, which means that a record was lost. The loss is reported immediately, because it may keep the cluster from ever reaching the final check.
+   * Fails if an offset was acknowledged twice, which means that a record was lost. The loss is
+   * reported immediately, because it may keep the cluster from ever reaching the final check.
    */
   void requireNoReusedOffset() {
     partitions.forEach(PartitionLoad::requireNoReusedOffset);
@@ -118,7 +122,8 @@ final class Load implements AutoCloseable {
   }
 
   /**
-   * Whether the partition has acknowledged an append that was sent at {@code sinceNs} or later. See {@link PartitionLoad#probe}.
+   * Whether the partition has acknowledged an append that was sent at {@code sinceNs} or later. See
+   * {@link PartitionLoad#probe}.
    */
   boolean probe(int partition, long sinceNs, boolean large) {
     return partitions.get(partition).probe(sinceNs, large);
@@ -128,9 +133,7 @@ final class Load implements AutoCloseable {
     clientsAndProbes.forEach(client -> client.diskIsFull(isFull));
   }
 
-  /**
-   * Waits until every client has successfully completed a new request.
-   */
+  /** Waits until every client has successfully completed a new request. */
   void awaitProgress() throws Exception {
     clients.forEach(Client::startPhase);
     for (Client client : clients) {
@@ -174,7 +177,8 @@ final class Load implements AutoCloseable {
   }
 
   /**
-   * Adds the log on each replica's disk to its partition's history, and checks the histories. The nodes must be down.
+   * Adds the log on each replica's disk to its partition's history, and checks the histories. The
+   * nodes must be down.
    */
   List<Verdict> check(Cluster cluster, TopicDescription topic) throws IOException {
     List<Verdict> verdicts = new ArrayList<>();

@@ -18,7 +18,8 @@ final class Moves {
   private final List<CompletableFuture<Boolean>> reassignments = new ArrayList<>();
 
   /**
-   * The expected replicas of each partition, leader first. They are tracked here because the cluster may not answer a metadata request during an outage.
+   * The expected replicas of each partition, leader first. They are tracked here because the
+   * cluster may not answer a metadata request during an outage.
    */
   private final List<List<NodeId>> placement = new ArrayList<>();
 
@@ -48,7 +49,8 @@ final class Moves {
   }
 
   /**
-   * Forgets the previous placement. Otherwise a placement change that no fault requested would count as a completed reassignment.
+   * Forgets the previous placement. Otherwise a placement change that no fault requested would
+   * count as a completed reassignment.
    */
   void forgetPlacement() {
     previous = List.of();

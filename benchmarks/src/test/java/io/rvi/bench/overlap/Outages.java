@@ -133,9 +133,7 @@ final class Outages implements AutoCloseable {
     return effectiveRollbacks;
   }
 
-  /**
-   * Takes down a node with a damaged log, following the manual's repair procedure.
-   */
+  /** Takes down a node with a damaged log, following the manual's repair procedure. */
   private void takeDownForRepair(NodeId node) throws Exception {
     if (cluster.backend().name().equals("raft")) {
       kill(node);
@@ -205,7 +203,8 @@ final class Outages implements AutoCloseable {
   }
 
   /**
-   * Checks that a node is still alive before it is killed. Without this check, the restart after the kill would hide an earlier crash.
+   * Checks that a node is still alive before it is killed. Without this check, the restart after
+   * the kill would hide an earlier crash.
    */
   private void requireAlive(NodeId node) {
     cluster

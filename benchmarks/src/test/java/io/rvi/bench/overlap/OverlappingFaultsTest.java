@@ -22,7 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the fault campaign on real processes. System properties select the backend, seed, length, flush class and retention.
+ * Runs the fault campaign on real processes. System properties select the backend, seed, length,
+ * flush class and retention.
  */
 final class OverlappingFaultsTest {
   static List<String> backends() {

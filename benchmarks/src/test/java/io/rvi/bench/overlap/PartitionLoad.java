@@ -116,7 +116,8 @@ final class PartitionLoad implements AutoCloseable {
   }
 
   /**
-   * Whether an append sent at {@code sinceNs} or later was acknowledged. If not, this sends a probe append, because the regular producers may be cut off. At most one probe is in flight.
+   * Whether an append sent at {@code sinceNs} or later was acknowledged. If not, this sends a probe
+   * append, because the regular producers may be cut off. At most one probe is in flight.
    */
   boolean probe(long sinceNs, boolean large) {
     Client own = large ? largeProbe : probe;
@@ -137,7 +138,8 @@ final class PartitionLoad implements AutoCloseable {
   }
 
   /**
-   * Sends two appends from each producer, so that requests are pipelined, and one read from each idle reader.
+   * Sends two appends from each producer, so that requests are pipelined, and one read from each
+   * idle reader.
    */
   void tick() {
     producers.forEach(Client::send);
@@ -155,7 +157,8 @@ final class PartitionLoad implements AutoCloseable {
   }
 
   /**
-   * Reads the log through a client and adds it to the history. The producers and readers must be idle.
+   * Reads the log through a client and adds it to the history. The producers and readers must be
+   * idle.
    */
   void scanServed(LogClient scanner) throws InterruptedException {
     String problem =

@@ -8,7 +8,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks that appends are acknowledged during outages, and records how long each wait for an acknowledgement took.
+ * Checks that appends are acknowledged during outages, and records how long each wait for an
+ * acknowledgement took.
  */
 final class Progress {
   private final Cluster cluster;

@@ -36,9 +36,7 @@ final class Quorums {
     this.zooKeeper = zooKeeper;
   }
 
-  /**
-   * Records that the topic is fully replicated, and stores its current replica placement.
-   */
+  /** Records that the topic is fully replicated, and stores its current replica placement. */
   void recovered(TopicDescription topic) {
     repaired();
     topic.partitions().forEach(partition -> placed(partition.partition(), partition.replicas()));

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests which partitions must make progress. In these tests, partition p has a replica on every node except node p + 1.
+ * Tests which partitions must make progress. In these tests, partition p has a replica on every
+ * node except node p + 1.
  */
 final class QuorumsTest {
   private final Quorums quorums = placed(false);

@@ -40,14 +40,16 @@ final class Replication {
   }
 
   /**
-   * Waits until all nodes are running and all replicas have caught up and are in sync. For Raft, in sync means that the replica is a voter.
+   * Waits until all nodes are running and all replicas have caught up and are in sync. For Raft, in
+   * sync means that the replica is a voter.
    */
   TopicDescription awaitFull() throws InterruptedException {
     return await(Replication::isFull);
   }
 
   /**
-   * Waits until the topic is fully replicated and every replica's log ends at the high watermark. The cluster must be idle.
+   * Waits until the topic is fully replicated and every replica's log ends at the high watermark.
+   * The cluster must be idle.
    */
   TopicDescription awaitConverged() throws InterruptedException {
     return await(
@@ -58,7 +60,8 @@ final class Replication {
   }
 
   /**
-   * Waits until all nodes except the absent ones are running, and their replicas are in sync and have caught up.
+   * Waits until all nodes except the absent ones are running, and their replicas are in sync and
+   * have caught up.
    */
   void awaitFullWithout(Set<NodeId> absent) throws Exception {
     Map<Integer, Long> goals = new HashMap<>();
@@ -130,9 +133,7 @@ final class Replication {
     throw new InterruptedException();
   }
 
-  /**
-   * Returns the log of each partition, read through a client. The cluster must be idle.
-   */
+  /** Returns the log of each partition, read through a client. The cluster must be idle. */
   static List<Log> served(TopicDescription topic, LogClient reader) throws Exception {
     List<Log> served = new ArrayList<>();
     for (TopicDescription.Partition partition : topic.partitions()) {
@@ -143,7 +144,9 @@ final class Replication {
   }
 
   /**
-   * Checks that each stopped replica's disk contains exactly the log that the cluster served. Replicas delete old records independently, so the comparison begins at the higher of the two start offsets.
+   * Checks that each stopped replica's disk contains exactly the log that the cluster served.
+   * Replicas delete old records independently, so the comparison begins at the higher of the two
+   * start offsets.
    */
   void requireEqualLogs(TopicDescription topic, List<Log> served) throws IOException {
     for (TopicDescription.Partition partition : topic.partitions()) {

@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Separates the failures that a fault explains from those that indicate a bug. */
 final class Requests {
   /**
-   * The errors that indicate a bug. No fault in the campaign deletes the topic, and no fault is allowed to invalidate an offset that was read. The load also never reads a record that a bit flip has damaged.
+   * The errors that indicate a bug. No fault in the campaign deletes the topic, and no fault is
+   * allowed to invalidate an offset that was read. The load also never reads a record that a bit
+   * flip has damaged.
    */
   private static final Set<ErrorCode> UNEXPECTED =
       Set.of(
@@ -22,7 +24,8 @@ final class Requests {
   private Requests() {}
 
   /**
-   * Returns true if there is no failure and false for an expected failure. Throws for any other failure.
+   * Returns true if there is no failure and false for an expected failure. Throws for any other
+   * failure.
    */
   static boolean succeeded(@Nullable Throwable failure) {
     if (failure == null) {

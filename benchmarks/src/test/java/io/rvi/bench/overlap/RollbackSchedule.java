@@ -12,39 +12,45 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Generates fault scenarios, called scenes, from a seed. In each scene, a node is restored from a backup, which leaves some acknowledged records on only one node, called the owner. Other faults hinder the owner at the same time.
- * <p>Partitions 0 and 1 have replicas on the owner, the restored node and a lagging node, so the two replicas that lack the records form a majority. The owner leads partition 0 and follows in partition 1. Partitions 2 and 3 keep an intact majority, so the mechanisms that protect the owner's records must not stop them.
- * <p>A scene stays within what the backends guarantee. The owner has time to store its commit point. The owner runs whenever the restored node does, and at least one of the two can connect to the other.
+ * Generates fault scenarios, called scenes, from a seed. In each scene, a node is restored from a
+ * backup, which leaves some acknowledged records on only one node, called the owner. Other faults
+ * hinder the owner at the same time.
+ *
+ * <p>Partitions 0 and 1 have replicas on the owner, the restored node and a lagging node, so the
+ * two replicas that lack the records form a majority. The owner leads partition 0 and follows in
+ * partition 1. Partitions 2 and 3 keep an intact majority, so the mechanisms that protect the
+ * owner's records must not stop them.
+ *
+ * <p>A scene stays within what the backends guarantee. The owner has time to store its commit
+ * point. The owner runs whenever the restored node does, and at least one of the two can connect to
+ * the other.
  */
 final class RollbackSchedule {
-  /**
-   * The time within which a replica learns of a commit and stores it.
-   */
+  /** The time within which a replica learns of a commit and stores it. */
   private static final int COMMIT_STORED_MS = 1_500;
 
   /**
-   * A wait that outlasts the timers of both backends. These timers limit how long a backend waits for a replica that may have a newer log.
+   * A wait that outlasts the timers of both backends. These timers limit how long a backend waits
+   * for a replica that may have a newer log.
    */
   private static final int TIMERS_MS = 8_000;
 
   /**
-   * An extra wait for ISR when the leader accepts no connections. ISR's timers start only after the controller has replaced that leader.
+   * An extra wait for ISR when the leader accepts no connections. ISR's timers start only after the
+   * controller has replaced that leader.
    */
   private static final int REPLACEMENT_MS = 10_000;
 
-  /**
-   * A wait that is long enough for every producer to append.
-   */
+  /** A wait that is long enough for every producer to append. */
   private static final int APPENDS_MS = 500;
 
   /**
-   * The number of large records in a backlog. Copying that many over a slow link takes longer than {@link #TIMERS_MS}.
+   * The number of large records in a backlog. Copying that many over a slow link takes longer than
+   * {@link #TIMERS_MS}.
    */
   private static final int BACKLOG_RECORDS = 5;
 
-  /**
-   * A fault that hinders the owner.
-   */
+  /** A fault that hinders the owner. */
   private enum Handicap {
     RESTART,
     SLOW_LINKS,
@@ -52,7 +58,8 @@ final class RollbackSchedule {
     INBOUND_REFUSED,
     OUTBOUND_REFUSED,
     /**
-     * A one-way cut between the owner and the lagging node only. Such a cut blocks either a request or its reply, so it must spare the owner's link to the restored node.
+     * A one-way cut between the owner and the lagging node only. Such a cut blocks either a request
+     * or its reply, so it must spare the owner's link to the restored node.
      */
     ONE_WAY_CUT
   }
@@ -62,7 +69,8 @@ final class RollbackSchedule {
       List.of(Handicap.INBOUND_REFUSED, Handicap.OUTBOUND_REFUSED, Handicap.ONE_WAY_CUT);
 
   /**
-   * The scenes with which every schedule starts. The seed rotates their order, so that three consecutive seeds each start with a different scene.
+   * The scenes with which every schedule starts. The seed rotates their order, so that three
+   * consecutive seeds each start with a different scene.
    */
   private static final List<Set<Handicap>> FIRST_SCENES =
       List.of(
@@ -125,7 +133,8 @@ final class RollbackSchedule {
   }
 
   /**
-   * Returns one scene for each kind of cut. Every handicap that is not a cut is added to one or two of the scenes.
+   * Returns one scene for each kind of cut. Every handicap that is not a cut is added to one or two
+   * of the scenes.
    */
   private List<Set<Handicap>> combinations() {
     List<Set<Handicap>> scenes = shuffled(CUTS).stream().<Set<Handicap>>map(EnumSet::of).toList();
@@ -200,7 +209,8 @@ final class RollbackSchedule {
   }
 
   /**
-   * Kills the node that is to be rolled back, and restores its backup. Returns the kill, which the caller must heal.
+   * Kills the node that is to be rolled back, and restores its backup. Returns the kill, which the
+   * caller must heal.
    */
   private Fault.Kill rollBack() {
     Fault.Kill kill = inject(new Fault.Kill(restored));

@@ -5,7 +5,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The steps of a round that is being generated, and the outages that are still active after those steps.
+ * The steps of a round that is being generated, and the outages that are still active after those
+ * steps.
  */
 final class Round {
   private final List<Step> steps = new ArrayList<>();
@@ -29,7 +30,8 @@ final class Round {
   }
 
   /**
-   * Returns the active outages that may be healed now, oldest first. A rollback is left out, because it must outlast the other outages.
+   * Returns the active outages that may be healed now, oldest first. A rollback is left out,
+   * because it must outlast the other outages.
    */
   List<Fault.Outage> healable() {
     return active.stream().filter(outage -> !(outage instanceof Fault.Rollback)).toList();
@@ -44,9 +46,7 @@ final class Round {
     healable().stream().filter(outage -> !outage.equals(kept)).forEach(this::heal);
   }
 
-  /**
-   * Heals the outages that are still active, and returns all steps.
-   */
+  /** Heals the outages that are still active, and returns all steps. */
   List<Step> finish() {
     healable().forEach(this::heal);
     List.copyOf(active).forEach(this::heal);

@@ -12,20 +12,30 @@ import java.util.stream.IntStream;
 
 /**
  * Generates rounds of overlapping faults from a seed.
- * <p>A round fixes the order of its steps and not their times, so faults overlap on a machine of any speed. Every fault except the first is injected during an outage. Outages may break a quorum. However, a round damages the storage of only one node, because three replicas are guaranteed to survive only one lost disk.
- * <p>A rolled-back node restarts only after all other outages between servers have healed. The node may have lost a record that only one other replica has, and no protocol can protect that record while that replica is unreachable. {@link RollbackSchedule} generates the outages that such a record must survive.
+ *
+ * <p>A round fixes the order of its steps and not their times, so faults overlap on a machine of
+ * any speed. Every fault except the first is injected during an outage. Outages may break a quorum.
+ * However, a round damages the storage of only one node, because three replicas are guaranteed to
+ * survive only one lost disk.
+ *
+ * <p>A rolled-back node restarts only after all other outages between servers have healed. The node
+ * may have lost a record that only one other replica has, and no protocol can protect that record
+ * while that replica is unreachable. {@link RollbackSchedule} generates the outages that such a
+ * record must survive.
  */
 final class Schedule {
   static final int FAULTS_PER_ROUND = 20;
   static final int OUTAGES_MAX = 3;
 
   /**
-   * The longest delay after a fault. A delay can be shorter or longer than the default failure detection time, so that some faults hit in the middle of a failover.
+   * The longest delay after a fault. A delay can be shorter or longer than the default failure
+   * detection time, so that some faults hit in the middle of a failover.
    */
   private static final int HOLD_MAX_MS = 1_200;
 
   /**
-   * An outage that is shorter than this counts as brief. The value is a little more than a failover takes at the default detection time.
+   * An outage that is shorter than this counts as brief. The value is a little more than a failover
+   * takes at the default detection time.
    */
   private static final int BRIEF_MS = 1_000;
 
@@ -34,7 +44,8 @@ final class Schedule {
   private final Supplier<Fault> anyCut = this::cut;
 
   /**
-   * Whether the first rollback hits a leader. Rollbacks of a leader and of a random node alternate, so the seed decides which kind a short campaign gets.
+   * Whether the first rollback hits a leader. Rollbacks of a leader and of a random node alternate,
+   * so the seed decides which kind a short campaign gets.
    */
   private final boolean leaderFirst;
 
@@ -58,7 +69,9 @@ final class Schedule {
   }
 
   /**
-   * Whether the outage that a step heals is scheduled to end before a failover could complete. The campaign must not wait for progress before such a step, because that would remove the race that the step is meant to provoke.
+   * Whether the outage that a step heals is scheduled to end before a failover could complete. The
+   * campaign must not wait for progress before such a step, because that would remove the race that
+   * the step is meant to provoke.
    */
   static boolean isBrief(List<Step> round, int heal) {
     Fault.Outage outage = ((Step.Heal) round.get(heal)).outage();
@@ -75,7 +88,8 @@ final class Schedule {
   }
 
   /**
-   * Generates one round. The first round has no bit flip, because a flip needs segments that an earlier round has filled.
+   * Generates one round. The first round has no bit flip, because a flip needs segments that an
+   * earlier round has filled.
    */
   private List<Step> round(int number) {
     return switch (number % 3) {
@@ -154,7 +168,8 @@ final class Schedule {
   }
 
   /**
-   * Inserts a backup step for each rollback. The backup is taken early in the round, so that it misses later records, elections and reassignments.
+   * Inserts a backup step for each rollback. The backup is taken early in the round, so that it
+   * misses later records, elections and reassignments.
    */
   private List<Step> withBackup(List<Step> round) {
     List<Step> steps = new ArrayList<>(round);

@@ -10,9 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the properties of schedules that the campaign's verdict relies on.
- */
+/** Tests the properties of schedules that the campaign's verdict relies on. */
 final class ScheduleTest {
   @Test
   void shouldDependOnlyOnTheSeed() {

@@ -67,7 +67,9 @@ final class Segments {
   }
 
   /**
-   * Returns the location of the payload, or empty unless it occurs exactly once in the closed segments. It can occur twice because Raft also logs a resent batch, and damaging that copy would not damage the record.
+   * Returns the location of the payload, or empty unless it occurs exactly once in the closed
+   * segments. It can occur twice because Raft also logs a resent batch, and damaging that copy
+   * would not damage the record.
    */
   static Optional<Location> locate(Path directory, byte[] payload) throws IOException {
     List<Location> found = new ArrayList<>();
@@ -99,7 +101,8 @@ final class Segments {
   }
 
   /**
-   * Flips a bit in place, and checks that the stored payload differs from the original in only that bit.
+   * Flips a bit in place, and checks that the stored payload differs from the original in only that
+   * bit.
    */
   static void flip(Location location, byte[] payload, int bit) throws IOException {
     int index = bit / Byte.SIZE;
@@ -114,9 +117,7 @@ final class Segments {
         .isTrue();
   }
 
-  /**
-   * Whether the file still contains the payload with only the given bit flipped.
-   */
+  /** Whether the file still contains the payload with only the given bit flipped. */
   static boolean isFlipped(Location location, byte[] payload, int bit) throws IOException {
     byte[] flipped = payload.clone();
     flipped[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));

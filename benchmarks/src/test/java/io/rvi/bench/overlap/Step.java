@@ -26,16 +26,15 @@ sealed interface Step {
   /** Waits until the nodes of all healed outages have started. */
   record AwaitRestarts() implements Step {}
 
-  /**
-   * Reassigns each partition to the given replicas. All servers must be reachable.
-   */
+  /** Reassigns each partition to the given replicas. All servers must be reachable. */
   record Place(List<List<NodeId>> replicas) implements Step {}
 
   /** Makes a replica the leader. A quorum of the partition must be reachable. */
   record Lead(int partition, NodeId node) implements Step {}
 
   /**
-   * Waits for pending restarts, and then until every partition that has a quorum acknowledges a new append.
+   * Waits for pending restarts, and then until every partition that has a quorum acknowledges a new
+   * append.
    *
    * @param outage the outage that the wait is attributed to
    * @param large whether the records have {@link Layout#LARGE_RECORD_BYTES}

@@ -16,9 +16,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/**
- * Drives the locally installed Chromium in headless mode, without downloading anything.
- */
+/** Drives the locally installed Chromium in headless mode, without downloading anything. */
 final class Browser implements AutoCloseable {
   private final ChromeDriver driver;
 

@@ -18,7 +18,8 @@ public final class PublishedReview {
   private PublishedReview() {}
 
   /**
-   * Returns the current published bundles. A developer's local runs in the same directory are left out.
+   * Returns the current published bundles. A developer's local runs in the same directory are left
+   * out.
    */
   static List<Catalog.Entry> entries() throws BundleException {
     return new Catalog(RESULTS, null, note -> {})

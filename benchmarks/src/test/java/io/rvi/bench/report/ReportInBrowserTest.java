@@ -258,7 +258,8 @@ final class ReportInBrowserTest {
   }
 
   /**
-   * Returns whether each matching element is visible. It queries all elements at once, because each call to the browser is slow.
+   * Returns whether each matching element is visible. It queries all elements at once, because each
+   * call to the browser is slow.
    */
   private static List<Object> visibility(By selector) {
     String script = "return arguments[0].map(e => e.getBoundingClientRect().width > 0)";

@@ -28,9 +28,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.print.PrintOptions;
 
-/**
- * Tests a report's first screen and its downloads in a browser, mostly with measured data.
- */
+/** Tests a report's first screen and its downloads in a browser, mostly with measured data. */
 @Tag("slow")
 final class ReportLayoutTest {
   private static final int SCREEN_HEIGHT = 900;
@@ -67,7 +65,8 @@ final class ReportLayoutTest {
       """;
 
   /**
-   * A script that finds misplaced labels. It checks that each label is closer to the curve that it belongs to than to any other curve.
+   * A script that finds misplaced labels. It checks that each label is closer to the curve that it
+   * belongs to than to any other curve.
    */
   private static final String MISPLACED_LABELS =
       """

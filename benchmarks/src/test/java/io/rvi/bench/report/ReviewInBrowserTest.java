@@ -44,7 +44,8 @@ final class ReviewInBrowserTest {
   private static final int CASES = 300;
 
   /**
-   * A script that sets the page's controls to each test case, and returns the answers that the page shows.
+   * A script that sets the page's controls to each test case, and returns the answers that the page
+   * shows.
    */
   private static final String ANSWERS =
       """
@@ -57,7 +58,8 @@ final class ReviewInBrowserTest {
       """;
 
   /**
-   * A script that reads the clipboard. It first waits for the page's "Copied" message, which appears after the clipboard has been written.
+   * A script that reads the clipboard. It first waits for the page's "Copied" message, which
+   * appears after the clipboard has been written.
    */
   private static final String CLIPBOARD =
       """

@@ -35,9 +35,7 @@ final class ReviewPropertiesTest {
   private static final int WORDS_MAX = 600;
   private static final List<String> PROTOCOLS = List.of("Raft", "ISR");
 
-  /**
-   * The line that says how a review was produced. Its command uses every option.
-   */
+  /** The line that says how a review was produced. Its command uses every option. */
   private static final Sentence ORIGIN =
       Sentence.of(
           "Written on 2027-01-01 by rvi 1.0 with rvi review --survive zone --zones 3 --p99 1s"
@@ -107,7 +105,8 @@ final class ReviewPropertiesTest {
   }
 
   /**
-   * Returns the requirements that produce the longest reviews. They set every option, and their hardware is close enough to that of a published run that the review quotes the run's times.
+   * Returns the requirements that produce the longest reviews. They set every option, and their
+   * hardware is close enough to that of a published run that the review quotes the run's times.
    */
   private static List<Requirements> longest() {
     List<Requirements> all = new ArrayList<>();

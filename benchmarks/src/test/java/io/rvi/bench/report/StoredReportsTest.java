@@ -24,9 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the reports of bundles that earlier versions of rvi measured.
- */
+/** Tests the reports of bundles that earlier versions of rvi measured. */
 final class StoredReportsTest {
 
   @ParameterizedTest

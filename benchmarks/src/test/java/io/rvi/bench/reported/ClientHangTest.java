@@ -28,9 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks that a client does not hang when its cluster goes away or a record is too large.
- */
+/** Checks that a client does not hang when its cluster goes away or a record is too large. */
 @Tag("clusters")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ClientHangTest {

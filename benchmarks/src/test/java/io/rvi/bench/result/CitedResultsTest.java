@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the project's pages cite only figures that exist, and that the bundles are small enough to clone.
+ * Checks that the project's pages cite only figures that exist, and that the bundles are small
+ * enough to clone.
  */
 final class CitedResultsTest {
   /** The placeholder id in examples, which belongs to no bundle. */

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that the README and the results page show the same values and marks as the bundles that they cite. Each figure is an inline or reference link whose title is the figure's full id.
+ * Checks that the README and the results page show the same values and marks as the bundles that
+ * they cite. Each figure is an inline or reference link whose title is the figure's full id.
  */
 final class PublishedFiguresTest {
   private static final Pattern TITLED_LINK = Pattern.compile("\\[([^]]+)]\\(\\S+ \"([^\"]+)\"\\)");
@@ -35,12 +36,14 @@ final class PublishedFiguresTest {
   private static final String STANDARD = "rvi:25d3670868ee#";
 
   /**
-   * The Kafka version. It is the only number in the README's findings that is not a measured figure.
+   * The Kafka version. It is the only number in the README's findings that is not a measured
+   * figure.
    */
   private static final String KAFKA = "Kafka 4.4.0";
 
   /**
-   * Limits the precision with which a figure is shown. One unit of the last digit must be at least this share of the width of the figure's interval.
+   * Limits the precision with which a figure is shown. One unit of the last digit must be at least
+   * this share of the width of the figure's interval.
    */
   private static final double DIGIT_SHARE_MIN = 0.05;
 

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A user's settings for the official client library of the product being measured. Any value may be a secret, and a quoting mistake can put part of a secret into a key.
+ * A user's settings for the official client library of the product being measured. Any value may be
+ * a secret, and a quoting mistake can put part of a secret into a key.
  *
  * @param common the settings for all clients
  * @param producer overrides {@code common} for producers

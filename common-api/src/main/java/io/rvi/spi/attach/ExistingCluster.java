@@ -61,8 +61,12 @@ public interface ExistingCluster extends AutoCloseable {
     long NO_OFFSET = -1;
 
     /**
-     * Appends a record, copying the payload and never blocking. The future completes with the record's offset once it is acknowledged.
-     * <p>If the future fails, the cause of its exception is a {@link StartException}. If the client itself rejected the record, the exception is a {@link io.rvi.api.NotCommittedException}. Its code is {@code OVERLOADED} if the client's buffer was full.
+     * Appends a record, copying the payload and never blocking. The future completes with the
+     * record's offset once it is acknowledged.
+     *
+     * <p>If the future fails, the cause of its exception is a {@link StartException}. If the client
+     * itself rejected the record, the exception is a {@link io.rvi.api.NotCommittedException}. Its
+     * code is {@code OVERLOADED} if the client's buffer was full.
      */
     CompletableFuture<Long> append(int partition, byte[] payload);
 
@@ -136,7 +140,8 @@ public interface ExistingCluster extends AutoCloseable {
   Guarantees guarantees(String topic) throws StartException, InterruptedException;
 
   /**
-   * Returns the topic's placement as one broker currently sees it. The call times out after a few seconds.
+   * Returns the topic's placement as one broker currently sees it. The call times out after a few
+   * seconds.
    */
   Placement placement(String topic) throws StartException, InterruptedException;
 

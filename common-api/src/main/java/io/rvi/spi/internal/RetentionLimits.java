@@ -73,7 +73,9 @@ public record RetentionLimits(long bytesMax, long ageMsMax, long ageMsMin) {
   }
 
   /**
-   * Extends a type to accept Kafka's notation: -1 for no limit, and numbers without a unit. A bare 0 is rejected, because in Kafka it means "retain nothing", whereas here it would mean "retain everything".
+   * Extends a type to accept Kafka's notation: -1 for no limit, and numbers without a unit. A bare
+   * 0 is rejected, because in Kafka it means "retain nothing", whereas here it would mean "retain
+   * everything".
    */
   private static <T> SettingType<T> limit(SettingType<T> type, String unit) {
     return new SettingType<>(

@@ -14,13 +14,18 @@ import java.util.Set;
 /**
  * A backend whose nodes are processes of another program.
  *
- * <p>The harness starts, signals, measures and kills the processes. If the program cannot apply a common setting, the parity check accepts the difference. Any other kind of backend must explain such a difference in {@code missingFeatures()}.
+ * <p>The harness starts, signals, measures and kills the processes. If the program cannot apply a
+ * common setting, the parity check accepts the difference. Any other kind of backend must explain
+ * such a difference in {@code missingFeatures()}.
  *
- * <p>Methods that only describe the backend must work even if the program is not installed. Servers must connect to their peers through {@code ServerSite.route}, unless the backend lists {@code LINK_FAULTS} in {@code missingFeatures()}.
+ * <p>Methods that only describe the backend must work even if the program is not installed. Servers
+ * must connect to their peers through {@code ServerSite.route}, unless the backend lists {@code
+ * LINK_FAULTS} in {@code missingFeatures()}.
  */
 public interface ServerBackend extends LogBackend {
   /**
-   * The name of the port on which a node serves clients. The addresses in {@link io.rvi.spi.ClientSpec#nodes} lead to this port.
+   * The name of the port on which a node serves clients. The addresses in {@link
+   * io.rvi.spi.ClientSpec#nodes} lead to this port.
    */
   String CLIENT_PORT = "client";
 
@@ -31,7 +36,8 @@ public interface ServerBackend extends LogBackend {
   String OBSERVER_PORT = "observer";
 
   /**
-   * Locates the program. If the program is missing, the backend downloads it where possible. Safe to call repeatedly.
+   * Locates the program. If the program is missing, the backend downloads it where possible. Safe
+   * to call repeatedly.
    *
    * @throws StartException naming what is missing and how to install it
    */
@@ -41,7 +47,8 @@ public interface ServerBackend extends LogBackend {
   ServerLaunch launch(ServerSite site) throws StartException;
 
   /**
-   * Whether {@link #launch} returns a {@link Program.Jvm}. The plan for a run needs this information before the program is installed.
+   * Whether {@link #launch} returns a {@link Program.Jvm}. The plan for a run needs this
+   * information before the program is installed.
    */
   default boolean runsOnJvm() {
     return true;
@@ -81,7 +88,9 @@ public interface ServerBackend extends LogBackend {
   }
 
   /**
-   * The mean time to detect a crash, for a product that cannot be configured to follow {@code failureDetection}. It is empty for any other product. If it is present, trials use this time, and reports do not compare the product's outages with those of other backends.
+   * The mean time to detect a crash, for a product that cannot be configured to follow {@code
+   * failureDetection}. It is empty for any other product. If it is present, trials use this time,
+   * and reports do not compare the product's outages with those of other backends.
    */
   default Optional<Duration> fixedFailureDetection() {
     return Optional.empty();

@@ -64,7 +64,9 @@ public final class BatchBytes {
   }
 
   /**
-   * Returns the fault for a header with an unexpected magic number. A newer format version is reported only if the header checksum is valid, so that a bit flip is not mistaken for a newer version.
+   * Returns the fault for a header with an unexpected magic number. A newer format version is
+   * reported only if the header checksum is valid, so that a bit flip is not mistaken for a newer
+   * version.
    */
   private static BatchFault magicFault(ByteBuffer buffer, int position, int magic) {
     if (magic >>> 8 == MAGIC_WITHOUT_VERSION
@@ -105,7 +107,8 @@ public final class BatchBytes {
   }
 
   /**
-   * Checks that a batch's records fill its body exactly. The batch must already have passed {@link #checked}. The leader applies this check to a client's batches.
+   * Checks that a batch's records fill its body exactly. The batch must already have passed {@link
+   * #checked}. The leader applies this check to a client's batches.
    *
    * @return the payload size of the largest record
    * @throws BatchException if the record lengths do not match the body

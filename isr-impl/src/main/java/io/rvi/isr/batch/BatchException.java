@@ -1,8 +1,6 @@
 package io.rvi.isr.batch;
 
-/**
- * Thrown when a sequence of bytes is not a valid batch.
- */
+/** Thrown when a sequence of bytes is not a valid batch. */
 public final class BatchException extends Exception {
   private final BatchFault fault;
 

@@ -29,9 +29,7 @@ public record BatchHeader(
     return baseOffset + recordCount;
   }
 
-  /**
-   * The sequence number that follows the last record's sequence number.
-   */
+  /** The sequence number that follows the last record's sequence number. */
   public long nextSequence() {
     return baseSequence + recordCount;
   }

@@ -52,7 +52,9 @@ public final class BatchWriter {
   }
 
   /**
-   * Sets the producer id, producer epoch and base sequence of a finished batch. Use this only if no leader can have stored the batch. A batch that may have been stored must be retried with identical bytes.
+   * Sets the producer id, producer epoch and base sequence of a finished batch. Use this only if no
+   * leader can have stored the batch. A batch that may have been stored must be retried with
+   * identical bytes.
    *
    * @param position the index of the batch's first byte
    */

@@ -8,12 +8,14 @@ import java.util.function.Consumer;
 /** Holds the appends that are not in a batch yet, oldest first, and decides how to batch them. */
 final class AppendQueue {
   /**
-   * Two appends go into separate batches if their deadlines differ by more than the request deadline divided by this value.
+   * Two appends go into separate batches if their deadlines differ by more than the request
+   * deadline divided by this value.
    */
   private static final int DEADLINE_SPREAD = 10;
 
   /**
-   * When the queued appends are spread over several requests, the spreading never lowers a batch's size limit below this many payload bytes.
+   * When the queued appends are spread over several requests, the spreading never lowers a batch's
+   * size limit below this many payload bytes.
    */
   private static final int SHARE_BYTES_MIN = 16 << 10;
 
@@ -40,7 +42,9 @@ final class AppendQueue {
   }
 
   /**
-   * Returns how much longer to wait for more appends while a request is in flight. The wait ends when the oldest append has waited for {@code linger}, or when enough appends are queued to fill a batch.
+   * Returns how much longer to wait for more appends while a request is in flight. The wait ends
+   * when the oldest append has waited for {@code linger}, or when enough appends are queued to fill
+   * a batch.
    *
    * @return 0 if a batch should be sent now
    */
@@ -76,7 +80,10 @@ final class AppendQueue {
   }
 
   /**
-   * Returns the size limit of the next batch, chosen to spread the queued appends over all requests that may be sent now. With a single large request, the client, leader and followers would work one after another instead of in parallel. If {@code linger} is set, the user has asked for full batches, so the appends are not spread.
+   * Returns the size limit of the next batch, chosen to spread the queued appends over all requests
+   * that may be sent now. With a single large request, the client, leader and followers would work
+   * one after another instead of in parallel. If {@code linger} is set, the user has asked for full
+   * batches, so the appends are not spread.
    */
   private long batchBytesMax(int requestsFree) {
     if (settings.lingerNanos() > 0) {

@@ -16,11 +16,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Batches one client's appends to one partition and sends them to the leader, so that they are stored in order and at most once. Everything except {@link #append} runs on the event loop.
+ * Batches one client's appends to one partition and sends them to the leader, so that they are
+ * stored in order and at most once. Everything except {@link #append} runs on the event loop.
  *
- * <p>Batches are sent and retried in sequence order. After a failure, nothing new is sent until every attempt in flight has ended. All batches are then resent unchanged, oldest first, and the leader recognises duplicates by producer id, producer epoch and sequence number.
+ * <p>Batches are sent and retried in sequence order. After a failure, nothing new is sent until
+ * every attempt in flight has ended. All batches are then resent unchanged, oldest first, and the
+ * leader recognises duplicates by producer id, producer epoch and sequence number.
  *
- * <p>Giving up on a batch leaves a gap in the sequence. Later batches that cannot have been stored then move to a new producer epoch, while batches that may have been stored keep their sequence numbers. The move happens in a single step, when no attempt is in flight. The leader accepts a new epoch immediately, so a batch that moved later than the others would be stored out of order.
+ * <p>Giving up on a batch leaves a gap in the sequence. Later batches that cannot have been stored
+ * then move to a new producer epoch, while batches that may have been stored keep their sequence
+ * numbers. The move happens in a single step, when no attempt is in flight. The leader accepts a
+ * new epoch immediately, so a batch that moved later than the others would be stored out of order.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Tasks run unless the loop has stopped.
 final class Appender {
@@ -73,7 +79,8 @@ final class Appender {
   }
 
   /**
-   * Queues an append and later completes its future. The caller must already have counted the payload against the limit on pending bytes. Thread-safe.
+   * Queues an append and later completes its future. The caller must already have counted the
+   * payload against the limit on pending bytes. Thread-safe.
    */
   void append(PendingAppend append) {
     inbox.put(append);
@@ -225,9 +232,7 @@ final class Appender {
     }
   }
 
-  /**
-   * Fails a batch that is not known to be committed. This leaves a gap in the sequence.
-   */
+  /** Fails a batch that is not known to be committed. This leaves a gap in the sequence. */
   private void giveUp(OutgoingBatch batch, ErrorCode code, String message) {
     batches.remove(batch);
     finish(batch);
@@ -238,7 +243,9 @@ final class Appender {
   }
 
   /**
-   * Starts a new producer epoch, and moves into it the batches that cannot have been stored. Call this only when no attempt is in flight. A batch that is awaiting its reply cannot be moved, so the moved batches would overtake it.
+   * Starts a new producer epoch, and moves into it the batches that cannot have been stored. Call
+   * this only when no attempt is in flight. A batch that is awaiting its reply cannot be moved, so
+   * the moved batches would overtake it.
    */
   private void beginEpoch() {
     epochBroken = false;
@@ -330,7 +337,8 @@ final class Appender {
   }
 
   /**
-   * Fails overdue appends. If the leader is slow to respond, also checks whether it has been replaced.
+   * Fails overdue appends. If the leader is slow to respond, also checks whether it has been
+   * replaced.
    */
   private void tick() {
     tickPlanned = false;

@@ -26,9 +26,7 @@ record ClientSettings(
     long lingerNanos,
     long deadlineNanos,
     long detectionNanos) {
-  /**
-   * The maximum interval between ticks. It limits how late a periodic check can be.
-   */
+  /** The maximum interval between ticks. It limits how late a periodic check can be. */
   private static final long TICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
@@ -38,7 +36,8 @@ record ClientSettings(
   private static final int SUSPICIONS_PER_DETECTION = 4;
 
   /**
-   * The minimum number of ticks per request deadline. An operation can fail one tick early, so a tick must be a small fraction of the deadline.
+   * The minimum number of ticks per request deadline. An operation can fail one tick early, so a
+   * tick must be a small fraction of the deadline.
    */
   private static final int TICKS_PER_DEADLINE = 20;
 
@@ -65,21 +64,25 @@ record ClientSettings(
   }
 
   /**
-   * How long an operation may run before the client fails it. This is one tick less than the deadline, so that the operation never overruns the deadline.
+   * How long an operation may run before the client fails it. This is one tick less than the
+   * deadline, so that the operation never overruns the deadline.
    */
   long endNanos() {
     return deadlineNanos - tickNanos();
   }
 
   /**
-   * How long a batch may go unanswered before the client asks all nodes who the leader is. This is well below the failure detection time, so that the client finds a new leader as soon as one is elected.
+   * How long a batch may go unanswered before the client asks all nodes who the leader is. This is
+   * well below the failure detection time, so that the client finds a new leader as soon as one is
+   * elected.
    */
   long suspicionNanos() {
     return detectionNanos / SUSPICIONS_PER_DETECTION;
   }
 
   /**
-   * How long to wait for the reply to a read or a controller request, as long as the node still answers pings.
+   * How long to wait for the reply to a read or a controller request, as long as the node still
+   * answers pings.
    */
   long patienceNanos() {
     return 2 * detectionNanos;

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes appends from any thread to the event loop, in order and without allocating.
  *
- * <p>Only the thread that finds the inbox empty wakes the loop. Threads that add appends after it rely on that wake-up. If the loop has stopped, the first thread must therefore fail every append in the inbox, not only its own.
+ * <p>Only the thread that finds the inbox empty wakes the loop. Threads that add appends after it
+ * rely on that wake-up. If the loop has stopped, the first thread must therefore fail every append
+ * in the inbox, not only its own.
  */
 final class Inbox {
   private final ExecutorService loop;
@@ -45,7 +47,8 @@ final class Inbox {
   }
 
   /**
-   * Schedules a task on the loop to drain the inbox, and returns whether that task is certain to run. A loop that is shutting down may drop a task that it has accepted.
+   * Schedules a task on the loop to drain the inbox, and returns whether that task is certain to
+   * run. A loop that is shutting down may drop a task that it has accepted.
    */
   private boolean tellLoop() {
     try {

@@ -142,7 +142,8 @@ public final class IsrLogClient implements LogClient {
   }
 
   /**
-   * Returns the client's view of a topic. Any thread may call this method, but only the event loop may use the view.
+   * Returns the client's view of a topic. Any thread may call this method, but only the event loop
+   * may use the view.
    */
   TopicView topic(String name) {
     return topics.computeIfAbsent(

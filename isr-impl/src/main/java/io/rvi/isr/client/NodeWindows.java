@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Counts the append requests that a client has in flight to each node, over all partitions. The count shows when other partitions already keep a node busy. Pipelining small batches to such a node would only add request overhead. Used only on the event loop.
+ * Counts the append requests that a client has in flight to each node, over all partitions. The
+ * count shows when other partitions already keep a node busy. Pipelining small batches to such a
+ * node would only add request overhead. Used only on the event loop.
  */
 final class NodeWindows {
   private final Map<Link, Integer> requests = new HashMap<>();
@@ -18,7 +20,8 @@ final class NodeWindows {
   }
 
   /**
-   * Wraps a request's reply handler. The request counts as in flight until the returned handler receives its outcome.
+   * Wraps a request's reply handler. The request counts as in flight until the returned handler
+   * receives its outcome.
    */
   ReplyHandler counted(Link node, ReplyHandler handler) {
     requests.merge(node, 1, Integer::sum);

@@ -14,7 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch that has been built but has not completed. Once a leader may have stored the batch, every further attempt sends the same bytes.
+ * A batch that has been built but has not completed. Once a leader may have stored the batch, every
+ * further attempt sends the same bytes.
  */
 final class OutgoingBatch {
   private final List<PendingAppend> appends;
@@ -102,15 +103,14 @@ final class OutgoingBatch {
     return payloadBytes;
   }
 
-  /**
-   * The batch's deadline, which is the deadline of its first append.
-   */
+  /** The batch's deadline, which is the deadline of its first append. */
   long endNanos() {
     return appends.get(0).endNanos();
   }
 
   /**
-   * Whether the deadline is too close for a retry. If the reply to the retry missed the deadline, the records would fail with an unknown outcome, whereas now they are known not to be stored.
+   * Whether the deadline is too close for a retry. If the reply to the retry missed the deadline,
+   * the records would fail with an unknown outcome, whereas now they are known not to be stored.
    */
   boolean isTooLateToRetry(long nowNanos, ClientSettings settings) {
     return !maybeStored && !awaiting && endNanos() - nowNanos < 2 * settings.tickNanos();
@@ -155,7 +155,8 @@ final class OutgoingBatch {
   }
 
   /**
-   * Fails all appends of the batch. They fail with an unknown outcome if the batch may have been stored, and as not committed otherwise.
+   * Fails all appends of the batch. They fail with an unknown outcome if the batch may have been
+   * stored, and as not committed otherwise.
    */
   void failed(ErrorCode code, String message) {
     LogException failure =

@@ -27,7 +27,8 @@ final class PartitionReader {
   private static final long HIGH_WATERMARK_ONLY = -1;
 
   /**
-   * The bytes added to a read's size limit to make room for batch headers, so that the read returns as much payload as the caller asked for.
+   * The bytes added to a read's size limit to make room for batch headers, so that the read returns
+   * as much payload as the caller asked for.
    */
   private static final int OVERHEAD_BYTES = 4 << 10;
 
@@ -148,7 +149,8 @@ final class PartitionReader {
   }
 
   /**
-   * Looks up the leader again and retries the operation. {@code refusal} is the reason why the last attempt was refused, or null if no reason was given.
+   * Looks up the leader again and retries the operation. {@code refusal} is the reason why the last
+   * attempt was refused, or null if no reason was given.
    */
   private <T> void refreshAndRetry(Operation<T> operation, @Nullable String refusal) {
     topic.refresh(

@@ -4,9 +4,7 @@ import io.rvi.api.Appended;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A pending append. The same object is the caller's future and contains the data to send.
- */
+/** A pending append. The same object is the caller's future and contains the data to send. */
 final class PendingAppend extends CompletableFuture<Appended> {
   private final byte[] payload;
   private final long endNanos;

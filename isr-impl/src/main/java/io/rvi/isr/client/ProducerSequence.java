@@ -1,7 +1,9 @@
 package io.rvi.isr.client;
 
 /**
- * Numbers a producer's records in one partition, starting from 0 in each producer epoch. The leader refuses a gap in the sequence, so the producer starts a new epoch whenever a numbered record may never reach the leader.
+ * Numbers a producer's records in one partition, starting from 0 in each producer epoch. The leader
+ * refuses a gap in the sequence, so the producer starts a new epoch whenever a numbered record may
+ * never reach the leader.
  */
 final class ProducerSequence {
   private final long producerId;

@@ -15,11 +15,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that the cluster has returned to an earlier state of one topic, as after a restore from a backup. A restore invalidates the epochs, offsets and sequence numbers that the client remembers. Used only on the event loop.
+ * Detects that the cluster has returned to an earlier state of one topic, as after a restore from a
+ * backup. A restore invalidates the epochs, offsets and sequence numbers that the client remembers.
+ * Used only on the event loop.
  *
- * <p>A node may lag behind the others for any length of time, so its answers are compared only with its own earlier answers. A node's answers arrive in order, and a restarted node syncs with ZooKeeper before it reads. The answers therefore never regress unless ZooKeeper's state does.
+ * <p>A node may lag behind the others for any length of time, so its answers are compared only with
+ * its own earlier answers. A node's answers arrive in order, and a restarted node syncs with
+ * ZooKeeper before it reads. The answers therefore never regress unless ZooKeeper's state does.
  *
- * <p>If only ZooKeeper was restored, the replicas raise the epoch again and the client can continue (R24). A lower epoch therefore proves a restore only when a replica reports that it is the leader in such an epoch.
+ * <p>If only ZooKeeper was restored, the replicas raise the epoch again and the client can continue
+ * (R24). A lower epoch therefore proves a restore only when a replica reports that it is the leader
+ * in such an epoch.
  */
 final class RestoreDetector {
   private final String topic;
@@ -44,9 +50,7 @@ final class RestoreDetector {
             + " client and open a new one";
   }
 
-  /**
-   * Forgets all epochs, because the topic's name now refers to a different topic.
-   */
+  /** Forgets all epochs, because the topic's name now refers to a different topic. */
   void topicReplaced() {
     named.clear();
   }

@@ -121,7 +121,10 @@ final class TopicRequests {
   }
 
   /**
-   * Waits until the new leaders serve requests. A leader is elected before it has created its log, so it cannot serve immediately. Creating hundreds of logs can outlast the deadline, so the wait ends once half of the deadline has passed. Each later request then waits for its own partition's leader.
+   * Waits until the new leaders serve requests. A leader is elected before it has created its log,
+   * so it cannot serve immediately. Creating hundreds of logs can outlast the deadline, so the wait
+   * ends once half of the deadline has passed. Each later request then waits for its own
+   * partition's leader.
    */
   private void awaitServing(
       Operation<Void> operation, TopicView view, UUID topicId, Set<Integer> leaders) {

@@ -18,7 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's view of one topic: the topic id and each partition's leader. For each partition, the view keeps the leader of the newest epoch that any node has reported. Used only on the event loop, except for {@link #watchLeader}.
+ * The client's view of one topic: the topic id and each partition's leader. For each partition, the
+ * view keeps the leader of the newest epoch that any node has reported. Used only on the event
+ * loop, except for {@link #watchLeader}.
  */
 final class TopicView {
   private final String topic;
@@ -37,7 +39,8 @@ final class TopicView {
   private boolean fresh;
 
   /**
-   * The number of consecutive "unknown topic" replies. A single reply is not conclusive, because nodes learn of a new topic at different times.
+   * The number of consecutive "unknown topic" replies. A single reply is not conclusive, because
+   * nodes learn of a new topic at different times.
    */
   private int unknownInRow;
 
@@ -71,7 +74,8 @@ final class TopicView {
   }
 
   /**
-   * The error message if a cluster restore has made the topic unusable for this client, or null otherwise.
+   * The error message if a cluster restore has made the topic unusable for this client, or null
+   * otherwise.
    */
   @Nullable String restoreError() {
     return restore.error();
@@ -116,7 +120,8 @@ final class TopicView {
   }
 
   /**
-   * Registers a task that runs on the event loop whenever a refresh finds that a partition's leader epoch has increased.
+   * Registers a task that runs on the event loop whenever a refresh finds that a partition's leader
+   * epoch has increased.
    *
    * @param partition the partition to watch; each has at most one watcher
    * @param succeeded runs after the view has been updated
@@ -126,7 +131,8 @@ final class TopicView {
   }
 
   /**
-   * Handles the acknowledgement of an append. If its leader epoch is older than the epoch in this view, refreshes the view to check whether the cluster was restored.
+   * Handles the acknowledgement of an append. If its leader epoch is older than the epoch in this
+   * view, refreshes the view to check whether the cluster was restored.
    */
   void acknowledgedIn(int partition, long leaderEpoch) {
     if (leaderEpoch < epoch(partition)) {

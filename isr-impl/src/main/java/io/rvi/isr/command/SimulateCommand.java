@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The {@code simulate} command. It runs seeded random walks of the ISR protocol under faults, or named schedules under the current or legacy rules. If a walk violates an invariant, the command reports the seed, the step and the invariant. It also reports the shortest scenario that it found to violate the same invariant. The same arguments always produce byte-identical output.
+ * The {@code simulate} command. It runs seeded random walks of the ISR protocol under faults, or
+ * named schedules under the current or legacy rules. If a walk violates an invariant, the command
+ * reports the seed, the step and the invariant. It also reports the shortest scenario that it found
+ * to violate the same invariant. The same arguments always produce byte-identical output.
  */
 public final class SimulateCommand implements BackendCommand {
   /** The exit code for a violated invariant. The CLI uses it for any safety violation. */

@@ -78,7 +78,8 @@ final class AbandonableZooKeeper extends ZooKeeper {
   }
 
   /**
-   * Whether the session may outlive this handle. That is possible only if no server has reported the session as expired.
+   * Whether the session may outlive this handle. That is possible only if no server has reported
+   * the session as expired.
    */
   boolean mayLeaveASession() {
     if (getSessionId() == 0) {

@@ -29,7 +29,8 @@ final class ClusterBootstrap {
     void bootstrapped(UUID clusterId);
 
     /**
-     * Reports that the ensemble denies access, or does not contain the cluster that this node's data directory belongs to.
+     * Reports that the ensemble denies access, or does not contain the cluster that this node's
+     * data directory belongs to.
      */
     void foreign(StartException reason);
   }

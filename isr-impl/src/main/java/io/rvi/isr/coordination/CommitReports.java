@@ -10,7 +10,8 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Reads and writes the znode in which a node reports where the committed records of each of its logs end, as far as the node knows (R26).
+ * Reads and writes the znode in which a node reports where the committed records of each of its
+ * logs end, as far as the node knows (R26).
  */
 final class CommitReports {
   private static final String VERSION = "version";

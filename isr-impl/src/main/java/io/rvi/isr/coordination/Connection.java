@@ -40,12 +40,11 @@ final class Connection {
   private long sessionId;
   private boolean isConnected;
 
-  /**
-   * Receives changes of the connection state, in order, on the event loop.
-   */
+  /** Receives changes of the connection state, in order, on the event loop. */
   interface Listener {
     /**
-     * Reports that the client has connected. If the session id has changed, the session is a new one.
+     * Reports that the client has connected. If the session id has changed, the session is a new
+     * one.
      */
     void connected(Session session);
 
@@ -134,7 +133,9 @@ final class Connection {
   }
 
   /**
-   * Handles Curator's report of a lost session. Curator reports the loss only once, whether or not the next handle manages to resume the session. If this process was paused, the report can also arrive without an earlier report of a broken connection.
+   * Handles Curator's report of a lost session. Curator reports the loss only once, whether or not
+   * the next handle manages to resume the session. If this process was paused, the report can also
+   * arrive without an earlier report of a broken connection.
    */
   private void lost() {
     AbandonableZooKeeper current = handles.newest();

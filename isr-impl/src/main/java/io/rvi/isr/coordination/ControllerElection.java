@@ -40,13 +40,12 @@ final class ControllerElection {
   /** The epoch in which this node is the controller, or 0 if it is not the controller. */
   private long epoch;
 
-  /**
-   * Whether the listener has been notified that this node is the controller in {@code epoch}.
-   */
+  /** Whether the listener has been notified that this node is the controller in {@code epoch}. */
   private boolean told;
 
   /**
-   * The last controller epoch in which this node resigned. The node never acts as the controller in that epoch again.
+   * The last controller epoch in which this node resigned. The node never acts as the controller in
+   * that epoch again.
    */
   private long resignedEpoch;
 
@@ -78,9 +77,7 @@ final class ControllerElection {
     standing = false;
   }
 
-  /**
-   * Resigns because the session is lost, or must be assumed lost.
-   */
+  /** Resigns because the session is lost, or must be assumed lost. */
   void lost() {
     session = null;
     standing = false;
@@ -176,7 +173,9 @@ final class ControllerElection {
   }
 
   /**
-   * Records that this node has won the election. All watch events from before the election have arrived by now. The listener is notified only after the mirror has completed the reads that those events triggered.
+   * Records that this node has won the election. All watch events from before the election have
+   * arrived by now. The listener is notified only after the mirror has completed the reads that
+   * those events triggered.
    */
   private void win(Session by, long won) {
     if (epoch != won) {

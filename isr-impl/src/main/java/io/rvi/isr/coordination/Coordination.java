@@ -104,7 +104,9 @@ public final class Coordination {
   /**
    * Connects and registers.
    *
-   * @return a future for the cluster's id. It completes on the loop once this node is registered and the listener has received the whole state. Otherwise it fails with a {@link StartException} within the start timeout.
+   * @return a future for the cluster's id. It completes on the loop once this node is registered
+   *     and the listener has received the whole state. Otherwise it fails with a {@link
+   *     StartException} within the start timeout.
    */
   public CompletableFuture<UUID> start() {
     ScheduledFuture<?> unused =
@@ -181,7 +183,9 @@ public final class Coordination {
   }
 
   /**
-   * Replaces a node's report, which states where the committed records of each of its logs end. This method opens a separate session, so it also works after {@link #close}. It blocks, and must not be called on the loop.
+   * Replaces a node's report, which states where the committed records of each of its logs end.
+   * This method opens a separate session, so it also works after {@link #close}. It blocks, and
+   * must not be called on the loop.
    */
   public void reportCommitted(NodeId node, Map<String, OffsetAndEpoch> ends)
       throws IOException, InterruptedException {
@@ -226,7 +230,8 @@ public final class Coordination {
   }
 
   /**
-   * Fails the future that {@code start} returned if it is still pending. Once this instance has stopped, no event could complete that future.
+   * Fails the future that {@code start} returned if it is still pending. Once this instance has
+   * stopped, no event could complete that future.
    */
   private void endStart() {
     started.completeExceptionally(

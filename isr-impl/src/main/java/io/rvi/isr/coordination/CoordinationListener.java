@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public interface CoordinationListener {
   /**
-   * This node has registered as a new incarnation. Anything addressed to an earlier incarnation is no longer valid.
+   * This node has registered as a new incarnation. Anything addressed to an earlier incarnation is
+   * no longer valid.
    */
   void registered(long incarnation);
 
@@ -27,9 +28,7 @@ public interface CoordinationListener {
   /** The connection has been restored within the same session. */
   void resumed();
 
-  /**
-   * The session and its registration are gone, or must be assumed gone.
-   */
+  /** The session and its registration are gone, or must be assumed gone. */
   void lost();
 
   /** Reports the nodes that are currently registered. */
@@ -42,7 +41,8 @@ public interface CoordinationListener {
   void topic(TopicAssignment topic);
 
   /**
-   * A topic has disappeared from ZooKeeper. Nodes never delete topics, so ZooKeeper must have been restored or edited.
+   * A topic has disappeared from ZooKeeper. Nodes never delete topics, so ZooKeeper must have been
+   * restored or edited.
    */
   default void topicVanished(String topic) {}
 
@@ -53,7 +53,8 @@ public interface CoordinationListener {
   default void committed(NodeId node, Map<String, OffsetAndEpoch> ends) {}
 
   /**
-   * The listener has now received all the state that existed when the connection was last established.
+   * The listener has now received all the state that existed when the connection was last
+   * established.
    */
   void synced();
 

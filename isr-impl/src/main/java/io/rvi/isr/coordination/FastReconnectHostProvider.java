@@ -10,18 +10,28 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides an ensemble's servers in the same order as ZooKeeper's own provider, but makes the client reconnect within a fraction of the session timeout.
+ * Provides an ensemble's servers in the same order as ZooKeeper's own provider, but makes the
+ * client reconnect within a fraction of the session timeout.
  *
- * <p>After its first connection, ZooKeeper's client sleeps for up to a second before each connection attempt, and no setting shortens that sleep. With a failure detection time below a second, many sessions would expire during the sleep, so losing a single server would remove live nodes from the cluster.
+ * <p>After its first connection, ZooKeeper's client sleeps for up to a second before each
+ * connection attempt, and no setting shortens that sleep. With a failure detection time below a
+ * second, many sessions would expire during the sleep, so losing a single server would remove live
+ * nodes from the cluster.
  *
- * <p>The client asks this provider for the next server on the thread that is about to sleep. The provider sets that thread's interrupt flag, which ends the sleep at once. To know whether a sleep will follow, the provider watches for the client to read {@code DISABLE_AUTO_WATCH_RESET}. The client reads that setting on each new connection, and from then on it sleeps before every attempt.
+ * <p>The client asks this provider for the next server on the thread that is about to sleep. The
+ * provider sets that thread's interrupt flag, which ends the sleep at once. To know whether a sleep
+ * will follow, the provider watches for the client to read {@code DISABLE_AUTO_WATCH_RESET}. The
+ * client reads that setting on each new connection, and from then on it sleeps before every
+ * attempt.
  */
 final class FastReconnectHostProvider implements HostProvider {
   /** How long the client sleeps after each failed attempt. This sleep cannot be shortened. */
   private static final long CLIENT_PAUSE_MS = 100;
 
   /**
-   * The target number of connection attempts per session timeout. A timeout below one second allows fewer attempts. A timeout above ten seconds gets more, because the pause between attempts is capped.
+   * The target number of connection attempts per session timeout. A timeout below one second allows
+   * fewer attempts. A timeout above ten seconds gets more, because the pause between attempts is
+   * capped.
    */
   private static final int ATTEMPTS_A_SESSION = 10;
 

@@ -51,7 +51,8 @@ final class Fields {
   }
 
   /**
-   * Throws an exception if the content has a format version and that version is newer than {@code newest}.
+   * Throws an exception if the content has a format version and that version is newer than {@code
+   * newest}.
    */
   void requireVersion(String key, int newest) {
     if (has(key) && number(key) > newest) {

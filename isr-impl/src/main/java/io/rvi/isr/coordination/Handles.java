@@ -7,8 +7,11 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the ZooKeeper handles of one connection for Curator, and keeps the newest. If the client has given up a session that the servers have not expired, the next handle resumes that session.
- * <p>After {@link #end}, no handle is created and none stays open. Without this guarantee, closing Curator while it is replacing a handle would leak the new handle's threads and session.
+ * Creates the ZooKeeper handles of one connection for Curator, and keeps the newest. If the client
+ * has given up a session that the servers have not expired, the next handle resumes that session.
+ *
+ * <p>After {@link #end}, no handle is created and none stays open. Without this guarantee, closing
+ * Curator while it is replacing a handle would leak the new handle's threads and session.
  */
 final class Handles implements ZookeeperFactory {
   private final Factory factory;

@@ -4,7 +4,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Passes tasks from ZooKeeper's threads to the node's event loop, in order. ZooKeeper's threads must never block, because they could end up waiting for a response that only they can deliver.
+ * Passes tasks from ZooKeeper's threads to the node's event loop, in order. ZooKeeper's threads
+ * must never block, because they could end up waiting for a response that only they can deliver.
  */
 final class LoopExecutor {
   private final Executor loop;

@@ -10,7 +10,8 @@ import org.apache.zookeeper.data.Id;
 /** The paths of a cluster's znodes. Parents are persistent, so ZooKeeper never removes them. */
 final class Paths {
   /**
-   * An ACL that gives read and write access to anyone who can reach the ensemble. Access must therefore be restricted at the network level.
+   * An ACL that gives read and write access to anyone who can reach the ensemble. Access must
+   * therefore be restricted at the network level.
    */
   static final List<ACL> OPEN = List.of(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
 
@@ -47,7 +48,8 @@ final class Paths {
   }
 
   /**
-   * The path prefix of the znodes in which nodes report their committed records. Appending a node id gives the full path.
+   * The path prefix of the znodes in which nodes report their committed records. Appending a node
+   * id gives the full path.
    */
   String committed() {
     return root + "/committed_";

@@ -11,12 +11,18 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains the ephemeral znode that shows this node to be alive, and ensures that the current session owns it. <p>If the znode already exists, the next step depends on which session owns it:
+ * Maintains the ephemeral znode that shows this node to be alive, and ensures that the current
+ * session owns it.
+ *
+ * <p>If the znode already exists, the next step depends on which session owns it:
  *
  * <ul>
- * <li>If the current session owns it, an earlier request has succeeded and nothing is left to do.
- * <li>If an earlier session on the same storage owns it, that session is dead, because only one process at a time can lock the storage. The znode is replaced at once, in one transaction, since it would otherwise vanish when that session expires.
- * <li>Otherwise another node is using this id. That node may be dead even though its session has not expired yet, so this node waits for the id until the start timeout.
+ *   <li>If the current session owns it, an earlier request has succeeded and nothing is left to do.
+ *   <li>If an earlier session on the same storage owns it, that session is dead, because only one
+ *       process at a time can lock the storage. The znode is replaced at once, in one transaction,
+ *       since it would otherwise vanish when that session expires.
+ *   <li>Otherwise another node is using this id. That node may be dead even though its session has
+ *       not expired yet, so this node waits for the id until the start timeout.
  * </ul>
  */
 final class Registration {
@@ -36,9 +42,7 @@ final class Registration {
   private long incarnation;
   private boolean underWay;
 
-  /**
-   * Receives the outcome of registration attempts, on the event loop.
-   */
+  /** Receives the outcome of registration attempts, on the event loop. */
   interface Listener {
     /** Reports that this node is registered. The incarnation increases with each registration. */
     void registered(long incarnation);
@@ -87,7 +91,8 @@ final class Registration {
   }
 
   /**
-   * Whether a session is known to be an earlier session of this node with the same storage. Such a session is dead.
+   * Whether a session is known to be an earlier session of this node with the same storage. Such a
+   * session is dead.
    */
   boolean isDead(long sessionId) {
     return deadSessions.contains(sessionId);

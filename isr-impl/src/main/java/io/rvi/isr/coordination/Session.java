@@ -13,7 +13,8 @@ import org.apache.zookeeper.ZooKeeper;
  */
 record Session(ZooKeeper handle, long id, int timeoutMs) {
   /**
-   * Returns the error to report when the server grants a longer session timeout than requested. With that timeout, failures would be detected too late.
+   * Returns the error to report when the server grants a longer session timeout than requested.
+   * With that timeout, failures would be detected too late.
    */
   StartException tooLong(CoordinationSpec spec) {
     return new StartException(

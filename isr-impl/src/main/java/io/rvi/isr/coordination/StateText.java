@@ -35,7 +35,8 @@ final class StateText {
   private static final String RESTORED_EPOCH = "restoredEpoch";
 
   /**
-   * The format version of a partition's state. Version 1 lacked the {@code version}, {@code prefix*} and {@code restored*} fields.
+   * The format version of a partition's state. Version 1 lacked the {@code version}, {@code
+   * prefix*} and {@code restored*} fields.
    */
   private static final int STATE_VERSION = 2;
 

@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateWrites {
   /**
-   * The maximum number of writes that may wait for a connection. The limit is higher than any node's partition count. Writes beyond the limit are not sent, and their outcome is reported as unknown.
+   * The maximum number of writes that may wait for a connection. The limit is higher than any
+   * node's partition count. Writes beyond the limit are not sent, and their outcome is reported as
+   * unknown.
    */
   private static final int WAITING_MAX = 65_536;
 
@@ -120,7 +122,8 @@ final class StateWrites {
   }
 
   /**
-   * Reads a partition's state, and retries after each reconnect. The result is at least as new as the state at the time of this call.
+   * Reads a partition's state, and retries after each reconnect. The result is at least as new as
+   * the state at the time of this call.
    */
   void read(TopicPartition partition, Consumer<VersionedState> current) {
     String path = path(partition);

@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Once the connection has been broken for too long, warns that the session may be lost. Used on the event loop.
+ * Once the connection has been broken for too long, warns that the session may be lost. Used on the
+ * event loop.
  */
 final class SuspensionTimer {
   private final ScheduledExecutorService loop;

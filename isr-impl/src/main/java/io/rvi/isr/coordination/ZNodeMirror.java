@@ -49,12 +49,11 @@ final class ZNodeMirror {
    */
   private record Waiting(Runnable work, Runnable cutOff) {}
 
-  /**
-   * Receives the changes that the mirror observes, on the event loop.
-   */
+  /** Receives the changes that the mirror observes, on the event loop. */
   interface Listener {
     /**
-     * Reports a change to a znode. {@code before} is null if the znode was created, and {@code after} is null if it was deleted.
+     * Reports a change to a znode. {@code before} is null if the znode was created, and {@code
+     * after} is null if it was deleted.
      */
     void changed(String path, @Nullable ZNode before, @Nullable ZNode after);
 
@@ -118,9 +117,7 @@ final class ZNodeMirror {
     cutOff.forEach(waiting -> waiting.cutOff().run());
   }
 
-  /**
-   * Reads a path again, as if a watch event had been received for it.
-   */
+  /** Reads a path again, as if a watch event had been received for it. */
   void reread(String path) {
     if (session != null) {
       read(path);

@@ -7,10 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The offsets that a log keeps across restarts. They share one file, which is replaced atomically.
- * <p>Separate files could disagree after a crash. A single file for the whole node would let one bad sector affect every partition.
  *
- * @param startOffset the base offset of the first segment; earlier segments have been deleted or are about to be deleted
- * @param recoveryPoint the offset below which all records are flushed, so that recovery need not scan them
+ * <p>Separate files could disagree after a crash. A single file for the whole node would let one
+ * bad sector affect every partition.
+ *
+ * @param startOffset the base offset of the first segment; earlier segments have been deleted or
+ *     are about to be deleted
+ * @param recoveryPoint the offset below which all records are flushed, so that recovery need not
+ *     scan them
  * @param highWatermark a lower bound of the high watermark
  */
 record Checkpoint(long startOffset, long recoveryPoint, long highWatermark) {

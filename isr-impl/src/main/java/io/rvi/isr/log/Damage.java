@@ -3,7 +3,8 @@ package io.rvi.isr.log;
 import java.nio.file.Path;
 
 /**
- * The first place in a log where data is corrupt or missing in a way that a crash cannot explain. The records before that place are intact.
+ * The first place in a log where data is corrupt or missing in a way that a crash cannot explain.
+ * The records before that place are intact.
  *
  * @param position the byte position in the file
  * @param offset the offset of the first record that is damaged or missing

@@ -22,7 +22,8 @@ public final class Departures {
   private final Path directory;
 
   /**
-   * Creates an accessor for the departure files in the data directory {@code root}, without touching the disk.
+   * Creates an accessor for the departure files in the data directory {@code root}, without
+   * touching the disk.
    */
   public Departures(Disk disk, Path root) {
     this.disk = disk;

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  */
 final class DirectoryContents {
   /**
-   * The entries that a directory may contain and still count as blank. The file system or an interrupted start can leave them behind.
+   * The entries that a directory may contain and still count as blank. The file system or an
+   * interrupted start can leave them behind.
    */
   private static final Set<String> IGNORED_ENTRIES =
       Set.of(DirectoryLock.FILE, StorageIdentity.FILE + SideFile.TEMPORARY_SUFFIX, "lost+found");
@@ -43,9 +44,7 @@ final class DirectoryContents {
     return String.valueOf(entry.getFileName());
   }
 
-  /**
-   * Whether the directory has not been used by a node or by any other program.
-   */
+  /** Whether the directory has not been used by a node or by any other program. */
   boolean isBlank() {
     return IGNORED_ENTRIES.containsAll(names);
   }

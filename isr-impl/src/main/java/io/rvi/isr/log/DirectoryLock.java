@@ -12,9 +12,11 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one node at a time exclusive use of a directory. The lock is an operating system file lock, so it is released when the process exits. The lock file contains the holder's name.
+ * Gives one node at a time exclusive use of a directory. The lock is an operating system file lock,
+ * so it is released when the process exits. The lock file contains the holder's name.
  *
- * <p>Taking the lock and writing the holder's name are separate steps, so that the file stays unchanged if the directory turns out to belong to someone else.
+ * <p>Taking the lock and writing the holder's name are separate steps, so that the file stays
+ * unchanged if the directory turns out to belong to someone else.
  */
 final class DirectoryLock {
   static final String FILE = "lock";

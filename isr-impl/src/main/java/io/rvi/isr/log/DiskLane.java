@@ -11,7 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs slow disk tasks one at a time, in order, on a shared thread pool. Only one thread, called the owner, uses a lane. Each task is prepared on the owner thread just before it runs, and its completion callback runs there too.
+ * Runs slow disk tasks one at a time, in order, on a shared thread pool. Only one thread, called
+ * the owner, uses a lane. Each task is prepared on the owner thread just before it runs, and its
+ * completion callback runs there too.
  */
 public final class DiskLane {
   /** How long {@link #await} waits for the running task before it treats the disk as failed. */
@@ -25,7 +27,8 @@ public final class DiskLane {
   private boolean closed;
 
   /**
-   * The exception of a failed task. It is set before the task's latch is released and before the owner is notified.
+   * The exception of a failed task. It is set before the task's latch is released and before the
+   * owner is notified.
    */
   private volatile @Nullable IOException broken;
 

@@ -48,7 +48,8 @@ final class DurableOffset {
   }
 
   /**
-   * Records that the log has been durably reset to an offset. Flushes that are already in flight do not cover the records appended after the reset.
+   * Records that the log has been durably reset to an offset. Flushes that are already in flight do
+   * not cover the records appended after the reset.
    */
   void beganAt(long offset) {
     truncated(offset);

@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A log's leader epoch history, in which epochs strictly increase and start offsets never decrease. The epochs file also lists epochs that have no records. All other entries can be rebuilt from the log's batches (R17).
+ * A log's leader epoch history, in which epochs strictly increase and start offsets never decrease.
+ * The epochs file also lists epochs that have no records. All other entries can be rebuilt from the
+ * log's batches (R17).
  *
- * <p>The file also stores the <em>accepted epoch</em>, which is the last epoch in which the replica was a leader or follower. Truncation never lowers the accepted epoch (R19).
+ * <p>The file also stores the <em>accepted epoch</em>, which is the last epoch in which the replica
+ * was a leader or follower. Truncation never lowers the accepted epoch (R19).
  */
 final class Epochs {
   static final String KIND = "rvi-epochs";
@@ -108,7 +111,8 @@ final class Epochs {
    * Clears the history because the log is reset to a new start offset.
    *
    * @param offset above 0
-   * @param epochBefore the epoch of the record before {@code offset}, or -1 if it is unknown. This epoch stays in the history.
+   * @param epochBefore the epoch of the record before {@code offset}, or -1 if it is unknown. This
+   *     epoch stays in the history.
    */
   void beginAt(long offset, long epochBefore) {
     starts.clear();
@@ -118,7 +122,8 @@ final class Epochs {
   }
 
   /**
-   * Drops the epochs that start at or after {@code offset}, when the log is truncated to that offset.
+   * Drops the epochs that start at or after {@code offset}, when the log is truncated to that
+   * offset.
    */
   boolean truncateFrom(long offset) {
     return !starts.isEmpty()

@@ -20,7 +20,8 @@ final class Flusher {
   private boolean directoryChanged;
 
   /**
-   * The total number of truncations. {@code cutsBegun} counts the truncations that the most recently started flush covers, and {@code cutsDurable} counts the truncations that are durable.
+   * The total number of truncations. {@code cutsBegun} counts the truncations that the most
+   * recently started flush covers, and {@code cutsDurable} counts the truncations that are durable.
    */
   private long cuts;
 
@@ -48,7 +49,8 @@ final class Flusher {
   }
 
   /**
-   * Queues a flush, which covers all records that have been appended by the time it starts. If such a flush is already queued, the caller shares it.
+   * Queues a flush, which covers all records that have been appended by the time it starts. If such
+   * a flush is already queued, the caller shares it.
    */
   void flush() {
     if (groupQueued) {
@@ -106,7 +108,11 @@ final class Flusher {
 
   /**
    * Prepares to roll to a new segment if the next batch does not fit in the active one.
-   * <p>The log must not roll while a power loss could undo a truncation, because the truncated records could reappear in front of the new segment and pass for part of the log. The active segment therefore grows beyond its configured size until a flush completes. The call blocks for that flush only if the segment has reached its hard limit.
+   *
+   * <p>The log must not roll while a power loss could undo a truncation, because the truncated
+   * records could reappear in front of the new segment and pass for part of the log. The active
+   * segment therefore grows beyond its configured size until a flush completes. The call blocks for
+   * that flush only if the segment has reached its hard limit.
    *
    * @return whether the caller should roll now
    */

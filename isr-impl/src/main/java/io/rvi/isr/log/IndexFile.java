@@ -50,7 +50,8 @@ final class IndexFile {
   }
 
   /**
-   * Writes the index of the active segment unless the file is up to date. The file is not fsynced, because recovery scans the segment if the index is lost.
+   * Writes the index of the active segment unless the file is up to date. The file is not fsynced,
+   * because recovery scans the segment if the index is lost.
    */
   static void update(Disk disk, Segment newest) throws IOException {
     Path path = path(newest.path());

@@ -4,7 +4,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether a log is usable. The first failure disables the log until it is reopened (R16). If recovery found damage, appends are rejected until the damaged files have been set aside.
+ * Tracks whether a log is usable. The first failure disables the log until it is reopened (R16). If
+ * recovery found damage, appends are rejected until the damaged files have been set aside.
  */
 final class LogHealth {
   private @Nullable Damage damage;

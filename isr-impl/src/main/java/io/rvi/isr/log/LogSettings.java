@@ -11,7 +11,8 @@ package io.rvi.isr.log;
  */
 public record LogSettings(int segmentBytes, int indexIntervalBytes, Retention retention) {
   /**
-   * The default settings. Recovery scans a 128 MiB segment in a fraction of a second, and the index interval of 4 KiB is one page.
+   * The default settings. Recovery scans a 128 MiB segment in a fraction of a second, and the index
+   * interval of 4 KiB is one page.
    */
   public static final LogSettings DEFAULT = new LogSettings(128 << 20, 4 << 10);
 

@@ -50,7 +50,8 @@ public final class LogSlice {
   }
 
   /**
-   * Reads the batches into {@code target} at its position. The batches are validated unless this process wrote them recently.
+   * Reads the batches into {@code target} at its position. The batches are validated unless this
+   * process wrote them recently.
    */
   void read(ByteBuffer target) throws IOException {
     int at = target.position();

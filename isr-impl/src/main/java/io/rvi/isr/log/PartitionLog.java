@@ -89,7 +89,8 @@ public final class PartitionLog {
   }
 
   /**
-   * The offset of the first record. If the log is empty, this is the offset that the next record will get.
+   * The offset of the first record. If the log is empty, this is the offset that the next record
+   * will get.
    */
   public long startOffset() {
     return chain.startOffset();
@@ -101,7 +102,9 @@ public final class PartitionLog {
   }
 
   /**
-   * Counts back from the newest segment until the segments total at least {@code bytes}, and returns the base offset of the oldest segment counted. Returns the start offset if the whole log is smaller than that.
+   * Counts back from the newest segment until the segments total at least {@code bytes}, and
+   * returns the base offset of the oldest segment counted. Returns the start offset if the whole
+   * log is smaller than that.
    */
   public long tailOffset(long bytes) {
     return chain.tailOffset(bytes);
@@ -130,7 +133,8 @@ public final class PartitionLog {
   }
 
   /**
-   * Records that this replica is a follower in an epoch (R19). Unlike {@link #startEpoch}, it adds no entry to the epoch history.
+   * Records that this replica is a follower in an epoch (R19). Unlike {@link #startEpoch}, it adds
+   * no entry to the epoch history.
    */
   public void acceptEpoch(long epoch, Runnable durablyNoted) throws LogFailure {
     health.checkUsable();
@@ -293,7 +297,8 @@ public final class PartitionLog {
    * Durably removes all records and restarts the log at another offset. Blocks.
    *
    * @param offset above 0, and at or above the high watermark
-   * @param epochBefore the epoch of the record before {@code offset}, or -1 if it is unknown. This epoch stays in the epoch history.
+   * @param epochBefore the epoch of the record before {@code offset}, or -1 if it is unknown. This
+   *     epoch stays in the epoch history.
    */
   public void resetTo(long offset, long epochBefore) throws LogFailure {
     health.checkUsable();
@@ -385,9 +390,7 @@ public final class PartitionLog {
     }
   }
 
-  /**
-   * Like {@link #close()}, but also stores a final high watermark once the records are flushed.
-   */
+  /** Like {@link #close()}, but also stores a final high watermark once the records are flushed. */
   public void close(long committed) throws LogFailure {
     highWatermark = Math.max(highWatermark, Math.min(committed, endOffset()));
     close();

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentBatches {
   /**
-   * The number of batches in the ring, which must be a power of two. The ring serves followers that lag by up to this many batches.
+   * The number of batches in the ring, which must be a power of two. The ring serves followers that
+   * lag by up to this many batches.
    */
   private static final int CAPACITY = 1_024;
 
@@ -17,7 +18,8 @@ final class RecentBatches {
   private final int[] positions = new int[CAPACITY];
 
   /**
-   * The ring contains the batches numbered {@code first} to {@code next - 1}. Invariant: {@code first <= next <= first + CAPACITY}.
+   * The ring contains the batches numbered {@code first} to {@code next - 1}. Invariant: {@code
+   * first <= next <= first + CAPACITY}.
    */
   private long first;
 
@@ -39,7 +41,8 @@ final class RecentBatches {
   }
 
   /**
-   * Returns the number of the batch that contains an offset, or -1 if that batch is not in the ring. The offset must be below the log end offset.
+   * Returns the number of the batch that contains an offset, or -1 if that batch is not in the
+   * ring. The offset must be below the log end offset.
    */
   private long holding(long offset) {
     for (long i = next - 1; i >= first; i--) {

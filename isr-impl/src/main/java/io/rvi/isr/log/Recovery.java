@@ -9,13 +9,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers a log when it is opened: finds the segments, scans those that may not have been flushed, truncates a torn tail, and detects damage. An unreadable checkpoint or epochs file never causes data to be deleted. However, a log that has no checkpoint and starts above offset 0 counts as damaged.
- * <p>Bytes after the last intact batch are a <em>torn tail</em> if a crash explains them. They must lie at or above both the recovery point and the checkpointed high watermark, and one of the following must hold:
+ * Recovers a log when it is opened: finds the segments, scans those that may not have been flushed,
+ * truncates a torn tail, and detects damage. An unreadable checkpoint or epochs file never causes
+ * data to be deleted. However, a log that has no checkpoint and starts above offset 0 counts as
+ * damaged.
+ *
+ * <p>Bytes after the last intact batch are a <em>torn tail</em> if a crash explains them. They must
+ * lie at or above both the recovery point and the checkpointed high watermark, and one of the
+ * following must hold:
  *
  * <ul>
- * <li>They are all zeros, or they are an incomplete last batch, as a killed process leaves it.
- * <li>Power may have been lost, and either no intact batch follows or there is a hole of unwritten zeros at or shortly after the bad batch.
+ *   <li>They are all zeros, or they are an incomplete last batch, as a killed process leaves it.
+ *   <li>Power may have been lost, and either no intact batch follows or there is a hole of
+ *       unwritten zeros at or shortly after the bad batch.
  * </ul>
+ *
  * <p>Anything else is <em>damage</em>, which recovery reports and leaves in place.
  */
 final class Recovery {
@@ -66,7 +74,9 @@ final class Recovery {
   }
 
   /**
-   * Whether a killed process may have truncated the newest segment without an fsync. A valid index file rules this out: truncation deletes the index file, which is written again only after a flush.
+   * Whether a killed process may have truncated the newest segment without an fsync. A valid index
+   * file rules this out: truncation deletes the index file, which is written again only after a
+   * flush.
    */
   boolean mayBeCut() {
     return endRead;
@@ -311,7 +321,8 @@ final class Recovery {
   }
 
   /**
-   * Whether a crash could explain why the log ends at this offset. That is the case if the checkpoint marks no record at or after the offset as flushed or committed.
+   * Whether a crash could explain why the log ends at this offset. That is the case if the
+   * checkpoint marks no record at or after the offset as flushed or committed.
    */
   private boolean segmentsMayEndAt(long offset) {
     return offset >= checkpoint.recoveryPoint() && offset >= checkpoint.highWatermark();
@@ -361,7 +372,8 @@ final class Recovery {
   }
 
   /**
-   * Reports damage if records that were checkpointed as flushed or committed are missing. After a possible power loss, only the records that were checkpointed as flushed must be present.
+   * Reports damage if records that were checkpointed as flushed or committed are missing. After a
+   * possible power loss, only the records that were checkpointed as flushed must be present.
    */
   private void checkNothingIsMissing() {
     long promised = Math.max(checkpoint.recoveryPoint(), checkpoint.highWatermark());

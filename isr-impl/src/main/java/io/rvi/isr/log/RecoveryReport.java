@@ -8,12 +8,18 @@ import java.util.Optional;
  *
  * @param startOffset the log start offset
  * @param endOffset the offset after the last intact record
- * @param highWatermark the checkpointed high watermark, clamped to {@code startOffset..endOffset}. It is a lower bound of the true high watermark.
+ * @param highWatermark the checkpointed high watermark, clamped to {@code startOffset..endOffset}.
+ *     It is a lower bound of the true high watermark.
  * @param scannedBytes the number of bytes that were read and validated
  * @param cutBytes the size of the torn tail that was truncated; those bytes were never flushed
- * @param damage the first damage, if any. Damage means that the storage may have lost acknowledged records, so the storage counts as unverified (R15). The log can be read below {@code endOffset}, but rejects appends until {@link PartitionLog#setAsideDamage} is called.
- * @param acceptedEpoch the highest epoch that was accepted or found in a record, or -1 if there is none
- * @param epochForgotten whether the log has records but its epochs file is missing or unreadable. A crash cannot cause this. The replica may have accepted a higher epoch than its records show, so the storage also counts as unverified in this case.
+ * @param damage the first damage, if any. Damage means that the storage may have lost acknowledged
+ *     records, so the storage counts as unverified (R15). The log can be read below {@code
+ *     endOffset}, but rejects appends until {@link PartitionLog#setAsideDamage} is called.
+ * @param acceptedEpoch the highest epoch that was accepted or found in a record, or -1 if there is
+ *     none
+ * @param epochForgotten whether the log has records but its epochs file is missing or unreadable. A
+ *     crash cannot cause this. The replica may have accepted a higher epoch than its records show,
+ *     so the storage also counts as unverified in this case.
  * @param warnings one line for each file that was rebuilt or ignored
  */
 public record RecoveryReport(

@@ -1,11 +1,14 @@
 package io.rvi.isr.log;
 
 /**
- * The retention policy of a log. Whole segments are deleted, oldest first, and the active segment is always kept. A segment's age is the age of its newest record.
+ * The retention policy of a log. Whole segments are deleted, oldest first, and the active segment
+ * is always kept. A segment's age is the age of its newest record.
  *
- * @param bytesMax the oldest segment is deleted if the rest of the log has at least this size; above 0
+ * @param bytesMax the oldest segment is deleted if the rest of the log has at least this size;
+ *     above 0
  * @param ageMsMax segments older than this are deleted; above 0
- * @param ageMsMin segments up to this age are exempt from {@code bytesMax}, because producers may still retry their batches; 0 or more
+ * @param ageMsMin segments up to this age are exempt from {@code bytesMax}, because producers may
+ *     still retry their batches; 0 or more
  */
 public record Retention(long bytesMax, long ageMsMax, long ageMsMin) {
   /** Keeps all records forever. */

@@ -16,7 +16,8 @@ final class Segment {
   static final String SUFFIX = ".log";
 
   /**
-   * The size of the buffer for reading batch headers. It is large enough for one read to cover all headers between two index entries at the default index interval.
+   * The size of the buffer for reading batch headers. It is large enough for one read to cover all
+   * headers between two index entries at the default index interval.
    */
   private static final int WALK_BYTES = 8 << 10;
 
@@ -37,7 +38,8 @@ final class Segment {
   private long newestTimestampMs;
 
   /**
-   * Whether the segment has been discarded. This is set before the file is closed, so that a flush in flight can ignore the error that closing causes.
+   * Whether the segment has been discarded. This is set before the file is closed, so that a flush
+   * in flight can ignore the error that closing causes.
    */
   private volatile boolean discarded;
 
@@ -139,7 +141,8 @@ final class Segment {
   }
 
   /**
-   * Returns the file position of the batch that contains an offset. The offset must be below the segment's end offset.
+   * Returns the file position of the batch that contains an offset. The offset must be below the
+   * segment's end offset.
    */
   int positionOf(long offset) throws LogFailure {
     Walk walk = new Walk(Math.max(0, index.floorByOffset((int) (offset - baseOffset))));
@@ -148,7 +151,8 @@ final class Segment {
   }
 
   /**
-   * Returns the base offset of the batch that contains an offset. The offset must be below the segment's end offset.
+   * Returns the base offset of the batch that contains an offset. The offset must be below the
+   * segment's end offset.
    */
   long batchStart(long offset) throws LogFailure {
     Walk walk = new Walk(Math.max(0, index.floorByOffset((int) (offset - baseOffset))));

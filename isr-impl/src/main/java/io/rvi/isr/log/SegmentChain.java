@@ -121,7 +121,8 @@ final class SegmentChain {
   }
 
   /**
-   * Returns the segment that contains an offset, followed by all later segments. The list is never empty.
+   * Returns the segment that contains an offset, followed by all later segments. The list is never
+   * empty.
    */
   List<Segment> from(long offset) {
     Segment first = holding(offset);
@@ -151,9 +152,11 @@ final class SegmentChain {
   }
 
   /**
-   * Replaces all segments with one empty segment that starts at {@code offset}. The offset need not equal the current log end offset.
+   * Replaces all segments with one empty segment that starts at {@code offset}. The offset need not
+   * equal the current log end offset.
    *
-   * @param noted durably records the new start offset. The segments that start before that offset must stay on disk until this work has run.
+   * @param noted durably records the new start offset. The segments that start before that offset
+   *     must stay on disk until this work has run.
    * @return the files of those earlier segments, which the caller must delete
    */
   List<Path> beginAt(long offset, DiskLane.Work noted) throws IOException {

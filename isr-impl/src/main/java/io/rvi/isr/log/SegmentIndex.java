@@ -3,7 +3,9 @@ package io.rvi.isr.log;
 import java.util.Arrays;
 
 /**
- * A sparse in-memory index from offsets to file positions in a segment. Offsets and positions both strictly increase. The index is derived data, and is rebuilt from the segment whenever it cannot be trusted.
+ * A sparse in-memory index from offsets to file positions in a segment. Offsets and positions both
+ * strictly increase. The index is derived data, and is rebuilt from the segment whenever it cannot
+ * be trusted.
  */
 final class SegmentIndex {
   private static final int CAPACITY_FIRST = 64;

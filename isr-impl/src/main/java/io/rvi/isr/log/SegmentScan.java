@@ -20,7 +20,8 @@ final class SegmentScan {
   private static final int SECTOR_BYTES = 512;
 
   /**
-   * How far past the start of a bad batch to search for a hole (a sector of zeros left by a power loss). This is a few pages.
+   * How far past the start of a bad batch to search for a hole (a sector of zeros left by a power
+   * loss). This is a few pages.
    */
   private static final int HOLE_BYTES_LOOK = 16 << 10;
 
@@ -86,7 +87,8 @@ final class SegmentScan {
   }
 
   /**
-   * Loads a byte range of the file into the read buffer. If the file ends within the range, loads the part that exists.
+   * Loads a byte range of the file into the read buffer. If the file ends within the range, loads
+   * the part that exists.
    */
   private void ensure(long position, int bytes) throws IOException {
     long end = Math.min(fileBytes, position + bytes);
@@ -117,7 +119,8 @@ final class SegmentScan {
   }
 
   /**
-   * Whether the rest of the file contains an intact batch whose base offset is at or beyond the segment's end offset.
+   * Whether the rest of the file contains an intact batch whose base offset is at or beyond the
+   * segment's end offset.
    */
   boolean laterBatchFollows() throws IOException {
     for (long position = segment.bytes() + 1L;
@@ -140,7 +143,10 @@ final class SegmentScan {
   }
 
   /**
-   * Whether a hole of zeros explains the first bad batch. There is a hole if the batch starts with zeros up to a sector boundary, or if a whole sector of zeros follows shortly after the batch's start. A power loss leaves such a hole if later sectors had reached the disk but earlier ones had not.
+   * Whether a hole of zeros explains the first bad batch. There is a hole if the batch starts with
+   * zeros up to a sector boundary, or if a whole sector of zeros follows shortly after the batch's
+   * start. A power loss leaves such a hole if later sectors had reached the disk but earlier ones
+   * had not.
    */
   boolean holeExplains() throws IOException {
     long first = (segment.bytes() + SECTOR_BYTES - 1L) / SECTOR_BYTES * SECTOR_BYTES;

@@ -40,9 +40,7 @@ final class SideFile {
     return path;
   }
 
-  /**
-   * Thrown if the file is missing or invalid. The message names the file and the reason.
-   */
+  /** Thrown if the file is missing or invalid. The message names the file and the reason. */
   static final class Unreadable extends Exception {
     Unreadable(String message) {
       super(message, null, false, false);

@@ -7,11 +7,15 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Writes a log's side files (the checkpoint and the epochs file) and its indexes, one at a time, on a pool thread. It enforces two ordering rules:
+ * Writes a log's side files (the checkpoint and the epochs file) and its indexes, one at a time, on
+ * a pool thread. It enforces two ordering rules:
  *
  * <ul>
- * <li>The epoch history is made durable before any recovery point that covers the batches from which the history was built, because recovery skips the batches below the recovery point.
- * <li>A truncation is made durable before an epoch history that lacks the truncated epochs. If the process is killed between the two steps, this order can be broken. Recovery then corrects the history from the log.
+ *   <li>The epoch history is made durable before any recovery point that covers the batches from
+ *       which the history was built, because recovery skips the batches below the recovery point.
+ *   <li>A truncation is made durable before an epoch history that lacks the truncated epochs. If
+ *       the process is killed between the two steps, this order can be broken. Recovery then
+ *       corrects the history from the log.
  * </ul>
  */
 final class SideFiles {
@@ -64,9 +68,12 @@ final class SideFiles {
   }
 
   /**
-   * Durably records that the log is reset to an offset. This method blocks, and must be called after {@link #lowerCheckpoint}.
+   * Durably records that the log is reset to an offset. This method blocks, and must be called
+   * after {@link #lowerCheckpoint}.
    *
-   * <p>The checkpoint determines whether recovery finds the old log or the new one. The epochs file is written before the checkpoint. That is safe because, after a crash between the two writes, the old log's epochs can be rebuilt from its batches.
+   * <p>The checkpoint determines whether recovery finds the old log or the new one. The epochs file
+   * is written before the checkpoint. That is safe because, after a crash between the two writes,
+   * the old log's epochs can be rebuilt from its batches.
    */
   void reset(Epochs epochs, long offset) throws IOException {
     epochsFile.write(epochs.lines());

@@ -12,9 +12,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's data directory. It tracks the lock, the storage identity, the replicas for which the storage may have acknowledged records, and whether the last shutdown was clean. One thread at a time may use it.
- * <p>After opening the directory, the caller opens the logs, replaces the storage id if they may have lost acknowledged records, and then calls {@link #judged}. Opening a log can destroy the evidence of a loss. So until {@code judged} has been recorded durably, every start assumes the same possible losses as the previous start, even if that start was interrupted.
- * <p>The replica list is part of the identity file so that the two cannot be lost or updated separately.
+ * A node's data directory. It tracks the lock, the storage identity, the replicas for which the
+ * storage may have acknowledged records, and whether the last shutdown was clean. One thread at a
+ * time may use it.
+ *
+ * <p>After opening the directory, the caller opens the logs, replaces the storage id if they may
+ * have lost acknowledged records, and then calls {@link #judged}. Opening a log can destroy the
+ * evidence of a loss. So until {@code judged} has been recorded durably, every start assumes the
+ * same possible losses as the previous start, even if that start was interrupted.
+ *
+ * <p>The replica list is part of the identity file so that the two cannot be lost or updated
+ * separately.
  */
 public final class StorageDirectory {
   /** The subdirectory that holds one log directory per replica. */
@@ -39,15 +47,14 @@ public final class StorageDirectory {
   private final SideFile cleanStopFile;
 
   /**
-   * The file that records which storage id the {@link #LOGS} directory belongs to. It is needed because that directory may be a separate mount point.
+   * The file that records which storage id the {@link #LOGS} directory belongs to. It is needed
+   * because that directory may be a separate mount point.
    */
   private final SideFile ownerFile;
 
   private final List<String> warnings = new ArrayList<>();
 
-  /**
-   * The storage identity. It always matches the durable content of the identity file.
-   */
+  /** The storage identity. It always matches the durable content of the identity file. */
   private StorageIdentity identity;
 
   private final boolean cleanStop;
@@ -214,7 +221,9 @@ public final class StorageDirectory {
   }
 
   /**
-   * Checks that every replica listed in the identity file still has its log. Returns one message per loss, and each message names the affected directory. Call this before opening any log, because opening creates missing files.
+   * Checks that every replica listed in the identity file still has its log. Returns one message
+   * per loss, and each message names the affected directory. Call this before opening any log,
+   * because opening creates missing files.
    *
    * @throws LogFailure if the disk fails
    */
@@ -280,7 +289,9 @@ public final class StorageDirectory {
   }
 
   /**
-   * Durably adds replicas to the identity file. From then on, it counts as data loss if the directory of one of these replicas is missing. The number of fsyncs does not depend on the number of replicas.
+   * Durably adds replicas to the identity file. From then on, it counts as data loss if the
+   * directory of one of these replicas is missing. The number of fsyncs does not depend on the
+   * number of replicas.
    *
    * @param replicas the names of the replicas' directories, each of which must hold a durable log
    */
@@ -291,7 +302,8 @@ public final class StorageDirectory {
   }
 
   /**
-   * Writes an identity with an updated replica list. The logs directory is fsynced first, so that no replica is listed before its directory is durable.
+   * Writes an identity with an updated replica list. The logs directory is fsynced first, so that
+   * no replica is listed before its directory is durable.
    */
   private void writeHeld(StorageIdentity changed) throws LogFailure {
     Path logs = path.resolve(LOGS);

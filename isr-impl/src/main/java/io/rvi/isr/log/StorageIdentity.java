@@ -26,9 +26,7 @@ public record StorageIdentity(
   static final String FILE = "identity";
   static final String KIND = "rvi-identity";
 
-  /**
-   * The identity file's format version. A version 1 file has no replica lines.
-   */
+  /** The identity file's format version. A version 1 file has no replica lines. */
   private static final int VERSION = 2;
 
   /** The number of lines before the replica lines. */

@@ -27,7 +27,8 @@ public final class WatchedDisk implements Disk {
   private final ThreadLocal<Worker> mine = ThreadLocal.withInitial(this::enlist);
 
   /**
-   * The error message with which all operations fail. It is null until {@link #fail} is called, and is never cleared.
+   * The error message with which all operations fail. It is null until {@link #fail} is called, and
+   * is never cleared.
    */
   private volatile @Nullable String failure;
 
@@ -88,9 +89,7 @@ public final class WatchedDisk implements Disk {
     }
   }
 
-  /**
-   * Returns one {@code Worker} for each thread that has ever used the disk.
-   */
+  /** Returns one {@code Worker} for each thread that has ever used the disk. */
   public List<Worker> workers() {
     return List.copyOf(workers);
   }
@@ -209,7 +208,8 @@ public final class WatchedDisk implements Disk {
   }
 
   /**
-   * A file on the watched disk. Closing the file writes nothing, so {@code close} is not watched and works even after the disk has been marked as failed.
+   * A file on the watched disk. Closing the file writes nothing, so {@code close} is not watched
+   * and works even after the disk has been marked as failed.
    */
   private final class WatchedFile implements DiskFile {
     private final Path path;

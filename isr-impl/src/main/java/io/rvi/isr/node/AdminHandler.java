@@ -19,7 +19,8 @@ final class AdminHandler {
   private static final Pattern TOPIC_NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
 
   /**
-   * The maximum number of partitions in a topic. A topic is created in one ZooKeeper transaction, and a transaction's size is limited.
+   * The maximum number of partitions in a topic. A topic is created in one ZooKeeper transaction,
+   * and a transaction's size is limited.
    */
   private static final int PARTITIONS_MAX = 1_000;
 

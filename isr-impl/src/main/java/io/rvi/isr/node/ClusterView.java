@@ -43,15 +43,14 @@ final class ClusterView {
   }
 
   /**
-   * Returns where the committed records of each of a node's logs end, as reported by that node. The keys are {@link ReplicaKey#text} values. Thread-safe.
+   * Returns where the committed records of each of a node's logs end, as reported by that node. The
+   * keys are {@link ReplicaKey#text} values. Thread-safe.
    */
   Map<String, OffsetAndEpoch> committedBy(NodeId node) {
     return committed.getOrDefault(node, Map.of());
   }
 
-  /**
-   * Returns where the committed records of one partition end, as reported by each node.
-   */
+  /** Returns where the committed records of one partition end, as reported by each node. */
   Map<NodeId, OffsetAndEpoch> committedIn(ReplicaKey key) {
     Map<NodeId, OffsetAndEpoch> reports = new HashMap<>();
     committed.forEach(

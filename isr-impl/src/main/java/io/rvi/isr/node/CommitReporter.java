@@ -10,7 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes to ZooKeeper where the committed records of a node's logs end (R26). These reports are written on a separate thread, which keeps working while the node is out of service or its event loop is stuck on the disk. A write is retried until it succeeds, a newer report replaces it, or the node stops.
+ * Writes to ZooKeeper where the committed records of a node's logs end (R26). These reports are
+ * written on a separate thread, which keeps working while the node is out of service or its event
+ * loop is stuck on the disk. A write is retried until it succeeds, a newer report replaces it, or
+ * the node stops.
  */
 final class CommitReporter {
   private static final Logger LOG = LoggerFactory.getLogger(CommitReporter.class);

@@ -39,7 +39,9 @@ final class DiskWatch {
   private static final long PERIOD_MS_MAX = 100;
 
   /**
-   * With the flush setting {@code none}, an fsync may take {@code storage.stall.max} multiplied by this factor. No append waits for such an fsync, and it may have to write a whole segment to a slow but healthy disk.
+   * With the flush setting {@code none}, an fsync may take {@code storage.stall.max} multiplied by
+   * this factor. No append waits for such an fsync, and it may have to write a whole segment to a
+   * slow but healthy disk.
    */
   private static final long BACKGROUND_FACTOR = 6;
 

@@ -19,7 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes the effects of a replica's turn (one pass over its queued events) in order: persist, send, acknowledge.
+ * Executes the effects of a replica's turn (one pass over its queued events) in order: persist,
+ * send, acknowledge.
  */
 final class EffectExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(EffectExecutor.class);

@@ -7,8 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the batches that a leader has appended in the current turn (one pass over the replica's queued events). The batches are still in their network buffers. Followers waiting at the log end are served from one shared copy of these batches, without a read from the segment file. The cache is empty between turns, so it holds no memory for slow followers.
- * <p>The batches are copied so that a slow follower cannot pin a much larger network buffer. {@code sendfile} is not used because a concurrent truncation would change the bytes sent.
+ * Caches the batches that a leader has appended in the current turn (one pass over the replica's
+ * queued events). The batches are still in their network buffers. Followers waiting at the log end
+ * are served from one shared copy of these batches, without a read from the segment file. The cache
+ * is empty between turns, so it holds no memory for slow followers.
+ *
+ * <p>The batches are copied so that a slow follower cannot pin a much larger network buffer. {@code
+ * sendfile} is not used because a concurrent truncation would change the bytes sent.
  */
 final class FreshBatches {
   private final List<StoredBatch> batches = new ArrayList<>();
@@ -61,7 +66,8 @@ final class FreshBatches {
   }
 
   /**
-   * Empties the cache. Must be called at the end of each turn, before the network buffers are released.
+   * Empties the cache. Must be called at the end of each turn, before the network buffers are
+   * released.
    */
   void clear() {
     release();

@@ -35,7 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica on this node. It queues the replica's events and handles them in passes called <em>turns</em>, as described in the package documentation.
+ * One replica on this node. It queues the replica's events and handles them in passes called
+ * <em>turns</em>, as described in the package documentation.
  */
 final class HostedReplica implements LogListener {
   private static final Logger LOG = LoggerFactory.getLogger(HostedReplica.class);
@@ -124,7 +125,9 @@ final class HostedReplica implements LogListener {
   }
 
   /**
-   * Describes the records that were given up when the replicas' logs were compared to choose a leader. Returns null if no replica's log was passed over, or once the replicas that were passed over are in sync again.
+   * Describes the records that were given up when the replicas' logs were compared to choose a
+   * leader. Returns null if no replica's log was passed over, or once the replicas that were passed
+   * over are in sync again.
    */
   @Nullable String givenUp(VersionedState stored) {
     if (skipped != null && skipped.haveRejoined(stored, context.view().live())) {
@@ -357,7 +360,8 @@ final class HostedReplica implements LogListener {
   }
 
   /**
-   * Whether this turn should handle another event. A removed replica has no next turn, so its last turn ignores the event limit and answers every queued request.
+   * Whether this turn should handle another event. A removed replica has no next turn, so its last
+   * turn ignores the event limit and answers every queued request.
    */
   private boolean isMore(int handled) {
     return !queue.isEmpty() && (handled < TURN_EVENTS_MAX || core.isRemoved());

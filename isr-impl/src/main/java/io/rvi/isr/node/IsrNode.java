@@ -35,7 +35,9 @@ public final class IsrNode implements LogNode {
   private final CommitReporter reporter;
 
   /**
-   * The boot token. It is read only once, because a restart within the process keeps the page cache. On a machine without a boot id, a second read would return a different token and wrongly indicate a power loss.
+   * The boot token. It is read only once, because a restart within the process keeps the page
+   * cache. On a machine without a boot id, a second read would return a different token and wrongly
+   * indicate a power loss.
    */
   private final String bootToken;
 

@@ -44,7 +44,8 @@ final class Membership {
   private final boolean mayLoseCommitted;
 
   /**
-   * Creates the components. Must be called on the event loop, after the node's storage has been opened.
+   * Creates the components. Must be called on the event loop, after the node's storage has been
+   * opened.
    */
   Membership(
       NodeSpec spec,
@@ -114,7 +115,9 @@ final class Membership {
   }
 
   /**
-   * Reports to ZooKeeper where the committed records of this node's logs end, as far as the node knows (R26). If the settings allow committed records to be lost, this method erases every node's report instead, so that no report outlives the records that it describes. Thread-safe.
+   * Reports to ZooKeeper where the committed records of this node's logs end, as far as the node
+   * knows (R26). If the settings allow committed records to be lost, this method erases every
+   * node's report instead, so that no report outlives the records that it describes. Thread-safe.
    */
   synchronized void reportCommitted() {
     if (!replicas.isStarted()) {

@@ -32,7 +32,8 @@ final class NodeRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(IsrNode.class);
 
   /**
-   * The number of disk threads. Three threads allow two concurrent fsyncs of different logs, plus one write of a log's metadata files.
+   * The number of disk threads. Three threads allow two concurrent fsyncs of different logs, plus
+   * one write of a log's metadata files.
    */
   private static final int DISK_THREADS = 3;
 
@@ -63,7 +64,8 @@ final class NodeRuntime {
   private volatile NodeStatus status = new NodeStatus(NodeStatus.State.RUNNING, "");
 
   /**
-   * Creates a runtime. It calls {@code replace} when the disk hangs or ZooKeeper has been restored to an earlier state, unless the runtime has already failed or stopped.
+   * Creates a runtime. It calls {@code replace} when the disk hangs or ZooKeeper has been restored
+   * to an earlier state, unless the runtime has already failed or stopped.
    */
   NodeRuntime(
       NodeSpec spec,
@@ -90,7 +92,8 @@ final class NodeRuntime {
   }
 
   /**
-   * Starts the runtime and returns once the node serves requests. If this method throws, the caller must call {@link #halt}.
+   * Starts the runtime and returns once the node serves requests. If this method throws, the caller
+   * must call {@link #halt}.
    */
   void begin(String zooKeeper, String bootToken) throws StartException {
     try {
@@ -229,8 +232,14 @@ final class NodeRuntime {
   }
 
   /**
-   * Leaves the cluster because the disk hangs. Runs on the watch's thread and must not wait for the event loop or the disk threads, which may be blocked indefinitely.
-   * <p>A disk operation that returns later is treated as a failed write (R16). The blocked event loop task and any tasks already scheduled may still send responses. Those responses are safe even if a new leader has been elected: an append or linearizable read is answered only after every electable replica has acknowledged or confirmed it, and a fetch response is valid only in its own epoch (R1, R3).
+   * Leaves the cluster because the disk hangs. Runs on the watch's thread and must not wait for the
+   * event loop or the disk threads, which may be blocked indefinitely.
+   *
+   * <p>A disk operation that returns later is treated as a failed write (R16). The blocked event
+   * loop task and any tasks already scheduled may still send responses. Those responses are safe
+   * even if a new leader has been elected: an append or linearizable read is answered only after
+   * every electable replica has acknowledged or confirmed it, and a fetch response is valid only in
+   * its own epoch (R1, R3).
    */
   private void diskHangs(String reason) {
     // Record the reason first, so that errors from the failed disk cannot take its place.
@@ -282,7 +291,8 @@ final class NodeRuntime {
   }
 
   /**
-   * Returns a future that completes after a stop, once every disk operation has returned and the data directory is unlocked.
+   * Returns a future that completes after a stop, once every disk operation has returned and the
+   * data directory is unlocked.
    */
   CompletableFuture<Boolean> released() {
     return released;
@@ -292,9 +302,7 @@ final class NodeRuntime {
     return disk.writeError();
   }
 
-  /**
-   * If a call to {@link #begin} is waiting for ZooKeeper, makes that call fail immediately.
-   */
+  /** If a call to {@link #begin} is waiting for ZooKeeper, makes that call fail immediately. */
   void cancelJoin() {
     Membership joining = membership;
     if (joining != null) {

@@ -51,7 +51,8 @@ final class NodeStorage {
   static final String LOGS = StorageDirectory.LOGS;
 
   /**
-   * The suffix of a replica directory that awaits deletion. The directory is renamed to end in this suffix followed by a number.
+   * The suffix of a replica directory that awaits deletion. The directory is renamed to end in this
+   * suffix followed by a number.
    */
   private static final String REMOVED = ".removed-";
 

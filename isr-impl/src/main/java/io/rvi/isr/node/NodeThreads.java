@@ -16,7 +16,10 @@ final class NodeThreads {
   }
 
   /**
-   * Creates the thread pool for work that blocks on the disk. A stopping node shuts the pool down while its event loop may still be handling a request. Work submitted after that is dropped, as it would be in a crash, and so is never acknowledged. The queue needs no bound, because each {@code DiskLane} and each deletion submits only one task at a time.
+   * Creates the thread pool for work that blocks on the disk. A stopping node shuts the pool down
+   * while its event loop may still be handling a request. Work submitted after that is dropped, as
+   * it would be in a crash, and so is never acknowledged. The queue needs no bound, because each
+   * {@code DiskLane} and each deletion submits only one task at a time.
    */
   static ThreadPoolExecutor diskPool(NodeId node, int threads) {
     return new ThreadPoolExecutor(

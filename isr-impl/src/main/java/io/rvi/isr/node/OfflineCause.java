@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains why a partition is offline and how to fix it. The text is shown in the node's status and sent to clients.
+ * Explains why a partition is offline and how to fix it. The text is shown in the node's status and
+ * sent to clients.
  */
 final class OfflineCause {
   private static final String UNCLEAN =
@@ -18,7 +19,9 @@ final class OfflineCause {
           + " which may lose acknowledged records";
 
   /**
-   * The explanation for a missing ZooKeeper connection. The text mentions a restore from a backup as a possible cause, because a ZooKeeper server refuses a client that has seen newer transactions than the server has.
+   * The explanation for a missing ZooKeeper connection. The text mentions a restore from a backup
+   * as a possible cause, because a ZooKeeper server refuses a client that has seen newer
+   * transactions than the server has.
    */
   static final String NO_ZOOKEEPER =
       "no connection to ZooKeeper, so neither leaders nor in-sync sets can change: start and connect ZooKeeper, or restart this node if ZooKeeper was restored from a backup";

@@ -27,7 +27,9 @@ final class OpenedLog implements LogListener {
   private static final int SCAN_BYTES = 1 << 20;
 
   /**
-   * How much of the log's tail is scanned to rebuild the deduplication state. The scan must cover every batch that a producer may still retry. At 25 MB/s, a partition receives less than 256 MiB within the default request deadline. Reading 256 MiB takes under a second.
+   * How much of the log's tail is scanned to rebuild the deduplication state. The scan must cover
+   * every batch that a producer may still retry. At 25 MB/s, a partition receives less than 256 MiB
+   * within the default request deadline. Reading 256 MiB takes under a second.
    */
   private static final long PRODUCER_BYTES = 256L << 20;
 
@@ -54,7 +56,8 @@ final class OpenedLog implements LogListener {
   }
 
   /**
-   * Sets the listener that receives the log's flushes and failures. If the log has already failed, the listener is notified immediately.
+   * Sets the listener that receives the log's flushes and failures. If the log has already failed,
+   * the listener is notified immediately.
    */
   void attach(LogListener attached) {
     listener = attached;

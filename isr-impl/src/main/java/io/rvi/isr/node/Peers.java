@@ -22,7 +22,8 @@ import java.util.function.BiConsumer;
  */
 final class Peers {
   /**
-   * The timeout for a connection attempt. Healthy links connect in milliseconds, so the timeout serves to end attempts to reach a dead host.
+   * The timeout for a connection attempt. Healthy links connect in milliseconds, so the timeout
+   * serves to end attempts to reach a dead host.
    */
   private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 

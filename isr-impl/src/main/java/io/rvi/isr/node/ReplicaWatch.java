@@ -20,7 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically checks this node's replicas against the state in ZooKeeper. If the controller has failed to tell a replica about a new leader epoch, the watch builds the metadata from that state and delivers it (R22). The watch also reports replicas whose recovery is stuck, and makes the node report its committed records after each change in the cluster (R26).
+ * Periodically checks this node's replicas against the state in ZooKeeper. If the controller has
+ * failed to tell a replica about a new leader epoch, the watch builds the metadata from that state
+ * and delivers it (R22). The watch also reports replicas whose recovery is stuck, and makes the
+ * node report its committed records after each change in the cluster (R26).
  */
 final class ReplicaWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatch.class);
@@ -37,7 +40,9 @@ final class ReplicaWatch {
   private Map<TopicPartition, VersionedState> previous = Map.of();
 
   /**
-   * The time at which each problem was first seen, keyed by the problem's description. The description of a lagging replica includes its log end offset, so the timer restarts whenever the replica makes progress.
+   * The time at which each problem was first seen, keyed by the problem's description. The
+   * description of a lagging replica includes its log end offset, so the timer restarts whenever
+   * the replica makes progress.
    */
   private Map<String, Long> problems = Map.of();
 

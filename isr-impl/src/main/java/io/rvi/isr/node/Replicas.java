@@ -52,7 +52,8 @@ final class Replicas {
   private final Map<ReplicaName, Metadata> awaited = new LinkedHashMap<>();
 
   /**
-   * The replicas that had records on disk at startup, but whose topic the node has not yet seen in ZooKeeper.
+   * The replicas that had records on disk at startup, but whose topic the node has not yet seen in
+   * ZooKeeper.
    */
   private final Set<ReplicaName> unclaimed = new LinkedHashSet<>();
 
@@ -134,7 +135,8 @@ final class Replicas {
   }
 
   /**
-   * Returns the position at which the committed records end in each log. Logs without committed records are omitted. Thread-safe.
+   * Returns the position at which the committed records end in each log. Logs without committed
+   * records are omitted. Thread-safe.
    */
   Map<String, OffsetAndEpoch> committed() {
     Map<String, OffsetAndEpoch> ends = new HashMap<>();
@@ -144,7 +146,9 @@ final class Replicas {
   }
 
   /**
-   * Returns the position at which the committed records end in a log that was found on disk but has no replica yet. A log stays in that state until the node reaches ZooKeeper. Returns null if there is no such log.
+   * Returns the position at which the committed records end in a log that was found on disk but has
+   * no replica yet. A log stays in that state until the node reaches ZooKeeper. Returns null if
+   * there is no such log.
    */
   @Nullable OffsetAndEpoch committedOnDisk(ReplicaKey key) {
     return storage.found().entrySet().stream()
@@ -164,7 +168,9 @@ final class Replicas {
   }
 
   /**
-   * Returns a replica whose records would be hidden by a new topic with the given name, or null if there is none. Such a replica belongs to a topic that has the same name but is missing from ZooKeeper.
+   * Returns a replica whose records would be hidden by a new topic with the given name, or null if
+   * there is none. Such a replica belongs to a topic that has the same name but is missing from
+   * ZooKeeper.
    */
   @Nullable ReplicaName hiddenBy(String topic) {
     return ofUnknownTopics().stream()
@@ -179,10 +185,13 @@ final class Replicas {
   }
 
   /**
-   * Passes metadata from the controller to the partition's replica, or starts creating the replica if it is newly assigned to this node.
+   * Passes metadata from the controller to the partition's replica, or starts creating the replica
+   * if it is newly assigned to this node.
    *
    * @param handled run once the metadata has been applied or ignored
-   * @return false if the controller must resend the metadata. That happens if the replica has no log yet, if this node has not registered and read the cluster's state, or if the metadata names an incarnation that this node has not learned of yet.
+   * @return false if the controller must resend the metadata. That happens if the replica has no
+   *     log yet, if this node has not registered and read the cluster's state, or if the metadata
+   *     names an incarnation that this node has not learned of yet.
    */
   boolean metadata(Metadata metadata, Runnable handled) {
     Member me = self;
@@ -347,7 +356,8 @@ final class Replicas {
   }
 
   /**
-   * Waits for any log creation in progress. The new logs do not belong to a replica yet, so {@link NodeStorage} closes them.
+   * Waits for any log creation in progress. The new logs do not belong to a replica yet, so {@link
+   * NodeStorage} closes them.
    */
   private void awaitCreation() throws LogFailure {
     try {

@@ -16,7 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a replica's responses, including the records that they carry. A replica can produce many responses in one pass over its events, before the first response is sent. To bound memory use, records are read from the log only if the connection has room to buffer them.
+ * Builds a replica's responses, including the records that they carry. A replica can produce many
+ * responses in one pass over its events, before the first response is sent. To bound memory use,
+ * records are read from the log only if the connection has room to buffer them.
  */
 final class ResponseSender {
   private final TopicPartition partition;

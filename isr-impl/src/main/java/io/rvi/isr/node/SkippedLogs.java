@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The replicas whose logs a log comparison did not use. They are shown in the node's status.
  *
- * @param during the partition's state at the time of the comparison, or null if the node had not read it
+ * @param during the partition's state at the time of the comparison, or null if the node had not
+ *     read it
  */
 record SkippedLogs(ReplicaEffect.LogsCompared compared, @Nullable VersionedState during) {
   /** The replicas that were absent, or whose logs were longer than the chosen one. */

@@ -20,8 +20,10 @@ public final class StoppedNode {
   /**
    * Opens the log of a partition for reading.
    *
-   * @throws RequestFailedException with {@link ErrorCode#UNKNOWN_PARTITION} if the directory holds no replica of the partition
-   * @throws IOException if the directory is in use, is unreadable, or contains logs of two different topics with the given name. The exception's message names the directory
+   * @throws RequestFailedException with {@link ErrorCode#UNKNOWN_PARTITION} if the directory holds
+   *     no replica of the partition
+   * @throws IOException if the directory is in use, is unreadable, or contains logs of two
+   *     different topics with the given name. The exception's message names the directory
    */
   public static OfflineLog open(Path dataDir, String topic, int partition) throws IOException {
     StorageDirectory.requireUnused(dataDir);

@@ -4,7 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest metadata that a replica has accepted. It is never replaced by older metadata (R11), and it is not persisted. After a restart, the replica uses its persisted accepted epoch to reject older metadata (R19).
+ * The newest metadata that a replica has accepted. It is never replaced by older metadata (R11),
+ * and it is not persisted. After a restart, the replica uses its persisted accepted epoch to reject
+ * older metadata (R19).
  */
 final class AcceptedMetadata {
   private final ReplicaLog log;
@@ -13,9 +15,7 @@ final class AcceptedMetadata {
   private @Nullable Metadata metadata;
   private long controllerEpoch = -1;
 
-  /**
-   * The result of comparing received metadata with the metadata that was already accepted.
-   */
+  /** The result of comparing received metadata with the metadata that was already accepted. */
   enum Change {
     REJECTED,
     /**
@@ -62,16 +62,12 @@ final class AcceptedMetadata {
     return epoch == epoch() ? Change.REPEATED : Change.REJECTED;
   }
 
-  /**
-   * The leader epoch in the accepted metadata, or -1 if no metadata has been accepted yet.
-   */
+  /** The leader epoch in the accepted metadata, or -1 if no metadata has been accepted yet. */
   long epoch() {
     return metadata == null ? -1 : metadata.current().state().leaderEpoch();
   }
 
-  /**
-   * The version of the partition's state, or -1 if no metadata has been accepted yet.
-   */
+  /** The version of the partition's state, or -1 if no metadata has been accepted yet. */
   int version() {
     return metadata == null ? -1 : metadata.current().version();
   }

@@ -10,12 +10,14 @@ package io.rvi.isr.protocol;
  */
 final class CatchUpPace {
   /**
-   * The delay added to each response. The value equals the clock's resolution, and is negligible if the link or disk is slow.
+   * The delay added to each response. The value equals the clock's resolution, and is negligible if
+   * the link or disk is slow.
    */
   private static final long REST_MS = 1;
 
   /**
-   * The append rate counts as negligible if the follower stores at least this many records for each record that the leader appends.
+   * The append rate counts as negligible if the follower stores at least this many records for each
+   * record that the leader appends.
    */
   private static final int FEW_PART = 16;
 

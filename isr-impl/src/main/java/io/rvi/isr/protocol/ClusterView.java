@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The controller's view of the nodes: which are registered, and which are shutting down.
- */
+/** The controller's view of the nodes: which are registered, and which are shutting down. */
 final class ClusterView {
   private final Map<NodeId, Member> registered = new HashMap<>();
   private final Set<Member> stopping = new HashSet<>();
@@ -76,7 +74,8 @@ final class ClusterView {
   }
 
   /**
-   * Returns the registrations of the given nodes, in order. Nodes that are not registered or are shutting down are skipped.
+   * Returns the registrations of the given nodes, in order. Nodes that are not registered or are
+   * shutting down are skipped.
    */
   List<Member> live(Collection<NodeId> nodes) {
     return nodes.stream().filter(this::stays).map(registered::get).toList();

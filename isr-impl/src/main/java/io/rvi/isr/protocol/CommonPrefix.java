@@ -1,11 +1,16 @@
 package io.rvi.isr.protocol;
 
 /**
- * A prefix of the log that every electable replica holds, stored with the ISR (R23). Because this description of the prefix is stored outside the replica's disk, it can be used to check that disk: a log that lacks the prefix is an old or damaged copy.
+ * A prefix of the log that every electable replica holds, stored with the ISR (R23). Because this
+ * description of the prefix is stored outside the replica's disk, it can be used to check that
+ * disk: a log that lacks the prefix is an old or damaged copy.
  *
  * @param end the offset after the prefix
- * @param lastEpoch the epoch of the prefix's last record, or {@link EpochHistory#NO_EPOCH} if the prefix is empty
- * @param leaderEpoch the epoch whose leader stored the prefix. The prefix reaches at least to the start of that epoch, so records of any epoch between {@code lastEpoch} and {@code leaderEpoch} are not committed
+ * @param lastEpoch the epoch of the prefix's last record, or {@link EpochHistory#NO_EPOCH} if the
+ *     prefix is empty
+ * @param leaderEpoch the epoch whose leader stored the prefix. The prefix reaches at least to the
+ *     start of that epoch, so records of any epoch between {@code lastEpoch} and {@code
+ *     leaderEpoch} are not committed
  */
 public record CommonPrefix(long end, long lastEpoch, long leaderEpoch) {
   /** The prefix of a new partition. */
@@ -24,7 +29,8 @@ public record CommonPrefix(long end, long lastEpoch, long leaderEpoch) {
   }
 
   /**
-   * Whether another replica's log end proves that the replica holds this prefix. If this returns false, the replica may still hold the prefix, but has no committed record beyond the prefix.
+   * Whether another replica's log end proves that the replica holds this prefix. If this returns
+   * false, the replica may still hold the prefix, but has no committed record beyond the prefix.
    */
   boolean isProvenBy(OffsetAndEpoch logEnd) {
     boolean sameHistory = logEnd.epoch() == lastEpoch || logEnd.epoch() >= leaderEpoch;

@@ -277,7 +277,8 @@ public final class ControllerCore {
   }
 
   /**
-   * Returns the assignments of all topics. A partition that has been reassigned is listed with its target replicas.
+   * Returns the assignments of all topics. A partition that has been reassigned is listed with its
+   * target replicas.
    */
   private List<TopicAssignment> placed() {
     List<TopicAssignment> placed = new ArrayList<>();
@@ -323,7 +324,8 @@ public final class ControllerCore {
   }
 
   /**
-   * Completes a node's shutdown request once the node no longer leads any partition whose leadership could be moved.
+   * Completes a node's shutdown request once the node no longer leads any partition whose
+   * leadership could be moved.
    */
   private void finishShutdowns(List<ControllerEffect> out) {
     shutdowns.removeIf(

@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * An action that the controller asks its shell (the code that performs its I/O) to perform. Effects are executed in order, but their results may arrive in any order.
- * <p>Every write is a ZooKeeper transaction that also checks {@code controller_epoch}, so a deposed controller cannot write (G16).
+ * An action that the controller asks its shell (the code that performs its I/O) to perform. Effects
+ * are executed in order, but their results may arrive in any order.
+ *
+ * <p>Every write is a ZooKeeper transaction that also checks {@code controller_epoch}, so a deposed
+ * controller cannot write (G16).
  */
 public sealed interface ControllerEffect {
   /**
@@ -81,7 +84,8 @@ public sealed interface ControllerEffect {
     /** The request is still in progress, or cannot start yet (too few live nodes, for example). */
     NOT_NOW,
     /**
-     * This node is not the controller, or has lost that role. The next controller may complete work that was already started.
+     * This node is not the controller, or has lost that role. The next controller may complete work
+     * that was already started.
      */
     NOT_CONTROLLER
   }

@@ -37,7 +37,8 @@ public sealed interface ControllerEvent {
   /**
    * The registrations were read again after their watch fired.
    *
-   * @param registrations all current registrations. The controller treats a node that is not listed as dead. A higher incarnation means that the node has registered again
+   * @param registrations all current registrations. The controller treats a node that is not listed
+   *     as dead. A higher incarnation means that the node has registered again
    */
   record RegistrationsRead(List<Member> registrations) implements ControllerEvent {
     public RegistrationsRead {
@@ -46,7 +47,8 @@ public sealed interface ControllerEvent {
   }
 
   /**
-   * A partition's state was read, either in response to {@link ControllerEffect.ReadState} or because a watch fired.
+   * A partition's state was read, either in response to {@link ControllerEffect.ReadState} or
+   * because a watch fired.
    *
    * @param current the state that was read, which may be stale
    */
@@ -88,7 +90,9 @@ public sealed interface ControllerEvent {
       implements ControllerEvent {}
 
   /**
-   * A client asks to move a partition to other nodes. The controller responds at once with {@link ControllerEffect.AnswerAdmin}, and uses {@code NOT_NOW} to report progress. The client repeats the request until the reassignment is done. Repeating it is idempotent.
+   * A client asks to move a partition to other nodes. The controller responds at once with {@link
+   * ControllerEffect.AnswerAdmin}, and uses {@code NOT_NOW} to report progress. The client repeats
+   * the request until the reassignment is done. Repeating it is idempotent.
    *
    * @param requestId identifies this attempt
    * @param wish the unique id of the reassignment request, which is the same in every attempt

@@ -52,7 +52,8 @@ final class Departure {
   }
 
   /**
-   * Cancels a pending deletion if the accepted metadata is at least as new as the newest state read from ZooKeeper.
+   * Cancels a pending deletion if the accepted metadata is at least as new as the newest state read
+   * from ZooKeeper.
    */
   void accept(int version) {
     if (version >= seen) {
@@ -61,7 +62,8 @@ final class Departure {
   }
 
   /**
-   * Asks ZooKeeper to confirm that it still stores the state that excludes this node. Repeats the request periodically.
+   * Asks ZooKeeper to confirm that it still stores the state that excludes this node. Repeats the
+   * request periodically.
    */
   void settle(long nowMs, Effects out) {
     boolean due = seen != NONE && (asked != seen || nowMs - askedMs >= retryMs);

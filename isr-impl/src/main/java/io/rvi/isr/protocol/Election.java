@@ -7,9 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses a partition's leader (R10, R18). ISR members are preferred, then eligible leader replicas. Within each group, candidates are tried in assignment order. A candidate must be registered with the same storage id that the partition state lists for it.
+ * Chooses a partition's leader (R10, R18). ISR members are preferred, then eligible leader
+ * replicas. Within each group, candidates are tried in assignment order. A candidate must be
+ * registered with the same storage id that the partition state lists for it.
  *
- * <p>A clean election never removes a replica from the electable set, because the controller's view may be stale and the elected replica may be dead or wiped. Only a running leader removes other members, so they remain electable until the new leader has taken over.
+ * <p>A clean election never removes a replica from the electable set, because the controller's view
+ * may be stale and the elected replica may be dead or wiped. Only a running leader removes other
+ * members, so they remain electable until the new leader has taken over.
  */
 final class Election {
   private final ClusterView cluster;
@@ -115,7 +119,9 @@ final class Election {
   }
 
   /**
-   * Returns any ISR member that is registered with the same storage id, or null if there is none. The member may be shutting down or no longer assigned, because such a leader is better than no leader.
+   * Returns any ISR member that is registered with the same storage id, or null if there is none.
+   * The member may be shutting down or no longer assigned, because such a leader is better than no
+   * leader.
    */
   private @Nullable Member lastResort(PartitionState state) {
     for (Member member : state.isr()) {

@@ -8,7 +8,10 @@ final class EligibleReplicas {
   private EligibleReplicas() {}
 
   /**
-   * Returns the eligible replicas to store with a new ISR. The list is empty if the ISR has the required size. Otherwise it contains the replicas that were in sync or eligible before and are not in the new ISR. Those replicas still have every committed record, because nothing commits while the ISR is too small.
+   * Returns the eligible replicas to store with a new ISR. The list is empty if the ISR has the
+   * required size. Otherwise it contains the replicas that were in sync or eligible before and are
+   * not in the new ISR. Those replicas still have every committed record, because nothing commits
+   * while the ISR is too small.
    *
    * @param required the minimum ISR size for commits
    */

@@ -13,9 +13,7 @@ import java.util.stream.IntStream;
  * an entry when it appends the first batch of a new epoch. Mutable and not thread-safe.
  */
 public final class EpochHistory {
-  /**
-   * The placeholder for the epoch of an empty log.
-   */
+  /** The placeholder for the epoch of an empty log. */
   public static final long NO_EPOCH = -1;
 
   private static final int INITIAL_CAPACITY = 8;
@@ -37,7 +35,9 @@ public final class EpochHistory {
    * Rebuilds the history of a recovered log.
    *
    * @param fromBatches the first offset of each epoch found in the batches, in offset order
-   * @param durableStarts the entries stored by {@link ReplicaEffect.PersistEpochStart}, in the order in which they were stored. An entry is used only if it starts a newer epoch exactly at {@code logEnd}
+   * @param durableStarts the entries stored by {@link ReplicaEffect.PersistEpochStart}, in the
+   *     order in which they were stored. An entry is used only if it starts a newer epoch exactly
+   *     at {@code logEnd}
    */
   public static EpochHistory recover(
       List<OffsetAndEpoch> fromBatches, List<OffsetAndEpoch> durableStarts, long logEnd) {

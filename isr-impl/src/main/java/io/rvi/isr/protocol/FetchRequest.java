@@ -40,7 +40,9 @@ public record FetchRequest(
     boolean continuing,
     int maxBytes) {
   /**
-   * The maximum number of fetches from one follower that may be waiting at a leader. The limit exists because all partitions share one connection between two nodes, and a node stops reading from that connection while thousands of requests are outstanding.
+   * The maximum number of fetches from one follower that may be waiting at a leader. The limit
+   * exists because all partitions share one connection between two nodes, and a node stops reading
+   * from that connection while thousands of requests are outstanding.
    */
   public static final int IN_FLIGHT_MAX = 8;
 
@@ -70,7 +72,9 @@ public record FetchRequest(
   }
 
   /**
-   * Whether this request is a probe. An elected replica sends a probe to ask for the end of the records that the recipient knows to be committed (R26). The sender is the epoch's leader, so a node whose version does not support probes refuses the request as a misdirected fetch.
+   * Whether this request is a probe. An elected replica sends a probe to ask for the end of the
+   * records that the recipient knows to be committed (R26). The sender is the epoch's leader, so a
+   * node whose version does not support probes refuses the request as a misdirected fetch.
    */
   public boolean isProbe() {
     return correlationId < 0;

@@ -82,7 +82,8 @@ final class FollowerProgress {
   }
 
   /**
-   * Returns the offset up to which the follower's log counts towards a commit, or -1 if it is unknown. This is the durable offset if fsync is enabled, and the log end otherwise.
+   * Returns the offset up to which the follower's log counts towards a commit, or -1 if it is
+   * unknown. This is the durable offset if fsync is enabled, and the log end otherwise.
    */
   long counted() {
     return flush == Flush.NONE ? fetchOffset : durableOffset;
@@ -139,7 +140,9 @@ final class FollowerProgress {
   }
 
   /**
-   * Whether {@link CatchUpPace} would delay the response to the oldest parked fetch. A response is delayed only if it contains records, does not start a new confirmation round, and is not for a leaving follower. The caller must check that no append is waiting for this follower.
+   * Whether {@link CatchUpPace} would delay the response to the oldest parked fetch. A response is
+   * delayed only if it contains records, does not start a new confirmation round, and is not for a
+   * leaving follower. The caller must check that no append is waiting for this follower.
    */
   boolean mayRest(long leaderEnd, long round, long nowMs) {
     Waiting oldest = waiting.peekFirst();
@@ -151,7 +154,8 @@ final class FollowerProgress {
   }
 
   /**
-   * Notes that a response is being sent. The response contains the given confirmation round and the records below {@code upTo}.
+   * Notes that a response is being sent. The response contains the given confirmation round and the
+   * records below {@code upTo}.
    */
   void told(long requestId, long upTo, long round) {
     position = upTo;
@@ -170,7 +174,8 @@ final class FollowerProgress {
   }
 
   /**
-   * Applies a durable-offset report if it refers to the last accepted fetch. Returns false if the report is ignored.
+   * Applies a durable-offset report if it refers to the last accepted fetch. Returns false if the
+   * report is ignored.
    */
   boolean report(DurableReport report, long leaderEnd, long nowMs) {
     boolean current =

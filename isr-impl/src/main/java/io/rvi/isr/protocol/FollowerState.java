@@ -162,7 +162,10 @@ final class FollowerState {
   }
 
   /**
-   * Runs after each batch of events. Sends a fetch if none is in flight, unless the follower is backing off or waiting for the fsync of a single batch. Pipelines more fetches if a response brought records or a new confirmation round. If no fetch is sent, reports any advance of the durable offset instead.
+   * Runs after each batch of events. Sends a fetch if none is in flight, unless the follower is
+   * backing off or waiting for the fsync of a single batch. Pipelines more fetches if a response
+   * brought records or a new confirmation round. If no fetch is sent, reports any advance of the
+   * durable offset instead.
    */
   void settle(Replica replica, FetchCounter fetches, long nowMs, Effects out) {
     if (saidLeaving || !accepted) {

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Followers {
   /**
-   * To join the ISR, a follower may lag by at most {@code lagTimeMaxMs} divided by this value. Without the margin, a follower near the limit would keep leaving and rejoining, and each change costs a ZooKeeper write. Half the limit would not be enough, because {@link LagDetector} can measure up to twice the true lag.
+   * To join the ISR, a follower may lag by at most {@code lagTimeMaxMs} divided by this value.
+   * Without the margin, a follower near the limit would keep leaving and rejoining, and each change
+   * costs a ZooKeeper write. Half the limit would not be enough, because {@link LagDetector} can
+   * measure up to twice the true lag.
    */
   private static final int JOINING_PART = 3;
 
@@ -24,7 +27,8 @@ final class Followers {
   private final Map<NodeId, FollowerProgress> byNode = new LinkedHashMap<>();
 
   /**
-   * Starts tracking the ISR members. Members that are running get a grace period for their first fetch.
+   * Starts tracking the ISR members. Members that are running get a grace period for their first
+   * fetch.
    *
    * @param metadata the metadata that began the leader's epoch
    */
@@ -71,7 +75,8 @@ final class Followers {
   }
 
   /**
-   * Returns the offset up to which a follower's log counts towards a commit, or -1 if it is unknown.
+   * Returns the offset up to which a follower's log counts towards a commit, or -1 if it is
+   * unknown.
    */
   long counted(Member member) {
     FollowerProgress progress = of(member);
@@ -79,7 +84,8 @@ final class Followers {
   }
 
   /**
-   * Whether every electable replica other than the leader has echoed the given confirmation round in a fetch.
+   * Whether every electable replica other than the leader has echoed the given confirmation round
+   * in a fetch.
    */
   boolean haveEchoed(IsrState state, long round) {
     return haveEchoed(state.maximal(), round)
@@ -99,9 +105,7 @@ final class Followers {
     return true;
   }
 
-  /**
-   * Returns the given members, except for the followers that must leave the ISR (R8).
-   */
+  /** Returns the given members, except for the followers that must leave the ISR (R8). */
   List<Member> keepingUp(List<Member> members, long leaderEnd, long nowMs) {
     List<Member> keeping = new ArrayList<>(members.size() + 1);
     for (Member member : members) {
@@ -141,9 +145,7 @@ final class Followers {
     return progress.lags(leaderEnd, nowMs, config.times().lagTimeMaxMs());
   }
 
-  /**
-   * Reduces every follower's lag by the time for which the leader itself was paused.
-   */
+  /** Reduces every follower's lag by the time for which the leader itself was paused. */
   void forgive(long pausedMs) {
     byNode.values().forEach(progress -> progress.forgive(pausedMs));
   }

@@ -14,10 +14,12 @@ final class HighWatermark {
   private HighWatermark() {}
 
   /**
-   * Returns the lowest of the members' {@code counted} offsets, or -1 if any member's offset is unknown.
+   * Returns the lowest of the members' {@code counted} offsets, or -1 if any member's offset is
+   * unknown.
    *
    * @param members the maximal ISR; not empty
-   * @param counted returns the offset up to which a member's log counts towards a commit, or -1 if it is unknown
+   * @param counted returns the offset up to which a member's log counts towards a commit, or -1 if
+   *     it is unknown
    */
   static long over(List<Member> members, ToLongFunction<Member> counted) {
     long min = Long.MAX_VALUE;

@@ -6,7 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ISR of a leader. The leader changes the ISR by compare-and-set, one proposal at a time (R9).
- * <p>If the response to a proposal is lost, the leader does not read the state to learn the outcome. Instead, the leader sends another proposal that expects the same version. At most one of the two proposals can succeed, and the response to the second reveals the outcome. Until then, {@link IsrState#maximal()} includes every ISR that ZooKeeper may hold.
+ *
+ * <p>If the response to a proposal is lost, the leader does not read the state to learn the
+ * outcome. Instead, the leader sends another proposal that expects the same version. At most one of
+ * the two proposals can succeed, and the response to the second reveals the outcome. Until then,
+ * {@link IsrState#maximal()} includes every ISR that ZooKeeper may hold.
  */
 final class InSyncSet {
   private final Member self;

@@ -28,7 +28,9 @@ public sealed interface IsrState {
   }
 
   /**
-   * The union of all ISRs that may be stored in ZooKeeper. Members with the same node and storage id appear only once. Any of these members may be elected, so a record commits only when all of them have it (R6).
+   * The union of all ISRs that may be stored in ZooKeeper. Members with the same node and storage
+   * id appear only once. Any of these members may be elected, so a record commits only when all of
+   * them have it (R6).
    */
   default List<Member> maximal() {
     if (proposals().isEmpty()) {
@@ -101,7 +103,8 @@ public sealed interface IsrState {
    * The outcome of at least one proposal is unknown (R9).
    *
    * @param stored the state before any of the proposals
-   * @param proposals the proposals that may have been applied; never empty. If several proposals have the same members, only the latest is kept
+   * @param proposals the proposals that may have been applied; never empty. If several proposals
+   *     have the same members, only the latest is kept
    * @param inFlight whether the last proposal is still awaiting its response
    */
   record Unresolved(VersionedState stored, List<PartitionState> proposals, boolean inFlight)

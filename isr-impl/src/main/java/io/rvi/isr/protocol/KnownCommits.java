@@ -73,9 +73,7 @@ final class KnownCommits {
     return probed.containsAll(nodes);
   }
 
-  /**
-   * Returns the newest report from each of the given nodes. Nodes without a report are omitted.
-   */
+  /** Returns the newest report from each of the given nodes. Nodes without a report are omitted. */
   Map<NodeId, OffsetAndEpoch> of(List<NodeId> nodes) {
     Map<NodeId, OffsetAndEpoch> reports = new TreeMap<>(stored);
     answers.forEach((node, answer) -> reports.merge(node, answer, NEWER));

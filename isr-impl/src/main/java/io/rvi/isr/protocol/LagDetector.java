@@ -1,7 +1,12 @@
 package io.rvi.isr.protocol;
 
 /**
- * Decides whether a follower is lagging. A follower keeps up if its log contains everything that the leader had at some time within the last {@code lagTimeMaxMs}. A follower that always trails a busy leader by a round trip or an fsync therefore keeps up. The detector samples the leader's log end. Once the follower reaches a sampled offset, it counts as having been caught up at the time of that sample.
+ * Decides whether a follower is lagging. A follower keeps up if its log contains everything that
+ * the leader had at some time within the last {@code lagTimeMaxMs}. A follower that always trails a
+ * busy leader by a round trip or an fsync therefore keeps up. The detector samples the leader's log
+ * end. Once the follower reaches a sampled offset, it counts as having been caught up at the time
+ * of that sample.
+ *
  * <p>All times are supplied by the caller, from the leader's monotonic clock.
  */
 final class LagDetector {
@@ -45,9 +50,7 @@ final class LagDetector {
     markedMs = nowMs;
   }
 
-  /**
-   * Reduces the follower's lag by the time for which the leader itself was paused.
-   */
+  /** Reduces the follower's lag by the time for which the leader itself was paused. */
   void forgive(long pausedMs) {
     caughtUpMs += pausedMs;
   }

@@ -191,7 +191,8 @@ final class LeaderState {
   }
 
   /**
-   * Returns a follower's progress. Tracking starts from scratch if the follower is new or its storage id has changed.
+   * Returns a follower's progress. Tracking starts from scratch if the follower is new or its
+   * storage id has changed.
    */
   private FollowerProgress progressOf(Member follower, Effects out) {
     FollowerProgress same = followers.of(follower);
@@ -271,7 +272,8 @@ final class LeaderState {
   }
 
   /**
-   * Runs after each batch of events. Advances the high watermark, responds to the fetches, appends and reads that are ready, and proposes an ISR change if one is needed.
+   * Runs after each batch of events. Advances the high watermark, responds to the fetches, appends
+   * and reads that are ready, and proposes an ISR change if one is needed.
    */
   void settle(long nowMs, boolean mayPropose, Effects out) {
     if (serving) {
@@ -378,7 +380,9 @@ final class LeaderState {
   }
 
   /**
-   * Whether to store the state even though it is unchanged. This is needed if the ISR is too small and no follower has joined it. The write tells the controller that the log comparison is over, so the controller no longer allows extra time for the comparison (R25).
+   * Whether to store the state even though it is unchanged. This is needed if the ISR is too small
+   * and no follower has joined it. The write tells the controller that the log comparison is over,
+   * so the controller no longer allows extra time for the comparison (R25).
    */
   private boolean mustAnnounce(PartitionState stored, long nowMs) {
     return !isr.hasProposed()

@@ -14,13 +14,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The phase in which an elected replica compares its log with the other replicas' logs before it leads (R21).
+ * The phase in which an elected replica compares its log with the other replicas' logs before it
+ * leads (R21).
  *
- * <p>A restarted replica cannot tell from its own disk whether its log is complete or an outdated copy. A log that lacks committed records either lacks the stored {@link CommonPrefix} or ranks below the log of every intact electable replica. One intact electable replica is therefore enough to expose the loss. The other replicas report their log ends in their fetches. Those log ends do not change during the comparison: a follower that fetches in this epoch accepts no more records from earlier leaders, and does not truncate while its fetches are refused.
+ * <p>A restarted replica cannot tell from its own disk whether its log is complete or an outdated
+ * copy. A log that lacks committed records either lacks the stored {@link CommonPrefix} or ranks
+ * below the log of every intact electable replica. One intact electable replica is therefore enough
+ * to expose the loss. The other replicas report their log ends in their fetches. Those log ends do
+ * not change during the comparison: a follower that fetches in this epoch accepts no more records
+ * from earlier leaders, and does not truncate while its fetches are refused.
  *
- * <p>Timeouts end the wait for replicas that are absent or cannot be fetched from. However, even after a timeout, a log is never chosen if it lacks a record that any node has reported as committed (R26).
+ * <p>Timeouts end the wait for replicas that are absent or cannot be fetched from. However, even
+ * after a timeout, a log is never chosen if it lacks a record that any node has reported as
+ * committed (R26).
  *
- * <p>Nothing is stored until the outcome is known, so the comparison simply starts again after another restart or election.
+ * <p>Nothing is stored until the outcome is known, so the comparison simply starts again after
+ * another restart or election.
  */
 final class LogComparison {
   static final Comparator<OffsetAndEpoch> COMPLETENESS =
@@ -77,7 +86,10 @@ final class LogComparison {
   }
 
   /**
-   * Whether the elected replica must compare logs before it leads. A comparison is needed if the replica's log or the state in ZooKeeper may be out of date, or if the election may have been unclean. An unclean election lists the other candidates as eligible, so a non-empty eligible list may indicate such an election.
+   * Whether the elected replica must compare logs before it leads. A comparison is needed if the
+   * replica's log or the state in ZooKeeper may be out of date, or if the election may have been
+   * unclean. An unclean election lists the other candidates as eligible, so a non-empty eligible
+   * list may indicate such an election.
    */
   boolean isNeeded() {
     boolean inDoubt = log.isInDoubt() || lacksCommitted() || mayBeUnclean();
@@ -130,7 +142,8 @@ final class LogComparison {
   }
 
   /**
-   * Returns what the comparison is waiting for, or null if leadership is being handed to a successor.
+   * Returns what the comparison is waiting for, or null if leadership is being handed to a
+   * successor.
    */
   @Nullable Obstacle obstacle() {
     if (successor != null) {
@@ -149,7 +162,8 @@ final class LogComparison {
   }
 
   /**
-   * Advances the comparison after each batch of events. Returns the metadata for the new leader once this replica may lead, and null otherwise.
+   * Advances the comparison after each batch of events. Returns the metadata for the new leader
+   * once this replica may lead, and null otherwise.
    */
   @Nullable Metadata settle(long nowMs, boolean connected, Effects out) {
     if (!connected) {
@@ -192,7 +206,8 @@ final class LogComparison {
   }
 
   /**
-   * Returns the commit points that the other replicas have reported, leaving out the reports that this comparison may ignore.
+   * Returns the commit points that the other replicas have reported, leaving out the reports that
+   * this comparison may ignore.
    */
   private Map<NodeId, OffsetAndEpoch> reports() {
     boolean binding = PrefixRule.appliesTo(config) && state.restored() == null;
@@ -218,7 +233,8 @@ final class LogComparison {
   }
 
   /**
-   * Returns the newest reported commit point. It covers the records of all other reports, except for records that were deliberately discarded before the newest report was made.
+   * Returns the newest reported commit point. It covers the records of all other reports, except
+   * for records that were deliberately discarded before the newest report was made.
    */
   private OffsetAndEpoch committed() {
     return reports().values().stream().reduce(commits.own(), BinaryOperator.maxBy(COMPLETENESS));
@@ -262,7 +278,10 @@ final class LogComparison {
   }
 
   /**
-   * Returns the replicas whose fetches the comparison is still waiting for. The list is empty once any electable replica has fetched, or if this replica's log is not suspected of being incomplete. Replicas that are not electable are listed too, because they may have records that the only electable replica has lost.
+   * Returns the replicas whose fetches the comparison is still waiting for. The list is empty once
+   * any electable replica has fetched, or if this replica's log is not suspected of being
+   * incomplete. Replicas that are not electable are listed too, because they may have records that
+   * the only electable replica has lost.
    */
   private List<NodeId> awaited() {
     boolean confirmed =
@@ -325,9 +344,13 @@ final class LogComparison {
   }
 
   /**
-   * Whether to disregard the longer log of a replica that is not electable. The log is disregarded if an unclean election may have discarded its extra records, and the local replica does not need them. If the other replica became leader, it would report those records as committed again while it had the only copy. If it then crashed, all remaining replicas would be blocked.
+   * Whether to disregard the longer log of a replica that is not electable. The log is disregarded
+   * if an unclean election may have discarded its extra records, and the local replica does not
+   * need them. If the other replica became leader, it would report those records as committed again
+   * while it had the only copy. If it then crashed, all remaining replicas would be blocked.
    *
-   * <p>The longer log is not disregarded if no prefix is stored and the local replica is the only electable one, because no other log could then reveal that the local log has lost records.
+   * <p>The longer log is not disregarded if no prefix is stored and the local replica is the only
+   * electable one, because no other log could then reveal that the local log has lost records.
    */
   private boolean mayHoldGivenUp(FetchRequest fetch) {
     if (!PrefixRule.appliesTo(config) || state.isElectable(fetch.follower()) || lacksCommitted()) {
@@ -339,7 +362,9 @@ final class LogComparison {
   }
 
   /**
-   * Whether to disregard a more complete log because it cannot be fetched. This is allowed only if this replica or a reachable electable replica has all records that are known to be committed, because those records must never be discarded.
+   * Whether to disregard a more complete log because it cannot be fetched. This is allowed only if
+   * this replica or a reachable electable replica has all records that are known to be committed,
+   * because those records must never be discarded.
    */
   private boolean isPassedOver(FetchRequest fetch) {
     return unreachable.contains(fetch.follower())
@@ -349,7 +374,9 @@ final class LogComparison {
   }
 
   /**
-   * Whether the sender of a fetch has a more complete log than this replica. Without a stored prefix, a sender that is not electable qualifies only if its log provably extends the most complete log among the electable replicas.
+   * Whether the sender of a fetch has a more complete log than this replica. Without a stored
+   * prefix, a sender that is not electable qualifies only if its log provably extends the most
+   * complete log among the electable replicas.
    */
   private boolean isMoreComplete(FetchRequest fetch) {
     boolean higher = COMPLETENESS.compare(end(fetch), ownEnd()) > 0;
@@ -368,7 +395,11 @@ final class LogComparison {
   }
 
   /**
-   * Returns a running electable replica to hand leadership to, or null if no handover is due (R25). A handover is due if this replica is cut off from replicas that it needs in order to serve, and those replicas are numerous enough to serve without it. If this replica lacks committed records, one cut-off replica is enough, because that replica may be able to reach the followers that have fetched from this one.
+   * Returns a running electable replica to hand leadership to, or null if no handover is due (R25).
+   * A handover is due if this replica is cut off from replicas that it needs in order to serve, and
+   * those replicas are numerous enough to serve without it. If this replica lacks committed
+   * records, one cut-off replica is enough, because that replica may be able to reach the followers
+   * that have fetched from this one.
    */
   private @Nullable Member beyondCut(long nowMs) {
     boolean stuck =
@@ -389,7 +420,8 @@ final class LogComparison {
   }
 
   /**
-   * Returns the partition state that ends the recovery after ZooKeeper was restored. The state stores this replica's whole log as the common prefix.
+   * Returns the partition state that ends the recovery after ZooKeeper was restored. The state
+   * stores this replica's whole log as the common prefix.
    */
   private PartitionState recovered(Nonce nonce) {
     long epoch = state.leaderEpoch() + 1;
@@ -398,7 +430,11 @@ final class LogComparison {
   }
 
   /**
-   * Returns the partition state that hands leadership to {@code next}. This replica leaves the ISR, so that the controller does not move leadership straight back. This replica normally stays eligible, in case the successor has lost its disk in the meantime. It does not stay eligible if both logs may be incomplete, because the two replicas would then hand leadership back and forth forever.
+   * Returns the partition state that hands leadership to {@code next}. This replica leaves the ISR,
+   * so that the controller does not move leadership straight back. This replica normally stays
+   * eligible, in case the successor has lost its disk in the meantime. It does not stay eligible if
+   * both logs may be incomplete, because the two replicas would then hand leadership back and forth
+   * forever.
    */
   private PartitionState ledBy(Member next, Nonce nonce) {
     List<Member> isr = new ArrayList<>(state.isr());

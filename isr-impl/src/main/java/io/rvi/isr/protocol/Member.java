@@ -24,7 +24,8 @@ public record Member(NodeId node, UUID storageId, long incarnation) {
   }
 
   /**
-   * Whether this member and the other one have the same node and storage id, regardless of incarnation.
+   * Whether this member and the other one have the same node and storage id, regardless of
+   * incarnation.
    */
   public boolean sameStorage(Member other) {
     return node.equals(other.node) && storageId.equals(other.storageId);

@@ -27,7 +27,8 @@ public record Metadata(
     List<Member> live,
     VersionedState current) {
   /**
-   * The placeholder controller epoch for metadata that a node built from ZooKeeper's state instead of receiving it from a controller.
+   * The placeholder controller epoch for metadata that a node built from ZooKeeper's state instead
+   * of receiving it from a controller.
    */
   static final long NO_CONTROLLER = -1;
 
@@ -68,7 +69,10 @@ public record Metadata(
   }
 
   /**
-   * Whether the partition was created while {@code self} was running, and has kept its first leader. Only in that case does a missing log prove that the node never had a log for the partition. In any other case, the node may have lost its log when its disk was restored from a backup (R21).
+   * Whether the partition was created while {@code self} was running, and has kept its first
+   * leader. Only in that case does a missing log prove that the node never had a log for the
+   * partition. In any other case, the node may have lost its log when its disk was restored from a
+   * backup (R21).
    */
   public boolean isNewTo(Member self) {
     return current.state().leaderEpoch() == 0 && current.state().isr().contains(self);

@@ -12,17 +12,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class NextState {
   /**
-   * How many retry intervals the controller waits for a leader to readmit a running eligible replica to the ISR. Such a replica lacks only uncommitted records, so it catches up within a few round trips unless it is cut off from the leader.
+   * How many retry intervals the controller waits for a leader to readmit a running eligible
+   * replica to the ISR. Such a replica lacks only uncommitted records, so it catches up within a
+   * few round trips unless it is cut off from the leader.
    */
   private static final int READMISSION_RETRIES = 10;
 
   /**
-   * The maximum number of times that the wait for readmission is doubled. The wait doubles after each leader replacement that did not help. The wait grows because the links may only be slow, and each replacement interrupts the followers' catch-up.
+   * The maximum number of times that the wait for readmission is doubled. The wait doubles after
+   * each leader replacement that did not help. The wait grows because the links may only be slow,
+   * and each replacement interrupts the followers' catch-up.
    */
   private static final int DOUBLINGS_MAX = 4;
 
   /**
-   * The lowest possible log rank, which lets any replica take over. It replaces the stored rank if the leader changes during the recovery from a restored ZooKeeper, because the old rank described the previous leader's log.
+   * The lowest possible log rank, which lets any replica take over. It replaces the stored rank if
+   * the leader changes during the recovery from a restored ZooKeeper, because the old rank
+   * described the previous leader's log.
    */
   private static final OffsetAndEpoch RANKLESS = new OffsetAndEpoch(0, EpochHistory.NO_EPOCH);
 

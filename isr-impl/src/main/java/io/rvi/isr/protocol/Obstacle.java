@@ -13,22 +13,23 @@ public record Obstacle(Kind kind, List<NodeId> awaited) {
     awaited = List.copyOf(awaited);
   }
 
-  /**
-   * The reasons why a partition can be kept offline.
-   */
+  /** The reasons why a partition can be kept offline. */
   public enum Kind {
     /**
-     * The elected replica has restarted, and no other replica has confirmed that its log is complete (R21).
+     * The elected replica has restarted, and no other replica has confirmed that its log is
+     * complete (R21).
      */
     UNCONFIRMED_LOG,
     /**
-     * The elected replica lacks the stored prefix, and no other replica has proven that it has the prefix (R23).
+     * The elected replica lacks the stored prefix, and no other replica has proven that it has the
+     * prefix (R23).
      */
     INCOMPLETE_LOG,
     /** ZooKeeper was restored, and not every node has reported its log (R24). */
     RESTORED_STATE,
     /**
-     * This replica stored new records after ZooKeeper was restored, but before the restore was detected (R24).
+     * This replica stored new records after ZooKeeper was restored, but before the restore was
+     * detected (R24).
      */
     TWO_HISTORIES,
     /** The elected replica lacks records that the awaited nodes know to be committed (R26). */

@@ -287,7 +287,10 @@ final class PartitionControl {
   }
 
   /**
-   * Returns how many leader replacements in a row did not help. A replacement did not help if nothing has been committed since that replacement, and the ISR was too small again within {@code soonMs}. This applies even if a log comparison has handed leadership back to the replaced leader.
+   * Returns how many leader replacements in a row did not help. A replacement did not help if
+   * nothing has been committed since that replacement, and the ISR was too small again within
+   * {@code soonMs}. This applies even if a log comparison has handed leadership back to the
+   * replaced leader.
    */
   int futileReplacements(PartitionState state, long soonMs) {
     Replacement last = replacement;
@@ -314,7 +317,8 @@ final class PartitionControl {
   }
 
   /**
-   * Starts or continues the wait for absent replicas before an unclean election. Returns how long the wait has lasted.
+   * Starts or continues the wait for absent replicas before an unclean election. Returns how long
+   * the wait has lasted.
    */
   long awaitReplicas(long nowMs) {
     if (awaitingSinceMs == null) {

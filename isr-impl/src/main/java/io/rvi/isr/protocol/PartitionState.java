@@ -8,18 +8,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition's state as stored in ZooKeeper: its leader, and the replicas that have every committed record. The state changes only by compare-and-set on the znode's version. The leader changes the ISR and the eligible replicas within its epoch. The controller raises the leader epoch with every change that it makes. A replica also raises the leader epoch when it hands over leadership after a log comparison (R21), or finds that ZooKeeper was restored (R24).
+ * A partition's state as stored in ZooKeeper: its leader, and the replicas that have every
+ * committed record. The state changes only by compare-and-set on the znode's version. The leader
+ * changes the ISR and the eligible replicas within its epoch. The controller raises the leader
+ * epoch with every change that it makes. A replica also raises the leader epoch when it hands over
+ * leadership after a log comparison (R21), or finds that ZooKeeper was restored (R24).
  *
  * @param topicId distinguishes the topic from a deleted one with the same name
  * @param leader always a member of {@code isr}
  * @param leaderEpoch 0 or more; never decreases
  * @param isr the in-sync replicas; never empty, and each node appears once (G15)
- * @param elr the eligible leader replicas (R18), disjoint from {@code isr}. Typically these are replicas whose removal shrank the ISR below {@code min.insync.replicas}. An ISR that small freezes the high watermark, so these replicas still have every committed record. A log comparison or an unclean election can also add entries (R21)
+ * @param elr the eligible leader replicas (R18), disjoint from {@code isr}. Typically these are
+ *     replicas whose removal shrank the ISR below {@code min.insync.replicas}. An ISR that small
+ *     freezes the high watermark, so these replicas still have every committed record. A log
+ *     comparison or an unclean election can also add entries (R21)
  * @param controllerEpoch the epoch of the last controller that changed this state
  * @param nonce identifies the write that stored this state
- * @param placement the assignment after a reassignment, or null if the partition still has the assignment that it was created with
- * @param prefix the log prefix that every electable replica holds (R23), or null if that is not tracked
- * @param restored the rank of the leader's log while the partition is recovering from a restored ZooKeeper (R24), or null at all other times
+ * @param placement the assignment after a reassignment, or null if the partition still has the
+ *     assignment that it was created with
+ * @param prefix the log prefix that every electable replica holds (R23), or null if that is not
+ *     tracked
+ * @param restored the rank of the leader's log while the partition is recovering from a restored
+ *     ZooKeeper (R24), or null at all other times
  */
 public record PartitionState(
     UUID topicId,
@@ -63,9 +73,7 @@ public record PartitionState(
     }
   }
 
-  /**
-   * Creates a state that has no common prefix.
-   */
+  /** Creates a state that has no common prefix. */
   public PartitionState(
       UUID topicId,
       NodeId leader,
@@ -78,9 +86,7 @@ public record PartitionState(
     this(topicId, leader, leaderEpoch, isr, elr, controllerEpoch, nonce, placement, null, null);
   }
 
-  /**
-   * Creates a state that has no common prefix, for a partition that was never reassigned.
-   */
+  /** Creates a state that has no common prefix, for a partition that was never reassigned. */
   public PartitionState(
       UUID topicId,
       NodeId leader,
@@ -128,14 +134,19 @@ public record PartitionState(
   }
 
   /**
-   * Returns the nodes that may join the ISR. During a reassignment, outgoing replicas may join until all target replicas are in sync.
+   * Returns the nodes that may join the ISR. During a reassignment, outgoing replicas may join
+   * until all target replicas are in sync.
    */
   List<NodeId> mayJoin(List<NodeId> assigned) {
     return placement != null && placement.isTargetIn(isr) ? placement.target() : assigned;
   }
 
   /**
-   * Returns the ISR without the outgoing replicas, provided that all target replicas are in sync and the leader is one of them. Otherwise returns the ISR unchanged. The leader, rather than the controller, removes the outgoing replicas, because a leader that writes is known to be alive. A controller with a stale view could leave only a wiped replica in the ISR (simulator schedule S8a in {@code isr-impl/README.md}).
+   * Returns the ISR without the outgoing replicas, provided that all target replicas are in sync
+   * and the leader is one of them. Otherwise returns the ISR unchanged. The leader, rather than the
+   * controller, removes the outgoing replicas, because a leader that writes is known to be alive. A
+   * controller with a stale view could leave only a wiped replica in the ISR (simulator schedule
+   * S8a in {@code isr-impl/README.md}).
    */
   List<Member> withoutLeaving() {
     Placement goal = placement;

@@ -5,11 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The assignment of a partition that has been reassigned. A reassignment is in progress while {@code leaving} is not empty. The placement is part of the partition's state, so one compare-and-set updates the placement, the leader and the ISR together, and a new controller can resume the reassignment.
+ * The assignment of a partition that has been reassigned. A reassignment is in progress while
+ * {@code leaving} is not empty. The placement is part of the partition's state, so one
+ * compare-and-set updates the placement, the leader and the ISR together, and a new controller can
+ * resume the reassignment.
  *
- * @param target the replicas once the reassignment completes, preferred leader first; not empty and without duplicates
- * @param leaving the outgoing replicas, which can stay in the ISR or rejoin it until all target replicas are in sync
- * @param wishes the ids of the latest reassignment requests. The last id belongs to the request that set this target. A new controller uses the ids to recognise retries of superseded requests
+ * @param target the replicas once the reassignment completes, preferred leader first; not empty and
+ *     without duplicates
+ * @param leaving the outgoing replicas, which can stay in the ISR or rejoin it until all target
+ *     replicas are in sync
+ * @param wishes the ids of the latest reassignment requests. The last id belongs to the request
+ *     that set this target. A new controller uses the ids to recognise retries of superseded
+ *     requests
  */
 public record Placement(List<NodeId> target, List<NodeId> leaving, List<Long> wishes) {
   /** Checks that the target is not empty and no node appears twice, and copies the lists. */
@@ -24,7 +31,8 @@ public record Placement(List<NodeId> target, List<NodeId> leaving, List<Long> wi
   }
 
   /**
-   * Returns the placement for the first step of a reassignment to this target. The target nodes are added, and the current {@code replicas} outside the target are marked as leaving.
+   * Returns the placement for the first step of a reassignment to this target. The target nodes are
+   * added, and the current {@code replicas} outside the target are marked as leaving.
    */
   Placement from(List<NodeId> replicas) {
     List<NodeId> others = replicas.stream().filter(node -> !target.contains(node)).toList();
@@ -37,7 +45,8 @@ public record Placement(List<NodeId> target, List<NodeId> leaving, List<Long> wi
   }
 
   /**
-   * Returns the placement for the final step of a reassignment, which has the same target and no outgoing replicas.
+   * Returns the placement for the final step of a reassignment, which has the same target and no
+   * outgoing replicas.
    */
   Placement reached() {
     return new Placement(target, List.of(), wishes);

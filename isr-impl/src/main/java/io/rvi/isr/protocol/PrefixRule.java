@@ -3,9 +3,15 @@ package io.rvi.isr.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a leader stores the {@link CommonPrefix} in its epoch, and when the records that it inherited from earlier leaders may commit (R23).
+ * Decides when a leader stores the {@link CommonPrefix} in its epoch, and when the records that it
+ * inherited from earlier leaders may commit (R23).
  *
- * <p>A log comparison ranks logs by their last epoch. Suppose that this leader's log skips an epoch, and an old copy of another log ends in uncommitted records of that epoch. The old copy would outrank the logs that contain the inherited records. Inherited records that precede a skipped epoch may therefore commit in only two ways. They can commit together with a record of the current epoch, as in Raft. They can also commit once the stored prefix covers them, because the prefix then disqualifies the old copy.
+ * <p>A log comparison ranks logs by their last epoch. Suppose that this leader's log skips an
+ * epoch, and an old copy of another log ends in uncommitted records of that epoch. The old copy
+ * would outrank the logs that contain the inherited records. Inherited records that precede a
+ * skipped epoch may therefore commit in only two ways. They can commit together with a record of
+ * the current epoch, as in Raft. They can also commit once the stored prefix covers them, because
+ * the prefix then disqualifies the old copy.
  */
 final class PrefixRule {
   private final ReplicaLog log;
@@ -33,7 +39,8 @@ final class PrefixRule {
   }
 
   /**
-   * Returns the offset to which the high watermark may advance, given that the ISR has all records below {@code replicated}.
+   * Returns the offset to which the high watermark may advance, given that the ISR has all records
+   * below {@code replicated}.
    */
   long committable(long replicated, PartitionState stored) {
     boolean free =
@@ -55,7 +62,8 @@ final class PrefixRule {
   }
 
   /**
-   * Returns the offset that a follower must reach to join the ISR. The follower must also reach the high watermark.
+   * Returns the offset that a follower must reach to join the ISR. The follower must also reach the
+   * high watermark.
    */
   long joiningOffset(PartitionState stored) {
     return Math.max(epochStart, end(stored));

@@ -30,7 +30,8 @@ public enum ProduceError {
   }
 
   /**
-   * Whether the outcome of the append is certain. If so, {@code NONE} means that the batch was committed, and any other value means that it was not appended.
+   * Whether the outcome of the append is certain. If so, {@code NONE} means that the batch was
+   * committed, and any other value means that it was not appended.
    */
   public boolean outcomeKnown() {
     return outcomeKnown;

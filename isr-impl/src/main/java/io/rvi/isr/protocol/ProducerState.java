@@ -113,9 +113,7 @@ public final class ProducerState {
     return entries;
   }
 
-  /**
-   * Returns an independent copy with the same size limits.
-   */
+  /** Returns an independent copy with the same size limits. */
   public ProducerState copy() {
     ProducerState copy = new ProducerState(committedBatchesMax, producersMax);
     for (Entry entry : entries()) {

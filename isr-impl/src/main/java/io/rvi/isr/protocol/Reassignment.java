@@ -103,7 +103,8 @@ final class Reassignment {
   }
 
   /**
-   * Whether no change to the stored target is pending: no new target is waiting to be stored, and no write is in flight or has an unknown outcome.
+   * Whether no change to the stored target is pending: no new target is waiting to be stored, and
+   * no write is in flight or has an unknown outcome.
    */
   private static boolean isAtRest(PartitionControl control) {
     return control.wantedPlacement() == null && !control.isUnsure();
@@ -125,7 +126,8 @@ final class Reassignment {
   }
 
   /**
-   * Describes what the reassignment to the stored target is waiting for. Returns an empty string if the reassignment is done.
+   * Describes what the reassignment to the stored target is waiting for. Returns an empty string if
+   * the reassignment is done.
    */
   private String waitingFor(PartitionControl control, PartitionState state) {
     List<NodeId> behind =

@@ -103,9 +103,7 @@ public record ReplicaConfig(
       long recoveryWaitMs) {
     static final long RECOVERY_WAIT_MS = 5_000;
 
-    /**
-     * Creates the times with the default recovery wait.
-     */
+    /** Creates the times with the default recovery wait. */
     public Times(
         long lagTimeMaxMs,
         long fetchWaitMaxMs,

@@ -73,7 +73,8 @@ public final class ReplicaCore {
   }
 
   /**
-   * Handles one event. The events that are handled together, up to the next call of {@code settle}, form a turn.
+   * Handles one event. The events that are handled together, up to the next call of {@code settle},
+   * form a turn.
    *
    * @param nowMs the time on a monotonic clock, read once per turn
    */
@@ -205,7 +206,8 @@ public final class ReplicaCore {
   }
 
   /**
-   * Returns the end of the records that this replica has and knows to be committed. May be called in any state.
+   * Returns the end of the records that this replica has and knows to be committed. May be called
+   * in any state.
    */
   public OffsetAndEpoch committed() {
     return commits.own();

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An action that a replica asks its shell (the code that performs its I/O) to perform. After each turn, which is one pass over the queued events, the shell executes the effects in three steps. Each subtype corresponds to one step, and {@link Effects} defines their order.
+ * An action that a replica asks its shell (the code that performs its I/O) to perform. After each
+ * turn, which is one pass over the queued events, the shell executes the effects in three steps.
+ * Each subtype corresponds to one step, and {@link Effects} defines their order.
  */
 public sealed interface ReplicaEffect {
   /** Changes the replica's own storage. Executed first, in order. */
@@ -62,15 +64,20 @@ public sealed interface ReplicaEffect {
   record PersistAcceptedEpoch(long epoch) implements Persist {}
 
   /**
-   * Fsyncs the log asynchronously, and completes with a {@link ReplicaEvent.Flushed} of the same generation. With flush {@code group}, one fsync may serve all requests made before it starts, and only the last of those requests needs a completion event. With flush {@code each}, every request gets its own fsync.
+   * Fsyncs the log asynchronously, and completes with a {@link ReplicaEvent.Flushed} of the same
+   * generation. With flush {@code group}, one fsync may serve all requests made before it starts,
+   * and only the last of those requests needs a completion event. With flush {@code each}, every
+   * request gets its own fsync.
    *
    * @param upTo the log end at the time of the request
-   * @param generation increases with each truncation, so that an fsync started before a truncation does not mark records written after the truncation as durable
+   * @param generation increases with each truncation, so that an fsync started before a truncation
+   *     does not mark records written after the truncation as durable
    */
   record Flush(long upTo, long generation) implements Persist {}
 
   /**
-   * Stores the high watermark as a hint for the next startup. The write need not be durable, and there is no completion event.
+   * Stores the high watermark as a hint for the next startup. The write need not be durable, and
+   * there is no completion event.
    *
    * @param highWatermark at most this replica's durable offset, unless flush is {@code none}
    */

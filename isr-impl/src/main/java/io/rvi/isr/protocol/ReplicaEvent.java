@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * An input to a replica's state machine. The shell (the code that delivers the events) assigns request ids, which must be unique among the replica's pending requests. The replica emits exactly one response effect for each request, carrying that request's id (G18).
+ * An input to a replica's state machine. The shell (the code that delivers the events) assigns
+ * request ids, which must be unique among the replica's pending requests. The replica emits exactly
+ * one response effect for each request, carrying that request's id (G18).
  */
 public sealed interface ReplicaEvent {
   /** Metadata for the partition has arrived. */
@@ -78,7 +80,9 @@ public sealed interface ReplicaEvent {
   record AnswerCutShort(long requestId, long endOffset) implements ReplicaEvent {}
 
   /**
-   * The shell is still waiting for the response to a fetch, and will later deliver {@link FetchAnswered} or {@link FetchFailed}. This event restarts the fetch timeout, because only the shell can tell a response that is still arriving from a lost one.
+   * The shell is still waiting for the response to a fetch, and will later deliver {@link
+   * FetchAnswered} or {@link FetchFailed}. This event restarts the fetch timeout, because only the
+   * shell can tell a response that is still arriving from a lost one.
    */
   record FetchPending() implements ReplicaEvent {}
 
@@ -88,9 +92,7 @@ public sealed interface ReplicaEvent {
    * @param responded whether the leader did respond, with a refusal or with damaged bytes
    */
   record FetchFailed(long correlationId, boolean responded) implements ReplicaEvent {
-    /**
-     * Creates the event for a fetch that failed because the connection broke or did not exist.
-     */
+    /** Creates the event for a fetch that failed because the connection broke or did not exist. */
     public FetchFailed(long correlationId) {
       this(correlationId, false);
     }
@@ -103,7 +105,10 @@ public sealed interface ReplicaEvent {
   record StateRead(VersionedState current) implements ReplicaEvent {}
 
   /**
-   * The node has read the partition's state from ZooKeeper, without a request from the replica. This event tells a replica that its partition was reassigned to other nodes, even if the node was down during the reassignment. It also lets the replica detect that ZooKeeper was restored from a backup (R24).
+   * The node has read the partition's state from ZooKeeper, without a request from the replica.
+   * This event tells a replica that its partition was reassigned to other nodes, even if the node
+   * was down during the reassignment. It also lets the replica detect that ZooKeeper was restored
+   * from a backup (R24).
    *
    * @param state the state that was read, which may be stale
    * @param created the partition's replicas when its topic was created
@@ -173,7 +178,9 @@ public sealed interface ReplicaEvent {
   record ShutdownStarted() implements ReplicaEvent {}
 
   /**
-   * The log may be an outdated copy (R21), because it was found on disk at startup or was created for a partition that is not {@linkplain Metadata#isNewTo new}. The shell delivers this event before any metadata.
+   * The log may be an outdated copy (R21), because it was found on disk at startup or was created
+   * for a partition that is not {@linkplain Metadata#isNewTo new}. The shell delivers this event
+   * before any metadata.
    */
   record Restarted() implements ReplicaEvent {}
 }

@@ -3,7 +3,10 @@ package io.rvi.isr.protocol;
 import io.rvi.api.Flush;
 
 /**
- * The offsets, epochs and producer state of a replica's log. All changes to the log go through this class, but the records themselves are stored by the shell (the code that performs the replica's I/O).
+ * The offsets, epochs and producer state of a replica's log. All changes to the log go through this
+ * class, but the records themselves are stored by the shell (the code that performs the replica's
+ * I/O).
+ *
  * <p>{@code 0 <= start <= highWatermark <= logEnd} and {@code 0 <= durableOffset <= logEnd} (G10).
  */
 final class ReplicaLog {
@@ -85,7 +88,10 @@ final class ReplicaLog {
   }
 
   /**
-   * Returns the high watermark to checkpoint. If fsync is enabled, the value is capped at the durable offset. A follower that is catching up can learn a high watermark above its durable offset. If the follower checkpointed that value and then lost power, its unflushed records could be missing. Recovery would mistake them for acknowledged records that were lost.
+   * Returns the high watermark to checkpoint. If fsync is enabled, the value is capped at the
+   * durable offset. A follower that is catching up can learn a high watermark above its durable
+   * offset. If the follower checkpointed that value and then lost power, its unflushed records
+   * could be missing. Recovery would mistake them for acknowledged records that were lost.
    */
   long highWatermarkHint() {
     return Math.max(start, Math.min(highWatermark, counted()));
@@ -138,7 +144,8 @@ final class ReplicaLog {
   }
 
   /**
-   * The end of the records known to be committed. Those records may be truncated only after an unclean election.
+   * The end of the records known to be committed. Those records may be truncated only after an
+   * unclean election.
    */
   long committedEnd() {
     return Math.max(highWatermark, Math.min(reportedEnd, logEnd));
@@ -158,7 +165,8 @@ final class ReplicaLog {
   }
 
   /**
-   * The offset below which this replica's records count towards a commit: the durable offset if fsync is enabled, and the log end otherwise (R6).
+   * The offset below which this replica's records count towards a commit: the durable offset if
+   * fsync is enabled, and the log end otherwise (R6).
    */
   long counted() {
     return config.flush() == Flush.NONE ? logEnd : durableOffset;
@@ -237,7 +245,8 @@ final class ReplicaLog {
   }
 
   /**
-   * Runs after each batch of events. Requests an fsync if there are unflushed records and no fsync is in flight, so that all records arriving during one fsync share the next fsync.
+   * Runs after each batch of events. Requests an fsync if there are unflushed records and no fsync
+   * is in flight, so that all records arriving during one fsync share the next fsync.
    */
   void settle(Effects out) {
     if (config.flush() != Flush.NONE && durableOffset < logEnd && flushAskedTo <= durableOffset) {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a replica's status.
  *
- * @param leaderEpoch the newest epoch that the replica knows, or -1 if it has not received metadata yet
+ * @param leaderEpoch the newest epoch that the replica knows, or -1 if it has not received metadata
+ *     yet
  * @param leader the leader of that epoch, if known
  * @param inSync the last known ISR, without pending proposals
  * @param replicas the last known assignment
@@ -28,29 +29,20 @@ public record ReplicaStatus(
     int waiting) {
   /** A replica's current role. */
   public enum Role {
-    /**
-     * The replica neither leads nor follows, and is waiting for metadata.
-     */
+    /** The replica neither leads nor follows, and is waiting for metadata. */
     OFFLINE,
-    /**
-     * The replica fetches from the leader of its epoch.
-     */
+    /** The replica fetches from the leader of its epoch. */
     FOLLOWER,
     /**
-     * The replica was elected, but is still comparing logs or waiting for the start offset of its epoch to become durable.
+     * The replica was elected, but is still comparing logs or waiting for the start offset of its
+     * epoch to become durable.
      */
     STARTING_LEADER,
-    /**
-     * The replica is the leader and serves requests.
-     */
+    /** The replica is the leader and serves requests. */
     LEADER,
-    /**
-     * The replica has failed permanently.
-     */
+    /** The replica has failed permanently. */
     HALTED,
-    /**
-     * The partition was reassigned to other nodes, and the replica is about to be deleted.
-     */
+    /** The partition was reassigned to other nodes, and the replica is about to be deleted. */
     REMOVED
   }
 }

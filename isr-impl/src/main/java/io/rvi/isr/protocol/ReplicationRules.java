@@ -55,14 +55,17 @@ public interface ReplicationRules {
   }
 
   /**
-   * Whether the offset of a diverging fetch counts as replication progress. Under the current rules it does not (R2).
+   * Whether the offset of a diverging fetch counts as replication progress. Under the current rules
+   * it does not (R2).
    */
   default boolean divergingFetchCounts() {
     return false;
   }
 
   /**
-   * Whether a follower may join the ISR (R7). The follower must reach the start of the leader's epoch as well as the high watermark, because a new leader's high watermark may be stale (KAFKA-7128).
+   * Whether a follower may join the ISR (R7). The follower must reach the start of the leader's
+   * epoch as well as the high watermark, because a new leader's high watermark may be stale
+   * (KAFKA-7128).
    *
    * @param counted the offset up to which the follower's log counts towards a commit
    * @param highWatermark the leader's high watermark
@@ -74,28 +77,32 @@ public interface ReplicationRules {
   }
 
   /**
-   * Returns the replicas that must have a record before it commits. These are all replicas that ZooKeeper may already list as in sync (R6, KIP-497).
+   * Returns the replicas that must have a record before it commits. These are all replicas that
+   * ZooKeeper may already list as in sync (R6, KIP-497).
    */
   default List<Member> commitMembers(IsrState isr) {
     return isr.maximal();
   }
 
   /**
-   * Whether a proposal whose response was lost may still take effect. Under the current rules it may (R9, Z2).
+   * Whether a proposal whose response was lost may still take effect. Under the current rules it
+   * may (R9, Z2).
    */
   default boolean unknownStaysPossible() {
     return true;
   }
 
   /**
-   * Whether an ISR member stops counting as the same member when its storage id changes. Under the current rules it does (R7, R10, R12).
+   * Whether an ISR member stops counting as the same member when its storage id changes. Under the
+   * current rules it does (R7, R10, R12).
    */
   default boolean storageMatters() {
     return true;
   }
 
   /**
-   * Whether metadata for another incarnation of this node is rejected. Under the current rules it is (R11).
+   * Whether metadata for another incarnation of this node is rejected. Under the current rules it
+   * is (R11).
    */
   default boolean incarnationMatters() {
     return true;

@@ -7,9 +7,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Recovers a partition whose state in ZooKeeper was restored from a backup (R24).
  *
- * <p>If a replica reads a state whose epoch is lower than its accepted epoch, it tries to replace that state by compare-and-set. If the read was merely stale, the write fails. If the write succeeds, ZooKeeper has gone back in time, and neither the stored ISR nor the stored assignment can be trusted. The new state assigns the partition to every node, makes the writer the only electable replica, and stores the rank of the writer's log. A replica with a higher rank takes over in the same way, and the other replicas fetch from the leader. Once all of them have fetched, the {@link LogComparison} ends the recovery, and an ordinary reassignment removes the extra replicas.
+ * <p>If a replica reads a state whose epoch is lower than its accepted epoch, it tries to replace
+ * that state by compare-and-set. If the read was merely stale, the write fails. If the write
+ * succeeds, ZooKeeper has gone back in time, and neither the stored ISR nor the stored assignment
+ * can be trusted. The new state assigns the partition to every node, makes the writer the only
+ * electable replica, and stores the rank of the writer's log. A replica with a higher rank takes
+ * over in the same way, and the other replicas fetch from the leader. Once all of them have
+ * fetched, the {@link LogComparison} ends the recovery, and an ordinary reassignment removes the
+ * extra replicas.
  *
- * <p>Logs are ranked first by their newest epoch, even if that epoch has no records, and then by their log end. The leader of the last epoch that started has every committed record, and no other replica outranks it.
+ * <p>Logs are ranked first by their newest epoch, even if that epoch has no records, and then by
+ * their log end. The leader of the last epoch that started has every committed record, and no other
+ * replica outranks it.
  */
 final class Restoration {
   private final ReplicaLog log;
@@ -44,14 +53,18 @@ final class Restoration {
   }
 
   /**
-   * Whether ZooKeeper is known to have stored a later epoch. This check keeps a replica from following a deposed leader even if the replica has forgotten its accepted epoch because its disk was restored.
+   * Whether ZooKeeper is known to have stored a later epoch. This check keeps a replica from
+   * following a deposed leader even if the replica has forgotten its accepted epoch because its
+   * disk was restored.
    */
   boolean isSuperseded(long epoch) {
     return newest != null && epoch < newest.state().leaderEpoch();
   }
 
   /**
-   * Whether this replica may take the role that a state gives it. During a recovery, the replica must not follow a leader with a lower rank, because fetching would tell the leader that the replica accepts the leader's log.
+   * Whether this replica may take the role that a state gives it. During a recovery, the replica
+   * must not follow a leader with a lower rank, because fetching would tell the leader that the
+   * replica accepts the leader's log.
    */
   boolean admits(PartitionState state) {
     if (state.restored() != null) {
@@ -77,7 +90,8 @@ final class Restoration {
   }
 
   /**
-   * Proposes a recovery state if one is needed. Runs after each batch of events, unless the replica is leading, following, comparing logs or shutting down.
+   * Proposes a recovery state if one is needed. Runs after each batch of events, unless the replica
+   * is leading, following, comparing logs or shutting down.
    */
   void settle(Member self, long nowMs, Effects out) {
     VersionedState stored = newest;
@@ -117,7 +131,9 @@ final class Restoration {
   }
 
   /**
-   * Whether this replica should claim leadership of the recovery. Returns true if the rank of its log is higher than the stored rank. Also returns true if the stored rank describes storage that this node has since lost, because the ranking must then start again.
+   * Whether this replica should claim leadership of the recovery. Returns true if the rank of its
+   * log is higher than the stored rank. Also returns true if the stored rank describes storage that
+   * this node has since lost, because the ranking must then start again.
    */
   private boolean takesOver(PartitionState state, Member self) {
     boolean replaced =

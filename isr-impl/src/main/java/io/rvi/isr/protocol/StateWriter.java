@@ -32,7 +32,9 @@ final class StateWriter {
   }
 
   /**
-   * Applies the outcome of a proposal, and allows a retry after the retry interval. A retry is unnecessary if the outcome is known, but it is harmless, because it expects a version that is no longer stored.
+   * Applies the outcome of a proposal, and allows a retry after the retry interval. A retry is
+   * unnecessary if the outcome is known, but it is harmless, because it expects a version that is
+   * no longer stored.
    */
   void answered(ReplicaEvent.ProposalAnswered answer, long nowMs) {
     if (answer.nonce().equals(inFlight)) {

@@ -13,7 +13,8 @@ import java.util.UUID;
  */
 public record TopicAssignment(String topic, UUID topicId, List<List<NodeId>> replicas) {
   /**
-   * Checks that each partition has at least one replica and no duplicate replicas, and copies the lists.
+   * Checks that each partition has at least one replica and no duplicate replicas, and copies the
+   * lists.
    */
   public TopicAssignment {
     Objects.requireNonNull(topic, "topic");

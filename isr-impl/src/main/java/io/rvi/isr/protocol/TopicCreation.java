@@ -57,7 +57,8 @@ final class TopicCreation {
    * Starts creating a topic, or responds with the reason why the topic cannot be created.
    *
    * @param topics the existing topics by name, as originally assigned
-   * @param placed the existing topics, in which each reassigned partition is listed with its target replicas
+   * @param placed the existing topics, in which each reassigned partition is listed with its target
+   *     replicas
    */
   void begin(
       ControllerEvent.CreateTopic create,

@@ -2,7 +2,12 @@ package io.rvi.isr.protocol;
 
 /**
  * How a follower finds where its log diverges from the leader's.
- * <p>Comparing the epochs of both logs on each fetch finds the exact point (KIP-101, KIP-279, KIP-320). Truncating to the high watermark is unsafe. A follower's high watermark is one fetch behind the leader's, so committed records can be removed. The follower also keeps records below its high watermark even if another leader has replaced them. The high-watermark strategy exists only to demonstrate these failures.
+ *
+ * <p>Comparing the epochs of both logs on each fetch finds the exact point (KIP-101, KIP-279,
+ * KIP-320). Truncating to the high watermark is unsafe. A follower's high watermark is one fetch
+ * behind the leader's, so committed records can be removed. The follower also keeps records below
+ * its high watermark even if another leader has replaced them. The high-watermark strategy exists
+ * only to demonstrate these failures.
  */
 public enum TruncationStrategy {
   /** Compares epochs on each fetch. Truncates committed records only after an unclean election. */

@@ -9,16 +9,22 @@ import java.util.stream.Collectors;
 /**
  * The leaders from which this replica has been unable to fetch, across epochs.
  *
- * <p>A node that can open connections but cannot accept them still reports its log in every {@link LogComparison}. If that log is the longest, the node would regain leadership each time the controller replaces it, and the partition would never accept writes.
+ * <p>A node that can open connections but cannot accept them still reports its log in every {@link
+ * LogComparison}. If that log is the longest, the node would regain leadership each time the
+ * controller replaces it, and the partition would never accept writes.
  *
- * <p>Failed fetches alone do not prove that a link is broken in one direction only. The link may have been broken in both directions. In that case, a report from the node means that the link works again, and the node's log may contain acknowledged records. A node therefore counts as unreachable only if a fetch from it has also failed <i>after</i> it reported its log.
+ * <p>Failed fetches alone do not prove that a link is broken in one direction only. The link may
+ * have been broken in both directions. In that case, a report from the node means that the link
+ * works again, and the node's log may contain acknowledged records. A node therefore counts as
+ * unreachable only if a fetch from it has also failed <i>after</i> it reported its log.
  */
 final class UnreachableLeaders {
   private final long waitMs;
   private final Map<NodeId, Failures> byNode = new HashMap<>();
 
   /**
-   * The nodes that have reported their log since they last answered a fetch, each with the incarnation that sent the report.
+   * The nodes that have reported their log since they last answered a fetch, each with the
+   * incarnation that sent the report.
    */
   private final Map<NodeId, Member> reported = new HashMap<>();
 

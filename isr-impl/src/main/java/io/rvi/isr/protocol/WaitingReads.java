@@ -7,8 +7,13 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * The reads pending at a leader. Every accepted read passes through here, even if it can be served at once.
- * <p>Each linearizable read is assigned to a numbered confirmation round, which the leader announces in its fetch responses. The leader serves the read once every other electable replica has echoed that round in a fetch. The echoes prove that those replicas still followed this leader after the round began. Like Raft's read index, the check needs no clock.
+ * The reads pending at a leader. Every accepted read passes through here, even if it can be served
+ * at once.
+ *
+ * <p>Each linearizable read is assigned to a numbered confirmation round, which the leader
+ * announces in its fetch responses. The leader serves the read once every other electable replica
+ * has echoed that round in a fetch. The echoes prove that those replicas still followed this leader
+ * after the round began. Like Raft's read index, the check needs no clock.
  */
 final class WaitingReads {
   private static final long UNCONFIRMED_IS_FINE = 0;

@@ -20,7 +20,8 @@ public sealed interface WriteOutcome {
   record Unknown() implements WriteOutcome {}
 
   /**
-   * Nothing was written, because a newer controller exists. Only a controller's writes can have this outcome.
+   * Nothing was written, because a newer controller exists. Only a controller's writes can have
+   * this outcome.
    */
   record ControllerMoved() implements WriteOutcome {}
 }

@@ -5,7 +5,8 @@ import io.rvi.isr.protocol.OffsetAndEpoch;
 import java.util.List;
 
 /**
- * Checks invariant G17: the entries of a replica's epoch history are increasing and agree with its log.
+ * Checks invariant G17: the entries of a replica's epoch history are increasing and agree with its
+ * log.
  */
 final class EpochInvariant {
   private EpochInvariant() {}

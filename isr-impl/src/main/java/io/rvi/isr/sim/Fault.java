@@ -1,12 +1,8 @@
 package io.rvi.isr.sim;
 
-/**
- * A kind of fault that can occur in a walk (a randomized simulation run).
- */
+/** A kind of fault that can occur in a walk (a randomized simulation run). */
 public enum Fault {
-  /**
-   * A process dies, possibly partway through handling its events. The page cache survives.
-   */
+  /** A process dies, possibly partway through handling its events. The page cache survives. */
   KILL,
   /** A node loses power, and with it an arbitrary part of its unflushed log tail. */
   POWER,
@@ -29,7 +25,8 @@ public enum Fault {
   /** A replica falls a little behind, then leadership moves. */
   LAG_AND_MOVE,
   /**
-   * Leadership moves to a replica that lacks the newest records. Leadership then returns to a replica that did not notice the move, while messages from both epochs are still in flight.
+   * Leadership moves to a replica that lacks the newest records. Leadership then returns to a
+   * replica that did not notice the move, while messages from both epochs are still in flight.
    */
   AWAY_AND_BACK,
   /**
@@ -44,11 +41,14 @@ public enum Fault {
   /** ZooKeeper's responses are lost, and its reads are stale. */
   ZOOKEEPER,
   /**
-   * Some walks enable unclean elections, and may destroy a disk that has the only copy of some records. The lost records are counted. If {@link #ROLLBACK} is also allowed, such a walk may end with a simulated recovery by an operator.
+   * Some walks enable unclean elections, and may destroy a disk that has the only copy of some
+   * records. The lost records are counted. If {@link #ROLLBACK} is also allowed, such a walk may
+   * end with a simulated recovery by an operator.
    */
   UNCLEAN_ELECTION,
   /**
-   * Replicas delete their oldest committed records, except for records that a producer may still retry.
+   * Replicas delete their oldest committed records, except for records that a producer may still
+   * retry.
    */
   RETENTION,
   /**
@@ -57,7 +57,8 @@ public enum Fault {
    */
   LOST_TAIL,
   /**
-   * The link from the controller to another node stays cut until writes have resumed after the other faults. Leadership may be transferred to the node behind the cut link.
+   * The link from the controller to another node stays cut until writes have resumed after the
+   * other faults. Leadership may be transferred to the node behind the cut link.
    */
   LASTING_CUT,
   /**

@@ -12,7 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a {@link FaultPlan}. A disk is destroyed only if every ISR that may be stored in ZooKeeper has another member with an intact disk, because the protocol gives no guarantee otherwise.
+ * Carries out a {@link FaultPlan}. A disk is destroyed only if every ISR that may be stored in
+ * ZooKeeper has another member with an intact disk, because the protocol gives no guarantee
+ * otherwise.
  */
 final class FaultInjector {
   /** The halt reason of a replica whose disk failure was injected. */
@@ -197,7 +199,9 @@ final class FaultInjector {
   }
 
   /**
-   * Whether the node's disk may be destroyed. This is always allowed if unclean elections are enabled. Otherwise, every ISR that may be stored in ZooKeeper must have another member with an intact disk.
+   * Whether the node's disk may be destroyed. This is always allowed if unclean elections are
+   * enabled. Otherwise, every ISR that may be stored in ZooKeeper must have another member with an
+   * intact disk.
    */
   private boolean isSpare(SimNode node) {
     if (cluster.config().uncleanElection()) {
@@ -222,7 +226,9 @@ final class FaultInjector {
   }
 
   /**
-   * Crashes a node and damages its storage, unless the protocol could not tolerate that. The protocol tolerates one damaged replica, provided that the damaged replica can reach an intact replica within the recovery wait.
+   * Crashes a node and damages its storage, unless the protocol could not tolerate that. The
+   * protocol tolerates one damaged replica, provided that the damaged replica can reach an intact
+   * replica within the recovery wait.
    */
   void damage(SimNode node, SimRandom random, Runnable toStorage) {
     boolean second = cluster.nodes().stream().anyMatch(other -> other != node && other.isDamaged());

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The faults of a walk (a randomized simulation run) and their times. The kinds and rates of faults are chosen separately for each walk, so that some walks concentrate on a few kinds. Each fault has a separate random seed for its details, so that removing one fault does not change the others.
+ * The faults of a walk (a randomized simulation run) and their times. The kinds and rates of faults
+ * are chosen separately for each walk, so that some walks concentrate on a few kinds. Each fault
+ * has a separate random seed for its details, so that removing one fault does not change the
+ * others.
  *
  * @param faults the faults in order of time
  * @param quality how unreliable the network and ZooKeeper are in the meantime
@@ -84,7 +87,9 @@ record FaultPlan(List<Planned> faults, Quality quality) {
   }
 
   /**
-   * Adds retention events to the plan, at the combined rate of all other faults. Retention is harmless by itself, so these events are added to the other faults instead of replacing some of them.
+   * Adds retention events to the plan, at the combined rate of all other faults. Retention is
+   * harmless by itself, so these events are added to the other faults instead of replacing some of
+   * them.
    */
   private static void addRetention(List<Planned> faults, SimRandom random, long untilMs) {
     for (long atMs = 0; atMs < untilMs; atMs += random.between(1, 2 * EVERY_MS)) {

@@ -90,7 +90,8 @@ final class Invariants {
   }
 
   /**
-   * Checks a truncation of the log (G11). If unclean elections are enabled, the replica must report which committed records were lost.
+   * Checks a truncation of the log (G11). If unclean elections are enabled, the replica must report
+   * which committed records were lost.
    *
    * @param to the new log end
    * @param highWatermark the high watermark before the truncation
@@ -201,9 +202,7 @@ final class Invariants {
     return lost.size();
   }
 
-  /**
-   * Checks invariants G1, G9, G10 and G14 on one node after it has handled its events.
-   */
+  /** Checks invariants G1, G9, G10 and G14 on one node after it has handled its events. */
   void checkNode(ReplicaView node) {
     ReplicaStatus status = node.status();
     if (status == null || status.role() == ReplicaStatus.Role.HALTED) {

@@ -6,7 +6,8 @@ import io.rvi.isr.protocol.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts links and keeps them cut until writes have resumed after the other faults. A walk (a randomized simulation run) has at most one such cut.
+ * Cuts links and keeps them cut until writes have resumed after the other faults. A walk (a
+ * randomized simulation run) has at most one such cut.
  */
 final class LastingCuts {
   private final SimCluster cluster;
@@ -51,7 +52,8 @@ final class LastingCuts {
   }
 
   /**
-   * Whether a lasting cut may begin. Only one such cut is allowed. A cut is also not allowed while a replica is damaged, because a damaged replica must be able to reach an intact one.
+   * Whether a lasting cut may begin. Only one such cut is allowed. A cut is also not allowed while
+   * a replica is damaged, because a damaged replica must be able to reach an intact one.
    */
   private boolean isAllowed() {
     return !cluster.network().isSevered() && cluster.nodes().stream().noneMatch(SimNode::isDamaged);

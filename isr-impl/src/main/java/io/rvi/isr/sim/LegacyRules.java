@@ -8,7 +8,8 @@ import io.rvi.isr.protocol.ReplicationRules;
 import java.util.List;
 
 /**
- * The rules of earlier designs. The comment on each constant names the schedules (such as S2) in which that design loses records.
+ * The rules of earlier designs. The comment on each constant names the schedules (such as S2) in
+ * which that design loses records.
  */
 enum LegacyRules implements ReplicationRules {
   /** A member stays electable even if it returns with different storage (S2, S8a, S9). */

@@ -11,7 +11,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Simulates an operator who recovers an offline partition once or twice by enabling unclean elections, and afterwards disables them again. A minority of the nodes, called <em>late</em> nodes, miss the recovery and return with records that the recovery discarded. The other nodes must keep the recovered log and accept writes, no matter when the late nodes return or die, and no matter how the other nodes restart.
+ * Simulates an operator who recovers an offline partition once or twice by enabling unclean
+ * elections, and afterwards disables them again. A minority of the nodes, called <em>late</em>
+ * nodes, miss the recovery and return with records that the recovery discarded. The other nodes
+ * must keep the recovered log and accept writes, no matter when the late nodes return or die, and
+ * no matter how the other nodes restart.
  */
 final class OperatorRecovery {
   private static final int RESTARTS_MAX = 5;
@@ -33,7 +37,8 @@ final class OperatorRecovery {
   /**
    * Prepares the recovery.
    *
-   * @param await runs the cluster until the supplier returns an empty string, which means that there is nothing left to wait for. Fails the simulation run if that does not happen
+   * @param await runs the cluster until the supplier returns an empty string, which means that
+   *     there is nothing left to wait for. Fails the simulation run if that does not happen
    */
   OperatorRecovery(SimCluster cluster, SimPartition partition, Consumer<Supplier<String>> await) {
     this.cluster = cluster;
@@ -118,9 +123,7 @@ final class OperatorRecovery {
     await.accept(this::outOfSync);
   }
 
-  /**
-   * Restarts every node at least once, so that unclean elections end up disabled on all nodes.
-   */
+  /** Restarts every node at least once, so that unclean elections end up disabled on all nodes. */
   private void restartAtRandom() {
     if (random.percent(50)) {
       healthy.forEach(cluster::stop);

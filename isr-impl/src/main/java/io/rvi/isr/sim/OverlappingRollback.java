@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Rolls back a follower's storage, and impairs the leader's links or disk for much longer than the recovery wait. The leader may have the only remaining copy of the newest committed records. Apart from one possible immediate restart, the leader keeps running and can reach either ZooKeeper or its peers, so no record may be lost (R26).
+ * Rolls back a follower's storage, and impairs the leader's links or disk for much longer than the
+ * recovery wait. The leader may have the only remaining copy of the newest committed records. Apart
+ * from one possible immediate restart, the leader keeps running and can reach either ZooKeeper or
+ * its peers, so no record may be lost (R26).
  */
 final class OverlappingRollback {
   private static final int RECOVERY_WAITS = 12;
@@ -37,9 +40,11 @@ final class OverlappingRollback {
   }
 
   /**
-   * Injects the faults, and leaves the leader's links or disk impaired. All replicas must be in sync beforehand.
+   * Injects the faults, and leaves the leader's links or disk impaired. All replicas must be in
+   * sync beforehand.
    *
-   * @return true if enough intact replicas are connected, so that writes must resume despite the impairment
+   * @return true if enough intact replicas are connected, so that writes must resume despite the
+   *     impairment
    */
   boolean run() {
     SimReplica keeper = partition.leader();

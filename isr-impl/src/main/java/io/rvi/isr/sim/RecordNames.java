@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The names that a script gives to records. Each name maps to a separate producer, and {@code x*2} denotes a batch of two records.
+ * The names that a script gives to records. Each name maps to a separate producer, and {@code x*2}
+ * denotes a batch of two records.
  */
 final class RecordNames {
   private static final Pattern BATCH = Pattern.compile("\\d+@(\\d+)=p(\\d+):0");

@@ -6,9 +6,7 @@ import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.ReplicaStatus;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A replica as seen by the invariant checker, which can inspect all of its state.
- */
+/** A replica as seen by the invariant checker, which can inspect all of its state. */
 interface ReplicaView {
   NodeId id();
 

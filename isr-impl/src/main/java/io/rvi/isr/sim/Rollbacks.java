@@ -4,7 +4,9 @@ import io.rvi.isr.protocol.VersionedState;
 import java.util.List;
 
 /**
- * Restores a node's storage or ZooKeeper to an earlier state. At any time, either ZooKeeper or a single node may be out of date. An intact copy of every committed record becomes available again within the recovery wait.
+ * Restores a node's storage or ZooKeeper to an earlier state. At any time, either ZooKeeper or a
+ * single node may be out of date. An intact copy of every committed record becomes available again
+ * within the recovery wait.
  */
 final class Rollbacks {
   private static final long COPY_AGE_MAX_MS = 600;
@@ -21,7 +23,8 @@ final class Rollbacks {
   }
 
   /**
-   * Rolls back a node's storage. Usually the storage is copied now and restored after a delay. Otherwise it is reset at once to its state before the topic existed.
+   * Rolls back a node's storage. Usually the storage is copied now and restored after a delay.
+   * Otherwise it is reset at once to its state before the topic existed.
    */
   void ofNode(SimNode node, SimRandom random) {
     boolean beforeTopic = random.percent(25);
@@ -33,7 +36,8 @@ final class Rollbacks {
   }
 
   /**
-   * Stops all nodes, restores ZooKeeper, and starts one node ahead of the others. No further fault follows, because the stored ISR no longer shows which nodes can safely lose their data.
+   * Stops all nodes, restores ZooKeeper, and starts one node ahead of the others. No further fault
+   * follows, because the stored ISR no longer shows which nodes can safely lose their data.
    */
   void ofZooKeeper(SimRandom random) {
     if (cluster.network().isSevered()

@@ -6,7 +6,8 @@ import io.rvi.isr.protocol.ReplicaConfig;
 import java.util.List;
 
 /**
- * Everything that determines a walk (a randomized simulation run). The same scenario always produces exactly the same walk.
+ * Everything that determines a walk (a randomized simulation run). The same scenario always
+ * produces exactly the same walk.
  *
  * @param seed the seed for everything outside the plan, such as delays, losses and client requests
  * @param partitions the number of partitions, each with a replica on every node

@@ -7,7 +7,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Shortens a failing scenario by delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002). The shrinker removes faults, starting with large groups, and makes the network and ZooKeeper reliable. It keeps a change only if the same invariant is still violated. Removing a fault changes the later random choices, so each candidate is tried with several seeds. A candidate is rejected if it needs more steps than the scenario that is being shrunk. <p>Shrinking is deterministic, and takes at most a few hundred walks.
+ * Shortens a failing scenario by delta debugging (Zeller and Hildebrandt, "Simplifying and
+ * Isolating Failure-Inducing Input", 2002). The shrinker removes faults, starting with large
+ * groups, and makes the network and ZooKeeper reliable. It keeps a change only if the same
+ * invariant is still violated. Removing a fault changes the later random choices, so each candidate
+ * is tried with several seeds. A candidate is rejected if it needs more steps than the scenario
+ * that is being shrunk.
+ *
+ * <p>Shrinking is deterministic, and takes at most a few hundred walks.
  */
 final class Shrinker {
   private static final int WALKS_MAX = 600;
@@ -34,7 +41,8 @@ final class Shrinker {
    *
    * @param scenario a failing scenario
    * @param invariant the invariant that it violates
-   * @return the scenario with the fewest faults and steps among those found to violate the same invariant
+   * @return the scenario with the fewest faults and steps among those found to violate the same
+   *     invariant
    */
   static Scenario shrink(Scenario scenario, String invariant) {
     Shrinker shrinker = new Shrinker(scenario, invariant);
@@ -103,7 +111,8 @@ final class Shrinker {
   }
 
   /**
-   * Returns whether a plan violates the invariant with any of the seeds tried. If so, the failing scenario becomes the best one so far.
+   * Returns whether a plan violates the invariant with any of the seeds tried. If so, the failing
+   * scenario becomes the best one so far.
    */
   private boolean violatesWith(List<Planned> faults, Quality quality) {
     FaultPlan plan = new FaultPlan(faults, quality);

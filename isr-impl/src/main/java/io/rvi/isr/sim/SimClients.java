@@ -76,7 +76,8 @@ final class SimClients {
     }
 
     /**
-     * Abandons the pending batches and starts a new producer epoch, because the log has lost track of this producer's sequence.
+     * Abandons the pending batches and starts a new producer epoch, because the log has lost track
+     * of this producer's sequence.
      */
     void beginAnew() {
       open.clear();

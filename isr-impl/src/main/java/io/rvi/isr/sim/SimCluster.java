@@ -161,9 +161,7 @@ final class SimCluster {
 
   // The life cycle of nodes and sessions.
 
-  /**
-   * Kills the node's process. The node's ZooKeeper session lasts until it times out.
-   */
+  /** Kills the node's process. The node's ZooKeeper session lasts until it times out. */
   void kill(SimNode node) {
     Member was = node.registeredAs();
     if (was == null) {
@@ -175,7 +173,8 @@ final class SimCluster {
   }
 
   /**
-   * Stops the node's process gracefully, which flushes its disks and ends its ZooKeeper session at once.
+   * Stops the node's process gracefully, which flushes its disks and ends its ZooKeeper session at
+   * once.
    */
   void stop(SimNode node) {
     Member was = node.registeredAs();
@@ -200,7 +199,8 @@ final class SimCluster {
   }
 
   /**
-   * Describes in one line any requests or writes that were left unanswered (invariants G18 and G19), or returns null if there are none.
+   * Describes in one line any requests or writes that were left unanswered (invariants G18 and
+   * G19), or returns null if there are none.
    */
   @Nullable String leaks(SimPartition partition) {
     for (SimReplica replica : partition.replicas()) {

@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Tracks the active controller, and executes the effects of each node that believes it is the active controller. A deposed controller keeps that belief for a short time.
+ * Tracks the active controller, and executes the effects of each node that believes it is the
+ * active controller. A deposed controller keeps that belief for a short time.
  */
 final class SimController {
   private static final long DETECTION_MAX_MS = 20;

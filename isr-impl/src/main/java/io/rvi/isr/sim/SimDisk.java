@@ -11,8 +11,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A replica's storage. Unflushed writes are in the page cache, where they survive a killed process, but a power loss may destroy any suffix of them.
- * <p>Records that retention has deleted are kept here, hidden from the replica, so that logs can be compared from offset 0.
+ * A replica's storage. Unflushed writes are in the page cache, where they survive a killed process,
+ * but a power loss may destroy any suffix of them.
+ *
+ * <p>Records that retention has deleted are kept here, hidden from the replica, so that logs can be
+ * compared from offset 0.
  */
 final class SimDisk {
   private final List<SimBatch> batches = new ArrayList<>();
@@ -54,9 +57,7 @@ final class SimDisk {
     return end;
   }
 
-  /**
-   * Returns the first offset whose leader epoch the replica knows.
-   */
+  /** Returns the first offset whose leader epoch the replica knows. */
   long epochsFrom() {
     return epochsFrom;
   }
@@ -67,7 +68,8 @@ final class SimDisk {
   }
 
   /**
-   * Discards the log and starts it again at {@code offset}. The batches in {@code before} come from another replica's log, and become the hidden records below that offset.
+   * Discards the log and starts it again at {@code offset}. The batches in {@code before} come from
+   * another replica's log, and become the hidden records below that offset.
    */
   void restartAt(long offset, List<SimBatch> before) {
     start = 0;
@@ -201,7 +203,10 @@ final class SimDisk {
   }
 
   /**
-   * Simulates a power loss by discarding a random number of unflushed batches from the end of the log. Torn batches and gaps need no simulation, because recovery keeps only the longest valid prefix (R15). The start offsets of epochs are flushed separately, so they may now lie beyond the log end.
+   * Simulates a power loss by discarding a random number of unflushed batches from the end of the
+   * log. Torn batches and gaps need no simulation, because recovery keeps only the longest valid
+   * prefix (R15). The start offsets of epochs are flushed separately, so they may now lie beyond
+   * the log end.
    */
   void losePower(SimRandom random, UUID identityAfter) {
     long lost = random.between(durableEnd, end);
@@ -214,7 +219,8 @@ final class SimDisk {
   }
 
   /**
-   * Discards a random tail of the log, even if it was flushed. Records below the checkpointed high watermark are kept, because recovery would notice their loss.
+   * Discards a random tail of the log, even if it was flushed. Records below the checkpointed high
+   * watermark are kept, because recovery would notice their loss.
    */
   void loseTail(SimRandom random) {
     long kept = random.between(Math.min(end, Math.max(start, highWatermark)), end);
@@ -258,14 +264,16 @@ final class SimDisk {
   }
 
   /**
-   * Notes that the replica may be eligible for election even though it lacks some records below {@code offset}.
+   * Notes that the replica may be eligible for election even though it lacks some records below
+   * {@code offset}.
    */
   void mayLack(long offset) {
     endBeforeRollback = Math.max(endBeforeRollback, offset);
   }
 
   /**
-   * Takes note of the replica's high watermark. A disk that was rolled back counts as damaged until it durably holds as many committed records as it may have lost.
+   * Takes note of the replica's high watermark. A disk that was rolled back counts as damaged until
+   * it durably holds as many committed records as it may have lost.
    */
   void committed(long offset) {
     if (Math.min(offset, end) >= endBeforeRollback) {
@@ -280,7 +288,8 @@ final class SimDisk {
   }
 
   /**
-   * Marks the log as repaired once it is as long as it was before the damage. If {@code countsDurable} is true, only flushed records count.
+   * Marks the log as repaired once it is as long as it was before the damage. If {@code
+   * countsDurable} is true, only flushed records count.
    */
   void checkRepaired(boolean countsDurable) {
     if ((countsDurable ? durableEnd : end) >= endBeforeDamage) {

@@ -11,14 +11,10 @@ import java.util.Set;
  * reordered, and a link may be cut in one direction.
  */
 final class SimNetwork {
-  /**
-   * The pseudo node id that represents ZooKeeper as an endpoint of a link.
-   */
+  /** The pseudo node id that represents ZooKeeper as an endpoint of a link. */
   static final NodeId ZOOKEEPER = new NodeId(1_000);
 
-  /**
-   * The pseudo node id that represents all clients as an endpoint of a link.
-   */
+  /** The pseudo node id that represents all clients as an endpoint of a link. */
   static final NodeId CLIENTS = new NodeId(1_001);
 
   private static final int LATE_PERCENT = 3;

@@ -99,7 +99,8 @@ final class SimNode {
   }
 
   /**
-   * Simulates a power loss, which may discard the unflushed tail of each log. Also replaces the storage id if {@code losesIdentity} is true.
+   * Simulates a power loss, which may discard the unflushed tail of each log. Also replaces the
+   * storage id if {@code losesIdentity} is true.
    */
   void losePower(SimRandom random, boolean losesIdentity) {
     lostData |= losesIdentity;
@@ -142,9 +143,7 @@ final class SimNode {
     return lostData;
   }
 
-  /**
-   * Prevents a dead node from being restarted until {@linkplain #spare spare} is called.
-   */
+  /** Prevents a dead node from being restarted until {@linkplain #spare spare} is called. */
   void keepDown() {
     keptDown = true;
   }
@@ -154,14 +153,16 @@ final class SimNode {
   }
 
   /**
-   * Marks this node as holding committed records that the other nodes lose in a recovery by unclean election.
+   * Marks this node as holding committed records that the other nodes lose in a recovery by unclean
+   * election.
    */
   void holdGivenUpRecords() {
     holdsGivenUpRecords = true;
   }
 
   /**
-   * Whether this node holds committed records that the other nodes lost in a recovery by unclean election. If so, its replicas may halt rather than truncate (R4).
+   * Whether this node holds committed records that the other nodes lost in a recovery by unclean
+   * election. If so, its replicas may halt rather than truncate (R4).
    */
   boolean holdsGivenUpRecords() {
     return holdsGivenUpRecords;
@@ -192,9 +193,7 @@ final class SimNode {
     return clockOffsetMs + world.nowMs() * clockRatePermille / 1_000;
   }
 
-  /**
-   * Starts the node's process. The node must already be registered in ZooKeeper.
-   */
+  /** Starts the node's process. The node must already be registered in ZooKeeper. */
   void start(Member registered, ReplicaConfig config, ControllerConfig controllerConfig) {
     self = registered;
     this.config = config;
@@ -240,7 +239,8 @@ final class SimNode {
   }
 
   /**
-   * Makes the process die the next time one of its replicas executes effects, after a random number of those effects.
+   * Makes the process die the next time one of its replicas executes effects, after a random number
+   * of those effects.
    */
   void dieSoon() {
     dying = true;

@@ -11,7 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition's replicas, together with the global knowledge about the partition that the invariant checks need.
+ * A partition's replicas, together with the global knowledge about the partition that the invariant
+ * checks need.
  */
 final class SimPartition {
   private final TopicPartition id;
@@ -60,7 +61,8 @@ final class SimPartition {
   }
 
   /**
-   * Returns the replicas that belong to the current assignment, according to the state in ZooKeeper.
+   * Returns the replicas that belong to the current assignment, according to the state in
+   * ZooKeeper.
    */
   List<SimReplica> present() {
     List<NodeId> nodes = stored().state().replicas(assigned);
@@ -85,7 +87,8 @@ final class SimPartition {
   }
 
   /**
-   * Returns the deleted records that precede a log start position. When a replica restarts its log at that position, invariant G9 checks that these records are committed.
+   * Returns the deleted records that precede a log start position. When a replica restarts its log
+   * at that position, invariant G9 checks that these records are committed.
    */
   List<SimBatch> deletedBefore(OffsetAndEpoch start) {
     List<SimBatch> before = start.offset() == 0 ? List.of() : deleted.get(start);

@@ -1,7 +1,8 @@
 package io.rvi.isr.sim;
 
 /**
- * A small random number generator. It is implemented here so that no library update can change the sequence that a seed produces.
+ * A small random number generator. It is implemented here so that no library update can change the
+ * sequence that a seed produces.
  */
 final class SimRandom {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;

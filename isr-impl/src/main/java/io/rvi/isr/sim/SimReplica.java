@@ -124,7 +124,8 @@ final class SimReplica implements ReplicaView {
   }
 
   /**
-   * Starts the replica. This happens when the node's process starts, or when a running node creates the replica's log.
+   * Starts the replica. This happens when the node's process starts, or when a running node creates
+   * the replica's log.
    */
   void start(Member registered, ReplicaConfig config, boolean inDoubt) {
     actingAs = registered;
@@ -154,9 +155,7 @@ final class SimReplica implements ReplicaView {
     cluster.gone(this);
   }
 
-  /**
-   * Whether the node is running and hosts this replica.
-   */
+  /** Whether the node is running and hosts this replica. */
   boolean isRunning() {
     return core != null;
   }
@@ -195,7 +194,8 @@ final class SimReplica implements ReplicaView {
   }
 
   /**
-   * Queues a request to delete old records. The request does not wake the replica, which handles it together with the next event.
+   * Queues a request to delete old records. The request does not wake the replica, which handles it
+   * together with the next event.
    */
   void expire(long before) {
     if (core != null) {
@@ -204,7 +204,8 @@ final class SimReplica implements ReplicaView {
   }
 
   /**
-   * Lets the node read the partition state directly from ZooKeeper, in case the controller cannot reach the node (R22).
+   * Lets the node read the partition state directly from ZooKeeper, in case the controller cannot
+   * reach the node (R22).
    */
   void readStoredState() {
     long epoch = core == null ? -1 : core.status().leaderEpoch();
@@ -229,7 +230,9 @@ final class SimReplica implements ReplicaView {
   }
 
   /**
-   * Reads each node's report of how far its log is committed. If the partition state or the registered nodes have changed, also stores this replica's report (R26). If unclean elections are enabled, the replica erases all reports instead of storing one, as a real node does.
+   * Reads each node's report of how far its log is committed. If the partition state or the
+   * registered nodes have changed, also stores this replica's report (R26). If unclean elections
+   * are enabled, the replica erases all reports instead of storing one, as a real node does.
    */
   void exchangeReports() {
     if (core == null || node.isPaused() || cluster.network().isCut(id(), SimNetwork.ZOOKEEPER)) {
@@ -338,7 +341,8 @@ final class SimReplica implements ReplicaView {
   }
 
   /**
-   * Checks that the epoch history matches the disk, and that each truncation agrees with the loss of committed records that the replica reported.
+   * Checks that the epoch history matches the disk, and that each truncation agrees with the loss
+   * of committed records that the replica reported.
    */
   private void checkCuts(Effects doing) {
     if (doing.persist().isEmpty() || core == null || node.isDying()) {

@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates ZooKeeper as its clients see it. Writes take effect in a single order, but reads may be stale. A write that gets no response may have been applied, may be applied later, or may never be applied. Ephemeral znodes remain for a while after their owner dies. Watches fire once, after a delay.
+ * Simulates ZooKeeper as its clients see it. Writes take effect in a single order, but reads may be
+ * stale. A write that gets no response may have been applied, may be applied later, or may never be
+ * applied. Ephemeral znodes remain for a while after their owner dies. Watches fire once, after a
+ * delay.
  */
 final class SimZooKeeper {
   private static final int STALE_STATES_MAX = 3;
@@ -75,7 +78,8 @@ final class SimZooKeeper {
   }
 
   /**
-   * Returns each node's report of how far its log is committed. The nodes modify the returned map directly.
+   * Returns each node's report of how far its log is committed. The nodes modify the returned map
+   * directly.
    */
   Map<NodeId, OffsetAndEpoch> reports(SimPartition partition) {
     return partitions.get(partition.index()).reports;
@@ -88,9 +92,7 @@ final class SimZooKeeper {
     return possible;
   }
 
-  /**
-   * Adds a partition with the given initial state, without any delay or fault.
-   */
+  /** Adds a partition with the given initial state, without any delay or fault. */
   void create(PartitionState first) {
     List<VersionedState> states = new ArrayList<>();
     states.add(new VersionedState(first, 0));
@@ -99,7 +101,8 @@ final class SimZooKeeper {
   }
 
   /**
-   * Restores ZooKeeper from a backup taken at a random earlier time. All nodes must be dead, because no session survives the restore.
+   * Restores ZooKeeper from a backup taken at a random earlier time. All nodes must be dead,
+   * because no session survives the restore.
    */
   void restore(SimRandom random) {
     long backupMs = random.between(0, world.nowMs());

@@ -11,7 +11,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulator's entry point. It runs walks, which are seeded random runs of the replication protocol. Walks are independent and run on all cores, but the report does not depend on the number of cores.
+ * The simulator's entry point. It runs walks, which are seeded random runs of the replication
+ * protocol. Walks are independent and run on all cores, but the report does not depend on the
+ * number of cores.
  */
 public final class Simulation {
   // The number of walks that run before their results are searched for the first violation.
@@ -124,7 +126,8 @@ public final class Simulation {
   }
 
   /**
-   * The result of shrinking a failed walk: the shortest known scenario that violates the same invariant. It depends only on the walk's seed, so repeating the walk finds it again.
+   * The result of shrinking a failed walk: the shortest known scenario that violates the same
+   * invariant. It depends only on the walk's seed, so repeating the walk finds it again.
    *
    * @param setting the configuration, including how unreliable the network and ZooKeeper were
    * @param faults the faults that were needed, one per line
@@ -152,7 +155,8 @@ public final class Simulation {
   }
 
   /**
-   * Runs consecutive walks in parallel and returns their results. Walks after the first violation may be skipped.
+   * Runs consecutive walks in parallel and returns their results. Walks after the first violation
+   * may be skipped.
    */
   private List<Walk.Result> walk(int first, int count) {
     AtomicInteger violated = new AtomicInteger(count);

@@ -24,9 +24,12 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Runs a scripted scenario step by step. The script delivers, delays or drops each message between the replicas. Either the script or the real controller writes the partition's state. The invariants are checked after each step.
+ * Runs a scripted scenario step by step. The script delivers, delays or drops each message between
+ * the replicas. Either the script or the real controller writes the partition's state. The
+ * invariants are checked after each step.
  *
- * <p>A step does nothing if the message that it acts on was never sent. A protocol can therefore pass a scenario by refusing to take an unsafe step.
+ * <p>A step does nothing if the message that it acts on was never sent. A protocol can therefore
+ * pass a scenario by refusing to take an unsafe step.
  */
 final class Stage {
   static final UUID TOPIC_ID = new UUID(0, 1);
@@ -73,9 +76,7 @@ final class Stage {
             0);
   }
 
-  /**
-   * Sets a replica's initial log. Each record is given as its name, an at sign and its epoch.
-   */
+  /** Sets a replica's initial log. Each record is given as its name, an at sign and its epoch. */
   Stage holds(String name, String... records) {
     Actor actor = actor(name);
     for (String record : records) {
@@ -125,9 +126,7 @@ final class Stage {
     return tell(name, state, actor(name).self().incarnation());
   }
 
-  /**
-   * Sends a state to a replica, addressed to the given incarnation of its node.
-   */
+  /** Sends a state to a replica, addressed to the given incarnation of its node. */
   Stage tell(String name, VersionedState state, long incarnation) {
     List<NodeId> all = actors.values().stream().map(Actor::id).toList();
     List<Member> live = actors.values().stream().filter(Actor::isAlive).map(Actor::self).toList();
@@ -171,9 +170,7 @@ final class Stage {
     return this;
   }
 
-  /**
-   * Delivers the delayed fetch, even if its sender has died or changed state in the meantime.
-   */
+  /** Delivers the delayed fetch, even if its sender has died or changed state in the meantime. */
   Stage late(String name) {
     ReplicaEffect.SendFetch fetch = actor(name).heldUpFetch();
     note("fetch of " + name + " at " + fetch.request().fetchOffset() + " arrives late");
@@ -188,9 +185,7 @@ final class Stage {
     return step(name, new ReplicaEvent.FetchAnswered(response));
   }
 
-  /**
-   * Drops the response that a replica is waiting for.
-   */
+  /** Drops the response that a replica is waiting for. */
   Stage lose(String name) {
     FetchResponse response = actor(name).takeAnswer();
     if (response != null) {
@@ -199,9 +194,7 @@ final class Stage {
     return this;
   }
 
-  /**
-   * Lets each named replica catch up, by delivering four rounds of fetch and response.
-   */
+  /** Lets each named replica catch up, by delivering four rounds of fetch and response. */
   Stage replicate(String... names) {
     for (String name : names) {
       for (int i = 0; i < 4; i++) {
@@ -228,7 +221,8 @@ final class Stage {
   }
 
   /**
-   * Cuts the node's power. With flush {@code none}, the log is first truncated to offset {@code kept}. In every flush mode, a random tail of the unflushed records is then lost.
+   * Cuts the node's power. With flush {@code none}, the log is first truncated to offset {@code
+   * kept}. In every flush mode, a random tail of the unflushed records is then lost.
    */
   Stage losePower(String name, long kept) {
     Actor actor = actor(name);
@@ -282,9 +276,7 @@ final class Stage {
     return this;
   }
 
-  /**
-   * Sets what happens to the ISR changes that leaders propose from now on.
-   */
+  /** Sets what happens to the ISR changes that leaders propose from now on. */
   Stage proposals(ProposalFate next) {
     fate = next;
     return this;

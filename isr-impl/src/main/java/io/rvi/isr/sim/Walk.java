@@ -8,7 +8,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One random run of the simulator, in two phases. The first phase injects faults, and no record may be lost. In the second phase the faults have ended, and the cluster must converge.
+ * One random run of the simulator, in two phases. The first phase injects faults, and no record may
+ * be lost. In the second phase the faults have ended, and the cluster must converge.
  */
 final class Walk {
   private static final long REST_MAX_MS = 3_000;

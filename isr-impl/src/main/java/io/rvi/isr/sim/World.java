@@ -65,9 +65,7 @@ final class World {
     return slots.get((int) (atMs % SLOTS));
   }
 
-  /**
-   * Runs the events that are due up to {@code endMs}, and runs {@code check} after each event.
-   */
+  /** Runs the events that are due up to {@code endMs}, and runs {@code check} after each event. */
   void runUntil(long endMs, Runnable check) {
     while (true) {
       List<Runnable> due = slot(nowMs);

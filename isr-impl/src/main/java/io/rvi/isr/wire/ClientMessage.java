@@ -69,7 +69,10 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * A request to create a topic. It may be sent to any node. The reply is {@link SessionMessage.Done} once the topic exists, even if it already existed with the same partition and replica counts. Otherwise it is a failure with {@link WireError#NOT_CONTROLLER} and a hint, {@link WireError#TOPIC_EXISTS} or {@link WireError#INVALID_ARGUMENT}.
+   * A request to create a topic. It may be sent to any node. The reply is {@link
+   * SessionMessage.Done} once the topic exists, even if it already existed with the same partition
+   * and replica counts. Otherwise it is a failure with {@link WireError#NOT_CONTROLLER} and a hint,
+   * {@link WireError#TOPIC_EXISTS} or {@link WireError#INVALID_ARGUMENT}.
    *
    * @param partitions 1 or more
    * @param replicas 1 or more
@@ -93,7 +96,10 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Reassigns a partition to other nodes. The client sends it to any node and repeats it until the reply is {@link SessionMessage.Done}. While the reassignment is in progress, the reply is {@link WireError#NOT_READY} and says what the reassignment is waiting for. Other failures are {@link WireError#NOT_CONTROLLER} with a hint and {@link WireError#INVALID_ARGUMENT}.
+   * Reassigns a partition to other nodes. The client sends it to any node and repeats it until the
+   * reply is {@link SessionMessage.Done}. While the reassignment is in progress, the reply is
+   * {@link WireError#NOT_READY} and says what the reassignment is waiting for. Other failures are
+   * {@link WireError#NOT_CONTROLLER} with a hint and {@link WireError#INVALID_ARGUMENT}.
    *
    * @param wish a random id that identifies the reassignment; every retry sends the same id
    * @param replicas the target node ids, preferred leader first
@@ -127,7 +133,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Transfers a partition's leadership. The client repeats the request until it succeeds, and gets the same replies as for a {@link ReassignRequest}.
+   * Transfers a partition's leadership. The client repeats the request until it succeeds, and gets
+   * the same replies as for a {@link ReassignRequest}.
    *
    * @param leader the node id of the new leader
    */

@@ -13,10 +13,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a TCP connection that has completed the handshake. It may be used only on its event loop.
- * <p>All messages written in one iteration of the event loop are flushed together at the end of that iteration, normally in one system call.
- * <p>Requests are sent in call order, and each ends with exactly one call to its handler. A request may never arrive, and replies may arrive in any order.
- * <p>On a slow link, a reply may still be in transit when the request's timeout expires. An overdue request therefore fails only when the peer has been silent for a whole timeout, or when a ping shows that the peer had not sent the reply.
+ * One end of a TCP connection that has completed the handshake. It may be used only on its event
+ * loop.
+ *
+ * <p>All messages written in one iteration of the event loop are flushed together at the end of
+ * that iteration, normally in one system call.
+ *
+ * <p>Requests are sent in call order, and each ends with exactly one call to its handler. A request
+ * may never arrive, and replies may arrive in any order.
+ *
+ * <p>On a slow link, a reply may still be in transit when the request's timeout expires. An overdue
+ * request therefore fails only when the peer has been silent for a whole timeout, or when a ping
+ * shows that the peer had not sent the reply.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends in channelInactive.
 public final class Connection {
@@ -37,7 +45,8 @@ public final class Connection {
   private final IntObjectHashMap<Pending> pending = new IntObjectHashMap<>();
 
   /**
-   * The requests in the order in which they were sent. An answered request is removed when it reaches the head of the queue.
+   * The requests in the order in which they were sent. An answered request is removed when it
+   * reaches the head of the queue.
    */
   private final ArrayDeque<Pending> overdueOrder = new ArrayDeque<>();
 
@@ -88,7 +97,8 @@ public final class Connection {
     final ReplyHandler handler;
 
     /**
-     * Whether a ping has been sent to check on this overdue request. Always true if the request is itself a ping.
+     * Whether a ping has been sent to check on this overdue request. Always true if the request is
+     * itself a ping.
      */
     boolean probed;
 
@@ -237,7 +247,9 @@ public final class Connection {
   }
 
   /**
-   * Whether data is queued for the peer and the peer has read none of it since the last call. A progress report from the peer also counts as reading, because on a slow link a socket with a large buffer accepts data only in rare bursts.
+   * Whether data is queued for the peer and the peer has read none of it since the last call. A
+   * progress report from the peer also counts as reading, because on a slow link a socket with a
+   * large buffer accepts data only in rare bursts.
    */
   boolean isStuck() {
     ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
@@ -271,7 +283,8 @@ public final class Connection {
   }
 
   /**
-   * Tells the peer that its frame is still arriving here. The peer cannot see that progress from its own socket.
+   * Tells the peer that its frame is still arriving here. The peer cannot see that progress from
+   * its own socket.
    */
   void reportProgress() {
     tell(new SessionMessage.Done());
@@ -312,7 +325,9 @@ public final class Connection {
   }
 
   /**
-   * Starts a liveness check. The check closes the connection if requests are in flight and the peer stays silent for too long, despite a ping that is sent after half of the allowed time. Such a peer is dead, paused or unreachable.
+   * Starts a liveness check. The check closes the connection if requests are in flight and the peer
+   * stays silent for too long, despite a ping that is sent after half of the allowed time. Such a
+   * peer is dead, paused or unreachable.
    *
    * @param silenceNanosMax the longest silence allowed; detection takes up to a quarter longer
    */

@@ -11,7 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Netty handler of one connection. It decodes frames, performs the handshake and closes the connection. It passes incoming requests to the node, and incoming replies to the {@link Connection}. Its states are {@code AWAITING_GREETING -> OPEN -> CLOSED}.
+ * The Netty handler of one connection. It decodes frames, performs the handshake and closes the
+ * connection. It passes incoming requests to the node, and incoming replies to the {@link
+ * Connection}. Its states are {@code AWAITING_GREETING -> OPEN -> CLOSED}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends in channelInactive.
 final class ConnectionHandler extends ChannelInboundHandlerAdapter implements FrameReader.Sink {
@@ -27,9 +29,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
   private @Nullable ChannelHandlerContext context;
   private @Nullable ScheduledFuture<?> stallCheck;
 
-  /**
-   * The established connection, or null until the handshake completes. It is set only once.
-   */
+  /** The established connection, or null until the handshake completes. It is set only once. */
   private @Nullable Connection connection;
 
   private boolean ended;
@@ -45,7 +45,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
   private long unfinishedBefore = NONE;
 
   /**
-   * The number of consecutive stall checks that found the same incomplete frame as the check before.
+   * The number of consecutive stall checks that found the same incomplete frame as the check
+   * before.
    */
   private int stalls;
 
@@ -184,7 +185,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
   }
 
   /**
-   * Closes the connection if the peer has stalled during the handshake, has stalled in the middle of a frame, or has stopped reading. Such a peer ties up memory that other connections need. A frame may take several check intervals as long as its bytes keep arriving. The handshake gets no such extra time, because its messages are small.
+   * Closes the connection if the peer has stalled during the handshake, has stalled in the middle
+   * of a frame, or has stopped reading. Such a peer ties up memory that other connections need. A
+   * frame may take several check intervals as long as its bytes keep arriving. The handshake gets
+   * no such extra time, because its messages are small.
    */
   private void endStalled() {
     boolean greets = connection == null;

@@ -29,12 +29,14 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
   private static final int AT_CRC = 16;
 
   /**
-   * The largest payload that is copied into the same buffer as the message's fields. Up to this size, a copy is cheaper than a second write.
+   * The largest payload that is copied into the same buffer as the message's fields. Up to this
+   * size, a copy is cheaper than a second write.
    */
   private static final int COPY_BYTES_MAX = 8 << 10;
 
   /**
-   * The initial buffer capacity for a message's fields. It is enough for the common messages, and the buffer grows for larger ones.
+   * The initial buffer capacity for a message's fields. It is enough for the common messages, and
+   * the buffer grows for larger ones.
    */
   private static final int FIELDS_BYTES_TYPICAL = 108;
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameReader {
   /**
-   * The maximum initial size of the buffer for an incomplete frame, however long the frame claims to be.
+   * The maximum initial size of the buffer for an incomplete frame, however long the frame claims
+   * to be.
    */
   private static final int GATHER_BYTES_FIRST = 64 << 10;
 
@@ -23,7 +24,8 @@ final class FrameReader {
   private final InboundFrames inbound;
 
   /**
-   * The bytes received so far of an incomplete frame, or null if there is no such frame. The buffer holds at least one byte, and less than the whole frame.
+   * The bytes received so far of an incomplete frame, or null if there is no such frame. The buffer
+   * holds at least one byte, and less than the whole frame.
    */
   private @Nullable ByteBuf gathered;
 

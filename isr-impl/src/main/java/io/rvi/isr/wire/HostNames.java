@@ -18,8 +18,13 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Resolves host names off the event loop. An unreachable DNS server blocks a lookup for seconds, and a node does all its work on a single loop.
- * <p>Once resolved, a name stays usable. If a later lookup fails or takes longer than {@link #PATIENCE_MS}, the last good address is used. A result that arrives late is kept for the next connection. Each name has at most one lookup in flight, so there are never more threads than names.
+ * Resolves host names off the event loop. An unreachable DNS server blocks a lookup for seconds,
+ * and a node does all its work on a single loop.
+ *
+ * <p>Once resolved, a name stays usable. If a later lookup fails or takes longer than {@link
+ * #PATIENCE_MS}, the last good address is used. A result that arrives late is kept for the next
+ * connection. Each name has at most one lookup in flight, so there are never more threads than
+ * names.
  */
 final class HostNames extends AddressResolverGroup<InetSocketAddress> {
   /**

@@ -4,8 +4,13 @@ import io.netty.util.internal.PlatformDependent;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory that clients' incomplete frames hold across all connections of a node. Without it, a few clients that start a large frame and then stall could take the memory that the node needs for replies and replication.
- * <p>A client over the limit is disconnected. Pausing its reads instead could cause a deadlock, in which every client has sent part of a frame and none can finish. Nodes are exempt so that replication keeps up.
+ * Limits the memory that clients' incomplete frames hold across all connections of a node. Without
+ * it, a few clients that start a large frame and then stall could take the memory that the node
+ * needs for replies and replication.
+ *
+ * <p>A client over the limit is disconnected. Pausing its reads instead could cause a deadlock, in
+ * which every client has sent part of a frame and none can finish. Nodes are exempt so that
+ * replication keeps up.
  */
 final class InboundFrames {
   private final long bytesMax;

@@ -4,8 +4,14 @@ import io.netty.util.internal.PlatformDependent;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the bytes of records that are queued for sending across all connections of a node, so that direct memory remains for incoming data.
- * <p>Clients together may use half of the budget, so that heavy reading cannot make replicas fall behind. Bytes queued for nodes do not count against that half. Two further limits keep one connection from starving the others: it may queue at most a quarter of the budget, and no more than the amount that would remain free. These two limits do not apply to a connection that has nothing queued. If no connection has anything queued, one reply of any size is allowed.
+ * Limits the bytes of records that are queued for sending across all connections of a node, so that
+ * direct memory remains for incoming data.
+ *
+ * <p>Clients together may use half of the budget, so that heavy reading cannot make replicas fall
+ * behind. Bytes queued for nodes do not count against that half. Two further limits keep one
+ * connection from starving the others: it may queue at most a quarter of the budget, and no more
+ * than the amount that would remain free. These two limits do not apply to a connection that has
+ * nothing queued. If no connection has anything queued, one reply of any size is allowed.
  */
 final class OutboundRecords {
   private final long bytesMax;

@@ -157,7 +157,8 @@ public sealed interface ReplicaMessage extends Message {
   }
 
   /**
-   * Tells the controller that a partition's leader has changed the ISR. The reply is {@link SessionMessage.Done}.
+   * Tells the controller that a partition's leader has changed the ISR. The reply is {@link
+   * SessionMessage.Done}.
    */
   record ChangeNotice(UUID topicId, int partition) implements ReplicaMessage {
     @Override

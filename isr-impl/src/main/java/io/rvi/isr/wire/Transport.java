@@ -36,7 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Transport implements AutoCloseable {
   /**
-   * The maximum frame size for both nodes and clients. It is not configurable, because every reader must be able to receive any batch that another client wrote. Memory is allocated only as bytes arrive.
+   * The maximum frame size for both nodes and clients. It is not configurable, because every reader
+   * must be able to receive any batch that another client wrote. Memory is allocated only as bytes
+   * arrive.
    */
   public static final int FRAME_BYTES_MAX = 64 << 20;
 
@@ -170,7 +172,8 @@ public final class Transport implements AutoCloseable {
   /**
    * Starts connecting to a node.
    *
-   * @param greeting is notified directly if the attempt fails, because Netty does not tell the handler when a channel closes without ever having been active
+   * @param greeting is notified directly if the attempt fails, because Netty does not tell the
+   *     handler when a channel closes without ever having been active
    * @return the channel, which the caller closes if the attempt times out
    */
   Channel dial(

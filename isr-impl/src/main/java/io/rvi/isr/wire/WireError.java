@@ -21,9 +21,7 @@ public enum WireError {
   OUT_OF_ORDER_SEQUENCE(Outcome.NOT_STORED),
   /** The batch's producer epoch has been superseded by a newer one. */
   STALE_PRODUCER_EPOCH(Outcome.NOT_STORED),
-  /**
-   * The batch duplicates an earlier batch that is so old that its offset is no longer known.
-   */
+  /** The batch duplicates an earlier batch that is so old that its offset is no longer known. */
   FORGOTTEN_DUPLICATE(Outcome.UNKNOWN),
   /** The payload is not a valid batch. */
   CORRUPT_BATCH(Outcome.NOT_STORED),
@@ -33,9 +31,7 @@ public enum WireError {
   OVERLOADED(Outcome.NOT_STORED),
   /** The replica's storage has failed or is damaged. The detail names the file and offset. */
   STORAGE(Outcome.UNKNOWN),
-  /**
-   * The offset is outside the readable range. The failure's detail text gives that range.
-   */
+  /** The offset is outside the readable range. The failure's detail text gives that range. */
   OFFSET_OUT_OF_RANGE(Outcome.NOT_STORED),
   /** The node cannot serve the request yet, or an administrative change is in progress. Retry. */
   NOT_READY(Outcome.NOT_STORED),

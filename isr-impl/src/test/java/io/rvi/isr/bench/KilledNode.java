@@ -29,7 +29,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a single-node cluster in a child process that is repeatedly killed and restarted. A client writes to the cluster's only partition as fast as it can. The main method is the entry point of the child process, and takes {@code NAME DIRECTORY ENDPOINT ZOOKEEPER}.
+ * Runs a single-node cluster in a child process that is repeatedly killed and restarted. A client
+ * writes to the cluster's only partition as fast as it can. The main method is the entry point of
+ * the child process, and takes {@code NAME DIRECTORY ENDPOINT ZOOKEEPER}.
  */
 final class KilledNode {
   private static final NodeId ID = new NodeId(1);
@@ -37,7 +39,8 @@ final class KilledNode {
   private static final int UNDER_WAY_MAX = 64;
 
   /**
-   * The number of bytes written between kills. It is the size of two segments, so that there is unflushed data at every kill.
+   * The number of bytes written between kills. It is the size of two segments, so that there is
+   * unflushed data at every kill.
    */
   private static final long BYTES_BETWEEN_KILLS = 256L << 20;
 
@@ -93,7 +96,8 @@ final class KilledNode {
   }
 
   /**
-   * Starts the process and waits until the node is ready. The first start then creates the topic. Each later start appends one record and reads it back.
+   * Starts the process and waits until the node is ready. The first start then creates the topic.
+   * Each later start appends one record and reads it back.
    *
    * @return a description of how long that took, or only the name for the first start
    */

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures how long a killed node takes to serve again, for several log sizes. The arguments are {@code DIRECTORY STARTS GIB...}. The benchmark writes one partition of each size, each on a separate node. It then kills the nodes one after another during writes, and restarts them. The directory must have room for all partitions at once, and is emptied at the end.
+ * Measures how long a killed node takes to serve again, for several log sizes. The arguments are
+ * {@code DIRECTORY STARTS GIB...}. The benchmark writes one partition of each size, each on a
+ * separate node. It then kills the nodes one after another during writes, and restarts them. The
+ * directory must have room for all partitions at once, and is emptied at the end.
  */
 final class RestartBench {
   private static final int TICK_MS = 100;

@@ -115,7 +115,8 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
   }
 
   /**
-   * Sets whether this node reports that its replica is serving. This matters only while the node is the leader.
+   * Sets whether this node reports that its replica is serving. This matters only while the node is
+   * the leader.
    */
   void serve(boolean value) {
     serving = value;

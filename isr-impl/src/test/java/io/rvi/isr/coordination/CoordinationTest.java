@@ -67,7 +67,8 @@ class CoordinationTest {
   }
 
   /**
-   * Pitfall Z4: a restarted node replaces the registration of its earlier session, and stays registered when that session expires.
+   * Pitfall Z4: a restarted node replaces the registration of its earlier session, and stays
+   * registered when that session expires.
    */
   @Test
   void shouldReplaceTheRegistrationOfAKilledLifeAtOnce() {
@@ -156,7 +157,8 @@ class CoordinationTest {
   }
 
   /**
-   * Pitfall Z18: the node reads the session timeout that ZooKeeper granted, and rejects it if it is longer than requested.
+   * Pitfall Z18: the node reads the session timeout that ZooKeeper granted, and rejects it if it is
+   * longer than requested.
    */
   @Test
   void shouldRefuseALongerSessionThanAskedByName() {
@@ -211,7 +213,8 @@ class CoordinationTest {
   }
 
   /**
-   * Pitfall Z6: the controller epoch is a fencing token, so the writes of a deposed controller are rejected.
+   * Pitfall Z6: the controller epoch is a fencing token, so the writes of a deposed controller are
+   * rejected.
    */
   @Test
   void shouldElectOneControllerAndFenceTheEarlierOne() {
@@ -320,7 +323,8 @@ class CoordinationTest {
   }
 
   /**
-   * Pitfall Z2: if a write's response is lost, its outcome is unknown until a later write reveals it.
+   * Pitfall Z2: if a write's response is lost, its outcome is unknown until a later write reveals
+   * it.
    */
   @Test
   void shouldFenceAWriteWhoseAnswerWasLost() {

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that no ZooKeeper handle is leaked. The tests need no server, because even a handle without a session has threads that must be stopped.
+ * Tests that no ZooKeeper handle is leaked. The tests need no server, because even a handle without
+ * a session has threads that must be stopped.
  */
 class HandlesTest {
   private final List<AbandonableZooKeeper> made = new ArrayList<>();

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that live nodes keep their sessions, and therefore their ISR membership. See pitfalls Z22 and Z23 in the package Javadoc.
+ * Tests that live nodes keep their sessions, and therefore their ISR membership. See pitfalls Z22
+ * and Z23 in the package Javadoc.
  */
 class SessionKeepingTest {
   private LocalZooKeeper zooKeeper;
@@ -96,7 +97,8 @@ class SessionKeepingTest {
   }
 
   /**
-   * Simulates a process pause, after which the ZooKeeper client expires the session before it notices any disconnect.
+   * Simulates a process pause, after which the ZooKeeper client expires the session before it
+   * notices any disconnect.
    */
   @Test
   void shouldBeSuspendedWhenTheClientGivesUpASessionWithoutAWordOfTheConnection() {

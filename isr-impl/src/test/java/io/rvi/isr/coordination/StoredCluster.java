@@ -45,9 +45,7 @@ public final class StoredCluster {
     return List.of();
   }
 
-  /**
-   * Returns the committed offsets that a node has reported for its logs.
-   */
+  /** Returns the committed offsets that a node has reported for its logs. */
   public List<Long> reportedCommits(NodeId node) {
     ZNode report = read(paths.committed() + node.value());
     return report == null

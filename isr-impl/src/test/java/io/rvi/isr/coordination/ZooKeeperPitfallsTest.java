@@ -28,7 +28,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the ZooKeeper client pitfalls Z1 to Z21, which the package Javadoc lists. The tests use a real server behind a link that can be cut. Z2, Z4, Z6 and Z18 are tested in {@link CoordinationTest}, and Z12 is tested in {@code io.rvi.isr.protocol.ReassignmentTest}.
+ * Tests the ZooKeeper client pitfalls Z1 to Z21, which the package Javadoc lists. The tests use a
+ * real server behind a link that can be cut. Z2, Z4, Z6 and Z18 are tested in {@link
+ * CoordinationTest}, and Z12 is tested in {@code io.rvi.isr.protocol.ReassignmentTest}.
  */
 class ZooKeeperPitfallsTest {
   private static final int TICK_MS = 100;
@@ -415,9 +417,7 @@ class ZooKeeperPitfallsTest {
     createTopicBy(controller, controller);
   }
 
-  /**
-   * Creates the topic through whichever of the two participants is the controller.
-   */
+  /** Creates the topic through whichever of the two participants is the controller. */
   private static void createTopicBy(Participant one, Participant other) {
     Eventually.until(() -> "a controller", () -> !one.won.isEmpty() || !other.won.isEmpty());
     Participant controller = other.won.isEmpty() ? one : other;

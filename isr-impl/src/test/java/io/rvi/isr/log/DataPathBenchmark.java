@@ -133,25 +133,19 @@ public class DataPathBenchmark {
     return log.log.appendAsLeader(client.batch, 1, 0);
   }
 
-  /**
-   * Reads the newest batch, as a leader does for a follower that is caught up.
-   */
+  /** Reads the newest batch, as a leader does for a follower that is caught up. */
   @Benchmark
   public int serveNewest(Log log) throws LogFailure {
     return log.serve(log.log.endOffset() - 1, 1 << 20);
   }
 
-  /**
-   * Reads and verifies 1 MiB of old batches, as a leader does for a lagging follower.
-   */
+  /** Reads and verifies 1 MiB of old batches, as a leader does for a lagging follower. */
   @Benchmark
   public int serveOldMebibyte(Log log) throws LogFailure {
     return log.serve(0, 1 << 20);
   }
 
-  /**
-   * Recovers the log as a node does after a crash. Recovery reads and verifies 32 MiB.
-   */
+  /** Recovers the log as a node does after a crash. Recovery reads and verifies 32 MiB. */
   @Benchmark
   public long recover32Mebibytes(Log log) throws LogFailure {
     PartitionLog recovered = log.open();

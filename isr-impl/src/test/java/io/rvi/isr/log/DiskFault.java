@@ -29,7 +29,8 @@ enum DiskFault {
   private static final int NOISE_BYTES_MAX = 2_000;
 
   /**
-   * Whether the fault is injected while the log is in use. Such a fault puts the log into the failed state.
+   * Whether the fault is injected while the log is in use. Such a fault puts the log into the
+   * failed state.
    */
   boolean whileRunning() {
     return this == WRITE_FAILS || this == FLUSH_FAILS || this == FULL;
@@ -44,7 +45,9 @@ enum DiskFault {
   }
 
   /**
-   * Whether this number of damage reports is plausible for the fault. Any number is plausible for a power loss, because with flush {@code none} it can destroy records that were checkpointed as committed.
+   * Whether this number of damage reports is plausible for the fault. Any number is plausible for a
+   * power loss, because with flush {@code none} it can destroy records that were checkpointed as
+   * committed.
    */
   boolean fits(int reports) {
     if (this == POWER_LOSS) {

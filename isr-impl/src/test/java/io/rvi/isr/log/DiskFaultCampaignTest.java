@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Performs seeded runs that each consist of random writes, one disk fault and a restart. No record that was acknowledged under the run's flush mode may be lost without a report, and no damaged record may be served. A failed start must name the file and offset. A log that restarts undamaged must accept more writes and keep them.
+ * Performs seeded runs that each consist of random writes, one disk fault and a restart. No record
+ * that was acknowledged under the run's flush mode may be lost without a report, and no damaged
+ * record may be served. A failed start must name the file and offset. A log that restarts undamaged
+ * must accept more writes and keep them.
  */
 @Tag("slow")
 class DiskFaultCampaignTest {
@@ -155,7 +158,8 @@ class DiskFaultCampaignTest {
     }
 
     /**
-     * Returns the higher of the recovery point and the high watermark in the checkpoint. The records below that offset are known to be flushed or committed.
+     * Returns the higher of the recovery point and the high watermark in the checkpoint. The
+     * records below that offset are known to be flushed or committed.
      */
     private long promised() throws IOException {
       try {

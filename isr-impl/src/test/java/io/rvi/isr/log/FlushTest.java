@@ -115,7 +115,8 @@ class FlushTest {
   }
 
   /**
-   * The log must not start a new segment until a truncation is durable. Otherwise a power loss could bring back the truncated records in front of the new segment.
+   * The log must not start a new segment until a truncation is durable. Otherwise a power loss
+   * could bring back the truncated records in front of the new segment.
    */
   @Test
   void shouldBeginNoSegmentBehindACutThatIsNotDurable() throws Exception {
@@ -163,7 +164,8 @@ class FlushTest {
   }
 
   /**
-   * The first restart finds an epoch that is recorded only in a batch. It must store that epoch, because the second restart does not scan the batch.
+   * The first restart finds an epoch that is recorded only in a batch. It must store that epoch,
+   * because the second restart does not scan the batch.
    */
   @Test
   void shouldRememberAnEpochThatTheStartBeforeFoundInBatches() throws Exception {

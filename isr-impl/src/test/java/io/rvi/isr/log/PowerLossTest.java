@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs seeded random histories of appends, flushes, truncations, checkpoints, kills, power losses and disk faults. After each restart, the log must hold every record that was durable, and may hold only records that were written to it.
+ * Runs seeded random histories of appends, flushes, truncations, checkpoints, kills, power losses
+ * and disk faults. After each restart, the log must hold every record that was durable, and may
+ * hold only records that were written to it.
  */
 class PowerLossTest {
   private static final Path DIRECTORY = Path.of("/data/p");
@@ -50,12 +52,14 @@ class PowerLossTest {
     private final List<String> expected = new ArrayList<>();
 
     /**
-     * Snapshots of the log's content, one from before each truncation that a power loss could still undo.
+     * Snapshots of the log's content, one from before each truncation that a power loss could still
+     * undo.
      */
     private final List<List<String>> uncut = new ArrayList<>();
 
     /**
-     * The number of snapshots in {@code uncut} that predate the last restart. Their truncations become durable only through an explicit flush.
+     * The number of snapshots in {@code uncut} that predate the last restart. Their truncations
+     * become durable only through an explicit flush.
      */
     private int uncutBefore;
 

@@ -22,8 +22,12 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures whether an fsync is faster when the file is preallocated, so that writes do not extend it.
- * <p>By default only one file is written. Replicas often share a disk, however, and on a test machine they all do. To measure that case, run with {@code -t 3}, which starts three threads with one file each.
+ * Measures whether an fsync is faster when the file is preallocated, so that writes do not extend
+ * it.
+ *
+ * <p>By default only one file is written. Replicas often share a disk, however, and on a test
+ * machine they all do. To measure that case, run with {@code -t 3}, which starts three threads with
+ * one file each.
  */
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -33,9 +37,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class PreallocationBenchmark {
   private static final int RECORD_BYTES = 150;
 
-  /**
-   * The preallocated size. It exceeds the number of bytes that one iteration writes.
-   */
+  /** The preallocated size. It exceeds the number of bytes that one iteration writes. */
   private static final int ZEROS_BYTES = 16 << 20;
 
   /** A file that is recreated for each iteration. */

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that recovery repairs the effects of a crash and reports any other damage. Each test prepares the log's files accordingly.
+ * Tests that recovery repairs the effects of a crash and reports any other damage. Each test
+ * prepares the log's files accordingly.
  */
 class RecoveryTest {
   private static final int RECORDS = 100;
@@ -32,7 +33,8 @@ class RecoveryTest {
   }
 
   /**
-   * Writes a log of 100 records and leaves its files as a killed process would. The checkpoint has a high watermark of 60 and a recovery point of 0.
+   * Writes a log of 100 records and leaves its files as a killed process would. The checkpoint has
+   * a high watermark of 60 and a recovery point of 0.
    */
   private void killed() throws IOException {
     TestLog log = log();
@@ -153,7 +155,8 @@ class RecoveryTest {
   }
 
   /**
-   * No records are lost when a segment header is zeroed. The header can be rebuilt from the file name, and the batches that follow the header are intact.
+   * No records are lost when a segment header is zeroed. The header can be rebuilt from the file
+   * name, and the batches that follow the header are intact.
    */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -29,7 +29,8 @@ final class SimulatedDisk implements Disk {
     byte[] flushed = new byte[0];
 
     /**
-     * The smallest size to which the file was truncated since the last flush. A power loss undoes either all of these truncations or none of them.
+     * The smallest size to which the file was truncated since the last flush. A power loss undoes
+     * either all of these truncations or none of them.
      */
     int cutTo = Integer.MAX_VALUE;
 
@@ -76,7 +77,8 @@ final class SimulatedDisk implements Disk {
   }
 
   /**
-   * Limits the free space. A write that exceeds the free space stores as many bytes as fit, and then fails.
+   * Limits the free space. A write that exceeds the free space stores as many bytes as fit, and
+   * then fails.
    */
   synchronized void fillUp(long bytesLeft) {
     bytesFree = bytesLeft;
@@ -107,9 +109,7 @@ final class SimulatedDisk implements Disk {
     return taken;
   }
 
-  /**
-   * Sets an action that runs whenever a file is opened, just before {@code open} returns.
-   */
+  /** Sets an action that runs whenever a file is opened, just before {@code open} returns. */
   synchronized void onOpen(Runnable action) {
     onOpen = action;
   }

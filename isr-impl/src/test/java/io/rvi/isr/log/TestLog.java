@@ -12,7 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a log so that the test controls its threading. The test thread acts as the log's owner thread, and background disk tasks run only when the test runs them.
+ * Wraps a log so that the test controls its threading. The test thread acts as the log's owner
+ * thread, and background disk tasks run only when the test runs them.
  */
 final class TestLog implements LogListener {
   static final LogSettings SMALL = new LogSettings(4 << 10, 256);
@@ -79,7 +80,8 @@ final class TestLog implements LogListener {
   }
 
   /**
-   * Runs one queued disk task, but not the callback that the task posts to the owner thread. Returns false if no task was queued.
+   * Runs one queued disk task, but not the callback that the task posts to the owner thread.
+   * Returns false if no task was queued.
    */
   boolean runPooled() {
     Runnable task = pooled.poll();
@@ -97,9 +99,7 @@ final class TestLog implements LogListener {
     }
   }
 
-  /**
-   * Runs the callbacks that are queued for the owner thread.
-   */
+  /** Runs the callbacks that are queued for the owner thread. */
   void runOwned() {
     while (!owned.isEmpty()) {
       owned.remove().run();
@@ -116,9 +116,7 @@ final class TestLog implements LogListener {
         TestBatches.batch(log.endOffset(), count, (int) epoch, payloadBytes), epoch, 1_000);
   }
 
-  /**
-   * Returns the text of each record from an offset on, without the dots that pad it.
-   */
+  /** Returns the text of each record from an offset on, without the dots that pad it. */
   List<String> texts(long from) throws LogFailure {
     List<String> texts = new ArrayList<>();
     for (LogRecord record : records(from)) {

@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how a real node handles its {@code cluster-id} file.
- */
+/** Tests how a real node handles its {@code cluster-id} file. */
 class ClusterIdTest {
   private static final NodeId NODE = new NodeId(1);
 

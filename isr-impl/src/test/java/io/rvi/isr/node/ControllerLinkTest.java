@@ -20,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests moving leadership to a node that the controller cannot reach, while the link between them stays cut.
+ * Tests moving leadership to a node that the controller cannot reach, while the link between them
+ * stays cut.
  */
 @Tag("slow")
 class ControllerLinkTest {
@@ -73,7 +74,9 @@ class ControllerLinkTest {
   }
 
   /**
-   * Returns the settings with a long metadata retry interval. A controller does not elect a preferred leader that has been silent for two retry intervals. The long interval keeps the controller from noticing the cut link before its next preferred-leader check.
+   * Returns the settings with a long metadata retry interval. A controller does not elect a
+   * preferred leader that has been silent for two retry intervals. The long interval keeps the
+   * controller from noticing the cut link before its next preferred-leader check.
    */
   private static NodeSettings patient(NodeSettings settings) {
     ControllerConfig controller = settings.controller();

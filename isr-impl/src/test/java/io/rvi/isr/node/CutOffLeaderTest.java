@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests a leader that can reach ZooKeeper and the clients, but none of its followers.
- */
+/** Tests a leader that can reach ZooKeeper and the clients, but none of its followers. */
 @Tag("slow")
 final class CutOffLeaderTest {
   @ParameterizedTest(name = "the leader is the controller: {0}")

@@ -42,7 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests a leader whose disk hangs while its network and ZooKeeper session stay healthy. This failure has been reported for many systems.
+ * Tests a leader whose disk hangs while its network and ZooKeeper session stay healthy. This
+ * failure has been reported for many systems.
  */
 @Timeout(150)
 @Tag("slow")
@@ -89,7 +90,8 @@ class DiskStallTest {
   }
 
   /**
-   * Blocks the disk operation that an append waits for. That is the write with flush=none, and the fsync in the other flush modes.
+   * Blocks the disk operation that an append waits for. That is the write with flush=none, and the
+   * fsync in the other flush modes.
    */
   private static void stall(StallingDisk disk, Flush flush) {
     if (flush == Flush.NONE) {
@@ -162,7 +164,8 @@ class DiskStallTest {
   }
 
   /**
-   * A single I/O error must move leadership even if the disk recovers at once, because the disk may have lost any write.
+   * A single I/O error must move leadership even if the disk recovers at once, because the disk may
+   * have lost any write.
    */
   @ParameterizedTest
   @EnumSource
@@ -258,7 +261,8 @@ class DiskStallTest {
   }
 
   /**
-   * Creating logs must not block the node's other partitions, because each new log takes several fsyncs and a topic may have many partitions.
+   * Creating logs must not block the node's other partitions, because each new log takes several
+   * fsyncs and a topic may have many partitions.
    */
   @Test
   void shouldServeOthersWhileTheLogOfANewReplicaIsMade() throws Exception {

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests the detection of a hung disk. {@code DiskWatch} runs on a simulated clock, but the disk operations really block.
+ * Tests the detection of a hung disk. {@code DiskWatch} runs on a simulated clock, but the disk
+ * operations really block.
  */
 @Timeout(60)
 class DiskWatchTest {

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs a node's storage repeatedly, and lets the disk become full one operation later in each run. Checks that the node starts once there is space again.
+ * Runs a node's storage repeatedly, and lets the disk become full one operation later in each run.
+ * Checks that the node starts once there is space again.
  */
 @Tag("slow")
 final class FullDiskTest {

@@ -58,7 +58,8 @@ class HostedReplicaTest {
   }
 
   /**
-   * A replica that is about to be deleted must not acknowledge new metadata. The controller then resends the metadata, which creates a new replica.
+   * A replica that is about to be deleted must not acknowledge new metadata. The controller then
+   * resends the metadata, which creates a new replica.
    */
   @Test
   void shouldNotAcknowledgeNewsThatCameWhenItWasToBeDeleted() throws Exception {
@@ -81,7 +82,8 @@ class HostedReplicaTest {
   }
 
   /**
-   * An unexpected exception must halt the replica, so that waiting clients learn of the failure and the controller elects another leader.
+   * An unexpected exception must halt the replica, so that waiting clients learn of the failure and
+   * the controller elects another leader.
    */
   @Test
   void shouldHaltWhenATurnFailsWhereNothingShould() throws Exception {
@@ -108,7 +110,8 @@ class HostedReplicaTest {
   }
 
   /**
-   * Starts a listener that records the incoming request and leaves the response to the test. Returns the listener's address.
+   * Starts a listener that records the incoming request and leaves the response to the test.
+   * Returns the listener's address.
    */
   private Endpoint listen(Transport server) throws IOException {
     Endpoint address = FreePorts.next();

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Timeout;
  */
 class HostileRequestsTest {
   /**
-   * The maximum number of requests in flight. It is low enough that the node never rejects a request because of overload.
+   * The maximum number of requests in flight. It is low enough that the node never rejects a
+   * request because of overload.
    */
   private static final int UNDER_WAY = 64;
 

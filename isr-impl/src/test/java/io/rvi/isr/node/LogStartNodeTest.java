@@ -24,9 +24,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests a cluster in which retention deletes the oldest records.
- */
+/** Tests a cluster in which retention deletes the oldest records. */
 class LogStartNodeTest {
   private static final LogSettings KEEPS_LITTLE =
       new LogSettings(2 << 10, 256, new Retention(4 << 10, Long.MAX_VALUE, 0));

@@ -45,7 +45,8 @@ final class LoneReplica implements AutoCloseable {
   private final List<String> told = new CopyOnWriteArrayList<>();
 
   /**
-   * Returns the notifications that the replica has sent to its node, in order. Each one reports either why the replica halted or that it was deleted.
+   * Returns the notifications that the replica has sent to its node, in order. Each one reports
+   * either why the replica halted or that it was deleted.
    */
   List<String> told() {
     return told;
@@ -70,7 +71,8 @@ final class LoneReplica implements AutoCloseable {
   }
 
   /**
-   * Starts a replica that the test will make the leader. The replica runs its fsyncs on the given pool.
+   * Starts a replica that the test will make the leader. The replica runs its fsyncs on the given
+   * pool.
    */
   HostedReplica startToLead(Path directory, Disk disk, Executor pool, Flush flush)
       throws Exception {
@@ -113,7 +115,8 @@ final class LoneReplica implements AutoCloseable {
   }
 
   /**
-   * Creates the replica's context without ZooKeeper, which is not needed as long as the ISR never changes.
+   * Creates the replica's context without ZooKeeper, which is not needed as long as the ISR never
+   * changes.
    */
   @SuppressWarnings("NullAway")
   private ReplicaContext surroundings(@Nullable ClusterView view, Peers peers, Flush flush) {

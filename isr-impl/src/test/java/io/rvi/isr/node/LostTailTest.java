@@ -135,7 +135,8 @@ class LostTailTest {
   }
 
   /**
-   * The point at which the node that missed a recovery comes back. That node still has the records that the recovery discarded.
+   * The point at which the node that missed a recovery comes back. That node still has the records
+   * that the recovery discarded.
    */
   enum Return {
     BEFORE_THE_OTHERS_RESTART,
@@ -267,7 +268,8 @@ class LostTailTest {
   }
 
   /**
-   * Truncates a node's log {@code bytes} bytes into the given record. Also rolls the checkpoint back, as if the node had crashed before its next periodic checkpoint.
+   * Truncates a node's log {@code bytes} bytes into the given record. Also rolls the checkpoint
+   * back, as if the node had crashed before its next periodic checkpoint.
    */
   private void truncate(TestCluster cluster, NodeId node, int record, int bytes)
       throws IOException {

@@ -109,7 +109,8 @@ class NodeStorageTest {
   }
 
   /**
-   * Opens the underlying storage directory, so that a test can set up the state that a crash would leave behind.
+   * Opens the underlying storage directory, so that a test can set up the state that a crash would
+   * leave behind.
    */
   private StorageDirectory below() throws LogFailure {
     return StorageDirectory.open(
@@ -118,9 +119,7 @@ class NodeStorageTest {
         new StorageDirectory.Tenant("c", NODE.value(), "boot-1", UUID::randomUUID));
   }
 
-  /**
-   * Uses a topic whose name looks like the directory that a deleted replica leaves behind.
-   */
+  /** Uses a topic whose name looks like the directory that a deleted replica leaves behind. */
   @Test
   void shouldKeepTheReplicaOfATopicWhateverItIsCalled() throws Exception {
     // given
@@ -374,7 +373,8 @@ class NodeStorageTest {
   }
 
   /**
-   * Converts the node's directory to format version 1, which listed no replicas and had no storage id in {@code logs}.
+   * Converts the node's directory to format version 1, which listed no replicas and had no storage
+   * id in {@code logs}.
    */
   private void asVersionOneWroteIt() throws IOException {
     Path identity = directory.resolve("identity");

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how a node's threads behave while the node is stopping.
- */
+/** Tests how a node's threads behave while the node is stopping. */
 final class NodeThreadsTest {
   @Test
   void shouldNeitherWriteNorAcknowledgeNorFailOnceTheDiskPoolIsShutDown() {

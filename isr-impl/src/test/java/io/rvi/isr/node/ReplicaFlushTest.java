@@ -36,9 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests when the produce requests that a leader receives share an fsync.
- */
+/** Tests when the produce requests that a leader receives share an fsync. */
 class ReplicaFlushTest {
   @TempDir Path directory;
 

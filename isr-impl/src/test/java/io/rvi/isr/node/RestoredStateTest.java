@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests real nodes after one node's disk or ZooKeeper's data has been restored from an older backup.
+ * Tests real nodes after one node's disk or ZooKeeper's data has been restored from an older
+ * backup.
  */
 @Tag("slow")
 final class RestoredStateTest {
@@ -325,9 +326,7 @@ final class RestoredStateTest {
     }
   }
 
-  /**
-   * The fault that keeps a node from supplying committed records of which it has the only copy.
-   */
+  /** The fault that keeps a node from supplying committed records of which it has the only copy. */
   enum Hindrance {
     NO_INBOUND,
     NO_PEERS,

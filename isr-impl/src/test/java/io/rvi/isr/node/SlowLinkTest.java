@@ -28,7 +28,8 @@ final class SlowLinkTest {
   private static final NodeId OTHER = new NodeId(3);
 
   /**
-   * Starts a cluster with the default lag limit and a long session timeout. The long timeout prevents leader changes that are caused only by a busy machine.
+   * Starts a cluster with the default lag limit and a long session timeout. The long timeout
+   * prevents leader changes that are caused only by a busy machine.
    */
   private static TestCluster cluster() throws Exception {
     return new TestCluster(

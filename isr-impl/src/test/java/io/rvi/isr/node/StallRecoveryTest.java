@@ -25,7 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests a follower whose disk hangs for longer than {@code storage.stall.max} and then responds again.
+ * Tests a follower whose disk hangs for longer than {@code storage.stall.max} and then responds
+ * again.
  */
 @Tag("slow")
 class StallRecoveryTest {

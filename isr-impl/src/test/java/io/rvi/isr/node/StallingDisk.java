@@ -53,7 +53,8 @@ final class StallingDisk implements Disk {
   }
 
   /**
-   * Simulates a disk that fills up: allows {@code more} further changes and fsyncs, and fails all later ones. A failing write stores half of its bytes.
+   * Simulates a disk that fills up: allows {@code more} further changes and fsyncs, and fails all
+   * later ones. A failing write stores half of its bytes.
    */
   void fillUpAfter(int more) {
     changesLeft.set(more);

@@ -112,9 +112,7 @@ final class TestCluster implements AutoCloseable {
     return Objects.requireNonNull(zooKeeperLinks.get(node));
   }
 
-  /**
-   * The link over which node {@code from} connects to node {@code to}.
-   */
+  /** The link over which node {@code from} connects to node {@code to}. */
   Relay linkBetween(NodeId from, NodeId to) {
     return Objects.requireNonNull(Objects.requireNonNull(peerLinks.get(from)).get(to));
   }

@@ -38,7 +38,8 @@ final class CatchUpPaceTest {
   }
 
   /**
-   * Checks that the leader stops delaying its fetch responses when the follower is catching up too slowly. At a fixed pace, the follower would never catch up with fast producers.
+   * Checks that the leader stops delaying its fetch responses when the follower is catching up too
+   * slowly. At a fixed pace, the follower would never catch up with fast producers.
    */
   @Test
   void shouldNotRestWhenItWouldGainTooLittle() {
@@ -50,7 +51,8 @@ final class CatchUpPaceTest {
   }
 
   /**
-   * Simulates {@code count} fetches. In each one, the follower's log grows by {@code storedEach} and the leader's log grows by {@code appendedEach}.
+   * Simulates {@code count} fetches. In each one, the follower's log grows by {@code storedEach}
+   * and the leader's log grows by {@code appendedEach}.
    */
   private void rounds(int count, long storedEach, long appendedEach) {
     for (int i = 0; i < count; i++) {

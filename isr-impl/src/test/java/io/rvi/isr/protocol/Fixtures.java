@@ -27,9 +27,7 @@ final class Fixtures {
     return new Member(new NodeId(node), new UUID(9, node), incarnation);
   }
 
-  /**
-   * Returns an incarnation of a node that came back with a different disk.
-   */
+  /** Returns an incarnation of a node that came back with a different disk. */
   static Member wiped(int node, long incarnation) {
     return new Member(new NodeId(node), new UUID(99, incarnation), incarnation);
   }
@@ -109,7 +107,8 @@ final class Fixtures {
     }
 
     /**
-     * Runs one turn, in which the replica handles the given events and then settles. Only the effects of the latest turn are kept.
+     * Runs one turn, in which the replica handles the given events and then settles. Only the
+     * effects of the latest turn are kept.
      */
     Driver turn(ReplicaEvent... events) {
       Effects out = new Effects();
@@ -124,7 +123,8 @@ final class Fixtures {
     }
 
     /**
-     * Tells the replica that its accepted epoch is now on disk. The resulting effects are added to those of the current turn.
+     * Tells the replica that its accepted epoch is now on disk. The resulting effects are added to
+     * those of the current turn.
      */
     private void accept(ReplicaEffect.PersistAcceptedEpoch accepted) {
       if (acceptsEpochs) {

@@ -86,7 +86,8 @@ final class LeaderTest {
   }
 
   /**
-   * Checks that the leader paces only followers outside the ISR, because appends wait for the members of the ISR.
+   * Checks that the leader paces only followers outside the ISR, because appends wait for the
+   * members of the ISR.
    */
   @Test
   void shouldLetOnlyAFollowerOutsideTheInSyncSetRest() {
@@ -312,9 +313,7 @@ final class LeaderTest {
     assertThat(proposals).as("changes of the in-sync set in 100 s").isLessThan(5);
   }
 
-  /**
-   * Confirms each of the leader's ISR proposals as stored, and returns how many there were.
-   */
+  /** Confirms each of the leader's ISR proposals as stored, and returns how many there were. */
   private static int store(Driver leader) {
     int stored = 0;
     for (var all = leader.all(ReplicaEffect.ProposeIsr.class); !all.isEmpty(); stored++) {

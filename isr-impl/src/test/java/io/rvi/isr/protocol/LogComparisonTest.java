@@ -20,7 +20,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the log comparison (rule R21). Node 1 restarts with 50 records of epoch 2 and is elected in epoch 4.
+ * Tests the log comparison (rule R21). Node 1 restarts with 50 records of epoch 2 and is elected in
+ * epoch 4.
  */
 final class LogComparisonTest {
   private static final long WAIT_MS = ReplicaConfig.Times.RECOVERY_WAIT_MS;
@@ -290,7 +291,8 @@ final class LogComparisonTest {
   }
 
   /**
-   * Tells the replica that, according to node 2's report in ZooKeeper, {@code committed} records are committed.
+   * Tells the replica that, according to node 2's report in ZooKeeper, {@code committed} records
+   * are committed.
    */
   private static Driver reported(Driver replica, long committed) {
     replica.core.commitsReported(Map.of(N2, new OffsetAndEpoch(committed, 2)));
@@ -317,7 +319,8 @@ final class LogComparisonTest {
   }
 
   /**
-   * Elects node 1 and lets the other nodes report their logs. Node 2 has 70 records. If {@code committed} is 0, node 3 has 50 records, like node 1. Otherwise node 3 has 55.
+   * Elects node 1 and lets the other nodes report their logs. Node 2 has 70 records. If {@code
+   * committed} is 0, node 3 has 50 records, like node 1. Otherwise node 3 has 55.
    */
   private static Driver compared(Driver replica, Member second, long committed) {
     PartitionState state =

@@ -15,14 +15,13 @@ import io.rvi.isr.protocol.Fixtures.Driver;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how replicas behave when retention deletes old records (rule R20).
- */
+/** Tests how replicas behave when retention deletes old records (rule R20). */
 final class LogStartTest {
   private static final ReplicaConfig CONFIG = config(1, Flush.NONE);
 
   /**
-   * Returns a leader of epoch 4 that has records of epochs 1 and 3. The first five records are committed.
+   * Returns a leader of epoch 4 that has records of epochs 1 and 3. The first five records are
+   * committed.
    */
   private static Driver leader() {
     return new Driver(M1, log(5, 7, entry(0, 1), entry(4, 3)), CONFIG).lead(4, M1, M2);

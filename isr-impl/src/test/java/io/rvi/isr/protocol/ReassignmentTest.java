@@ -25,9 +25,7 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the steps of a reassignment. Each step is derived from the stored partition state.
- */
+/** Tests the steps of a reassignment. Each step is derived from the stored partition state. */
 final class ReassignmentTest {
   private static final ControllerConfig CONFIG = ControllerConfig.withDefaults(1);
   private static final NodeId N4 = new NodeId(4);
@@ -136,7 +134,9 @@ final class ReassignmentTest {
   }
 
   /**
-   * The first request asks for the current replicas, and waits for one of them to catch up. After a second request has superseded it, a retry of the first request must not move the partition back.
+   * The first request asks for the current replicas, and waits for one of them to catch up. After a
+   * second request has superseded it, a retry of the first request must not move the partition
+   * back.
    */
   @Test
   void shouldReplaceAWishThatWaitsForAReplicaToBeInSync() {
@@ -171,7 +171,8 @@ final class ReassignmentTest {
   }
 
   /**
-   * Checks that when every client retries its reassignment request, the superseded requests are not stored again.
+   * Checks that when every client retries its reassignment request, the superseded requests are not
+   * stored again.
    */
   @Test
   void shouldComeToRestHoweverManyWishesAreRepeated() {
@@ -357,7 +358,8 @@ final class ReassignmentTest {
   }
 
   /**
-   * Checks that the state of a recreated topic with the same name is ignored (Z12). The versions of such a topic restart at 0, so only the topic id distinguishes the new topic from the old one.
+   * Checks that the state of a recreated topic with the same name is ignored (Z12). The versions of
+   * such a topic restart at 0, so only the topic id distinguishes the new topic from the old one.
    */
   @Test
   void shouldIgnoreAStateOfAnotherTopicOfTheSameName() {

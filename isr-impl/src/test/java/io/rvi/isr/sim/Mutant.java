@@ -33,7 +33,10 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A copy of the protocol and its simulator with a {@link Mutation} applied. The changed sources are compiled against the real classes. A separate class loader then loads the protocol and simulator packages again, with the changed classes in place of the originals. Production code needs no hooks for this.
+ * A copy of the protocol and its simulator with a {@link Mutation} applied. The changed sources are
+ * compiled against the real classes. A separate class loader then loads the protocol and simulator
+ * packages again, with the changed classes in place of the originals. Production code needs no
+ * hooks for this.
  */
 final class Mutant {
   private static final Path SOURCES = Path.of("src/main/java/io/rvi/isr");
@@ -61,9 +64,7 @@ final class Mutant {
     }
   }
 
-  /**
-   * Applies a mutation's edits and returns the changed sources, keyed by file.
-   */
+  /** Applies a mutation's edits and returns the changed sources, keyed by file. */
   private static Map<String, String> mutated(Mutation mutation) {
     Map<String, String> sources = new LinkedHashMap<>();
     for (Mutation.Edit edit : mutation.edits()) {
@@ -124,9 +125,7 @@ final class Mutant {
     }
   }
 
-  /**
-   * A source file that is held in memory.
-   */
+  /** A source file that is held in memory. */
   private static final class Source extends SimpleJavaFileObject {
     private final String text;
 
@@ -167,7 +166,8 @@ final class Mutant {
   }
 
   /**
-   * Loads the protocol and simulator classes itself instead of asking its parent. The changed classes come from memory.
+   * Loads the protocol and simulator classes itself instead of asking its parent. The changed
+   * classes come from memory.
    */
   private static final class ChildFirst extends ClassLoader {
     private final Map<String, byte[]> changed;

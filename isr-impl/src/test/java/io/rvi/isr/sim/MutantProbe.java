@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Runs checks inside a mutant's class loader. It takes and returns only strings, because the protocol and simulator classes are loaded twice and cannot be passed between the two loaders.
+ * Runs checks inside a mutant's class loader. It takes and returns only strings, because the
+ * protocol and simulator classes are loaded twice and cannot be passed between the two loaders.
  */
 public final class MutantProbe implements Function<String, String> {
   /** Called through reflection. */
@@ -22,8 +23,10 @@ public final class MutantProbe implements Function<String, String> {
   /**
    * Runs a query against the mutant.
    *
-   * @param question {@code schedule NAME}, {@code story NAME}, or {@code walks SEED COUNT [OMITTED_FAULT...]}
-   * @return the violated invariant, or an empty string if there is none. For a {@code walks} query, the result starts with the number of walks that it took to find the violation.
+   * @param question {@code schedule NAME}, {@code story NAME}, or {@code walks SEED COUNT
+   *     [OMITTED_FAULT...]}
+   * @return the violated invariant, or an empty string if there is none. For a {@code walks} query,
+   *     the result starts with the number of walks that it took to find the violation.
    */
   @Override
   public String apply(String question) {

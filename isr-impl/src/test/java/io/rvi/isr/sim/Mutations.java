@@ -225,7 +225,8 @@ final class Mutations {
                   "return unclean(replicas);")));
 
   /**
-   * Mutations that each remove one of the additional rules that turned out to be necessary in this implementation.
+   * Mutations that each remove one of the additional rules that turned out to be necessary in this
+   * implementation.
    */
   static final List<Mutation> OF_OWN_RULES =
       List.of(

@@ -28,7 +28,8 @@ final class SimulationTest {
   }
 
   /**
-   * Checks that a replica is recreated and catches up if it is assigned to its node again at the moment when it is being deleted.
+   * Checks that a replica is recreated and catches up if it is assigned to its node again at the
+   * moment when it is being deleted.
    */
   @Test
   void shouldHostAReplicaAgainThatComesBackWhileItIsDeleted() {

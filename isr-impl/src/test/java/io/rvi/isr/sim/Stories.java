@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Additional schedules for the simulator. Each one produces an order of events that random walks rarely reach, and that is needed to expose a missing rule. The unmodified protocol passes all of them.
+ * Additional schedules for the simulator. Each one produces an order of events that random walks
+ * rarely reach, and that is needed to expose a missing rule. The unmodified protocol passes all of
+ * them.
  */
 final class Stories {
   private static final Map<String, Consumer<Stage>> ALL = new LinkedHashMap<>();
@@ -65,7 +67,8 @@ final class Stories {
   }
 
   /**
-   * Like {@link #lateFetch}, but the fetch is not delayed. A receives it during the first of the two epochs that A leads.
+   * Like {@link #lateFetch}, but the fetch is not delayed. A receives it during the first of the
+   * two epochs that A leads.
    */
   private static void earlierEpoch(Stage stage) {
     withTail(stage)
@@ -79,7 +82,8 @@ final class Stories {
   }
 
   /**
-   * C, which is outside the ISR, sends a fetch at the log end and is then wiped. That fetch is delayed, and reaches A after a fetch that C sends after the wipe.
+   * C, which is outside the ISR, sends a fetch at the log end and is then wiped. That fetch is
+   * delayed, and reaches A after a fetch that C sends after the wipe.
    */
   private static void lateFetchOfAnotherStorage(Stage stage) {
     stage
@@ -96,9 +100,7 @@ final class Stories {
         .late("C");
   }
 
-  /**
-   * B has x, and misses the epoch in which A truncates x. A then leads again in a newer epoch.
-   */
+  /** B has x, and misses the epoch in which A truncates x. A then leads again in a newer epoch. */
   private static void missedEpoch(Stage stage) {
     withTail(stage)
         .replicate("B")
@@ -113,7 +115,10 @@ final class Stories {
   }
 
   /**
-   * The log of the leader B ends in epoch 3, which the follower A lacks. The end offset of that epoch falls in the middle of a batch that A has from another epoch. If A kept half of that batch, it would hold a batch that no leader wrote, with the same offset and epoch as a batch that a leader did write.
+   * The log of the leader B ends in epoch 3, which the follower A lacks. The end offset of that
+   * epoch falls in the middle of a batch that A has from another epoch. If A kept half of that
+   * batch, it would hold a batch that no leader wrote, with the same offset and epoch as a batch
+   * that a leader did write.
    */
   private static void cutInsideBatch(Stage stage) {
     stage
@@ -145,7 +150,8 @@ final class Stories {
   }
 
   /**
-   * A truncates x because its log diverges from its leader's, and fetches y. A then receives a duplicate of the response that made it truncate.
+   * A truncates x because its log diverges from its leader's, and fetches y. A then receives a
+   * duplicate of the response that made it truncate.
    */
   private static void answerTwice(Stage stage) {
     stage

@@ -36,7 +36,8 @@ public final class LocalZooKeeper implements AutoCloseable {
   }
 
   /**
-   * Starts a server with no data. The server grants session timeouts between 2 ticks and one minute.
+   * Starts a server with no data. The server grants session timeouts between 2 ticks and one
+   * minute.
    */
   public static LocalZooKeeper start(int tickMs) {
     try {

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
-/**
- * Collects the messages that the nodes in this JVM log, until the collector is closed.
- */
+/** Collects the messages that the nodes in this JVM log, until the collector is closed. */
 public final class LoggedMessages extends AppenderBase<ILoggingEvent> implements AutoCloseable {
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.rvi.isr");
   private final List<String> messages = new CopyOnWriteArrayList<>();

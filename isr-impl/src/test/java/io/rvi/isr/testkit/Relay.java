@@ -14,9 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * A TCP proxy to a fixed address. Tests can cut it, throttle it, or have it drop data.
- */
+/** A TCP proxy to a fixed address. Tests can cut it, throttle it, or have it drop data. */
 public final class Relay implements AutoCloseable {
   private final ServerSocket listening;
   private final InetSocketAddress target;
@@ -112,7 +110,8 @@ public final class Relay implements AutoCloseable {
   }
 
   /**
-   * Closes the connections to clients. The connections to the target stay open for as long as their requests are held back.
+   * Closes the connections to clients. The connections to the target stay open for as long as their
+   * requests are held back.
    */
   public void dropClients() {
     clients.forEach(this::close);

@@ -27,7 +27,8 @@ class FrameTest {
   private static final int BYTES_MAX = 1 << 20;
 
   /**
-   * The limit on pinned memory, which is enough for any frame of this test plus the initial size of a gathering buffer.
+   * The limit on pinned memory, which is enough for any frame of this test plus the initial size of
+   * a gathering buffer.
    */
   private static final int PINNED_BYTES_MAX = 256 << 10;
 

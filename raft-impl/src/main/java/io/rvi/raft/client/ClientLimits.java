@@ -42,7 +42,8 @@ record ClientLimits(
   }
 
   /**
-   * Returns the queuing delay above which a node counts as overloaded. This delay is far shorter than an election timeout.
+   * Returns the queuing delay above which a node counts as overloaded. This delay is far shorter
+   * than an election timeout.
    */
   Duration overloadDelay() {
     return leaderCheckDelay.dividedBy(8);

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Describes a topic by querying the status of every replica. */
 final class Describer {
   /**
-   * The timeout of a status query. If a replica does not respond within this time, the topic description omits its state.
+   * The timeout of a status query. If a replica does not respond within this time, the topic
+   * description omits its state.
    */
   private static final Duration ANSWER_MAX = Duration.ofMillis(500);
 

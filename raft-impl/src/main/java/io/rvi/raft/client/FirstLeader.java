@@ -28,7 +28,8 @@ final class FirstLeader {
   private @Nullable Long giveUpNanos;
 
   /**
-   * Creates an instance for one partition. Once {@code spreadUntilNanos} has passed, the instance accepts any leader, because a transfer costs a second election that might miss the deadline.
+   * Creates an instance for one partition. Once {@code spreadUntilNanos} has passed, the instance
+   * accepts any leader, because a transfer costs a second election that might miss the deadline.
    */
   FirstLeader(
       LeaderTracker leaders, NodeId preferred, long spreadUntilNanos, Links links, Clock clock) {

@@ -52,7 +52,8 @@ final class GroupCalls {
    * Starts an operation, and fails it if its deadline passes or the client is closed first.
    *
    * @param what names the operation in error messages
-   * @param obstacle supplies the reason why no leader was found, if known. It is called when the deadline passes.
+   * @param obstacle supplies the reason why no leader was found, if known. It is called when the
+   *     deadline passes.
    */
   <T> CompletableFuture<T> bounded(
       String what,

@@ -25,22 +25,23 @@ import org.jspecify.annotations.Nullable;
  * never sent, and is known not to be committed.
  */
 final class LeaderTracker {
-  /**
-   * The step by which the pause between rounds of queries grows, up to {@link #ROUND_MAX}.
-   */
+  /** The step by which the pause between rounds of queries grows, up to {@link #ROUND_MAX}. */
   private static final Duration ROUND_MIN = Duration.ofMillis(10);
 
   private static final Duration ROUND_MAX = Duration.ofMillis(100);
 
   /**
-   * The pause between rounds once a search has run for more than {@code ROUNDS_BEFORE_LATE} rounds, which is longer than a normal election. This pause is long because reconnecting to an unreachable node in every round costs CPU time.
+   * The pause between rounds once a search has run for more than {@code ROUNDS_BEFORE_LATE} rounds,
+   * which is longer than a normal election. This pause is long because reconnecting to an
+   * unreachable node in every round costs CPU time.
    */
   private static final Duration ROUND_LATE = Duration.ofMillis(250);
 
   private static final int ROUNDS_BEFORE_LATE = 20;
 
   /**
-   * The number of rounds for which a search ignores a leader after a request to that leader has timed out.
+   * The number of rounds for which a search ignores a leader after a request to that leader has
+   * timed out.
    */
   private static final int ROUNDS_OF_DOUBT = 4;
 
@@ -82,7 +83,8 @@ final class LeaderTracker {
   private long nextQueryAt;
 
   /**
-   * The callbacks that wait for the result of the next query for a newer leader. The list is empty if no such query is scheduled.
+   * The callbacks that wait for the result of the next query for a newer leader. The list is empty
+   * if no such query is scheduled.
    */
   private final List<Runnable> newerLeaderCallbacks = new ArrayList<>();
 
@@ -90,12 +92,14 @@ final class LeaderTracker {
   private long termSeen;
 
   /**
-   * The nodes that have a search query in flight. Such a node is not queried again until that query completes, so that queries do not pile up on a silent node.
+   * The nodes that have a search query in flight. Such a node is not queried again until that query
+   * completes, so that queries do not pile up on a silent node.
    */
   private final Set<NodeId> asked = new HashSet<>();
 
   /**
-   * The nodes that claim to lead in a stale term and are currently being asked whether a majority confirms that claim.
+   * The nodes that claim to lead in a stale term and are currently being asked whether a majority
+   * confirms that claim.
    */
   private final Set<NodeId> confirming = new HashSet<>();
 
@@ -105,7 +109,8 @@ final class LeaderTracker {
    * @param catalog the catalog's group, through which any node can be queried about other groups
    * @param replicas the nodes that may hold a replica of {@code group}
    * @param turns rate-limits the repeated queries of all the client's trackers
-   * @param groupCheck checks whether the group still exists, and passes an error to the given callback if it does not
+   * @param groupCheck checks whether the group still exists, and passes an error to the given
+   *     callback if it does not
    */
   LeaderTracker(
       RaftGroupId catalog,
@@ -231,7 +236,8 @@ final class LeaderTracker {
   }
 
   /**
-   * Returns why the group has no leader, with the remedy. The result is empty unless a search has been unsuccessful for longer than a normal election takes.
+   * Returns why the group has no leader, with the remedy. The result is empty unless a search has
+   * been unsuccessful for longer than a normal election takes.
    */
   Optional<String> obstacle() {
     return Optional.ofNullable(obstacle);
@@ -318,7 +324,10 @@ final class LeaderTracker {
   }
 
   /**
-   * Fails the search if a majority confirms a leader whose term is lower than one that this client has seen. Usually such a leader has just been deposed, and no majority confirms it. If a majority does confirm it, that majority has forgotten the later term, and without this check the search would never end.
+   * Fails the search if a majority confirms a leader whose term is lower than one that this client
+   * has seen. Usually such a leader has just been deposed, and no majority confirms it. If a
+   * majority does confirm it, that majority has forgotten the later term, and without this check
+   * the search would never end.
    */
   private void checkForRollback(NodeId node) {
     if (search == null || !confirming.add(node)) {

@@ -35,7 +35,8 @@ final class Links {
   }
 
   /**
-   * Returns advice about the transport setting, to add to the error message when no node responds. The advice is empty if this client detects the transport of the nodes automatically.
+   * Returns advice about the transport setting, to add to the error message when no node responds.
+   * The advice is empty if this client detects the transport of the nodes automatically.
    */
   String transportAdvice() {
     return RaftSettings.requiredTransport(spec.settings())
@@ -49,9 +50,7 @@ final class Links {
         .orElse("");
   }
 
-  /**
-   * Returns the shared connection to a node, and replaces it first if it is broken.
-   */
+  /** Returns the shared connection to a node, and replaces it first if it is broken. */
   NodeLink shared(NodeId node) {
     NodeLink old;
     NodeLink link;
@@ -70,7 +69,8 @@ final class Links {
   }
 
   /**
-   * Opens a connection for one partition's appends. The caller must {@link #drop} the connection when it is done.
+   * Opens a connection for one partition's appends. The caller must {@link #drop} the connection
+   * when it is done.
    */
   NodeLink forAppends(NodeId node) {
     NodeLink link = open(node);

@@ -8,8 +8,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A serial executor with no thread of its own. A thread that submits a task to an idle mailbox runs tasks in arrival order until the queue is empty. Tasks never overlap or nest, so the state that they share needs no lock. Because there is no thread handoff, an uncontended append is sent on its caller's thread.
- * <p>The mailbox also runs an <em>idle task</em> whenever its queue becomes empty. The idle task can do shared work once for many tasks, such as sending the records that they queued.
+ * A serial executor with no thread of its own. A thread that submits a task to an idle mailbox runs
+ * tasks in arrival order until the queue is empty. Tasks never overlap or nest, so the state that
+ * they share needs no lock. Because there is no thread handoff, an uncontended append is sent on
+ * its caller's thread.
+ *
+ * <p>The mailbox also runs an <em>idle task</em> whenever its queue becomes empty. The idle task
+ * can do shared work once for many tasks, such as sending the records that they queued.
  */
 final class Mailbox implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(Mailbox.class);

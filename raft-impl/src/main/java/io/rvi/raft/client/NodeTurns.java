@@ -7,13 +7,23 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits how many of a client's partitions send to one node at a time while that node is overloaded. A partition must hold a <em>turn</em> to send.
- * <p>Each busy Raft group keeps several threads runnable. With dozens of busy groups, heartbeats and the garbage collector wait so long for a core that followers start elections. Clients then resend their appends, which adds more load. Records that wait in the client instead cost the node nothing, and are sent in larger batches.
- * <p>There is no limit at first. The limit halves when a response takes much longer than the node's best response time, and otherwise grows by one per round trip. A node that is merely far away is equally slow at any load, so it causes no limit. This class is thread-safe, and all times are monotonic.
+ * Limits how many of a client's partitions send to one node at a time while that node is
+ * overloaded. A partition must hold a <em>turn</em> to send.
+ *
+ * <p>Each busy Raft group keeps several threads runnable. With dozens of busy groups, heartbeats
+ * and the garbage collector wait so long for a core that followers start elections. Clients then
+ * resend their appends, which adds more load. Records that wait in the client instead cost the node
+ * nothing, and are sent in larger batches.
+ *
+ * <p>There is no limit at first. The limit halves when a response takes much longer than the node's
+ * best response time, and otherwise grows by one per round trip. A node that is merely far away is
+ * equally slow at any load, so it causes no limit. This class is thread-safe, and all times are
+ * monotonic.
  */
 final class NodeTurns {
   /**
-   * The minimum limit. With two turns, the node can work for one partition while a response travels back to the other.
+   * The minimum limit. With two turns, the node can work for one partition while a response travels
+   * back to the other.
    */
   private static final int LIMIT_MIN = 2;
 
@@ -22,7 +32,8 @@ final class NodeTurns {
   private final Set<Turn> waiting = new LinkedHashSet<>();
 
   /**
-   * The number of turns that are granted or in use. A partition waits in the queue only while the limit allows no further turn.
+   * The number of turns that are granted or in use. A partition waits in the queue only while the
+   * limit allows no further turn.
    */
   private int held;
 
@@ -39,16 +50,15 @@ final class NodeTurns {
   }
 
   /**
-   * Creates an instance with no limit yet. The node counts as overloaded when a response time exceeds the usual one by more than {@code tolerance}.
+   * Creates an instance with no limit yet. The node counts as overloaded when a response time
+   * exceeds the usual one by more than {@code tolerance}.
    */
   NodeTurns(Duration tolerance, BooleanSupplier mayLimit) {
     this.toleranceNanos = tolerance.toNanos();
     this.mayLimit = mayLimit;
   }
 
-  /**
-   * Adjusts the limit, based on how long the node took to acknowledge a batch as stored.
-   */
+  /** Adjusts the limit, based on how long the node took to acknowledge a batch as stored. */
   synchronized void responded(long sentNanos, long nowNanos) {
     long tookNanos = nowNanos - sentNanos;
     unloadedNanos = Math.min(unloadedNanos, tookNanos);
@@ -83,7 +93,8 @@ final class NodeTurns {
     private State state = State.IDLE;
 
     /**
-     * Creates an idle turn. {@code onGrant} runs when the turn is granted. It runs under a lock, so it must do no more than schedule the next {@link #take}.
+     * Creates an idle turn. {@code onGrant} runs when the turn is granted. It runs under a lock, so
+     * it must do no more than schedule the next {@link #take}.
      */
     Turn(Runnable onGrant) {
       this.onGrant = onGrant;
@@ -133,7 +144,9 @@ final class NodeTurns {
     }
 
     /**
-     * Releases the turn because its batch has received no response, and raises the limit by one. This keeps a stalled partition from blocking the others. If the whole node has stopped responding, releasing the turn also lets the other partitions notice the silence soon.
+     * Releases the turn because its batch has received no response, and raises the limit by one.
+     * This keeps a stalled partition from blocking the others. If the whole node has stopped
+     * responding, releasing the turn also lets the other partitions notice the silence soon.
      */
     void stalled() {
       synchronized (NodeTurns.this) {

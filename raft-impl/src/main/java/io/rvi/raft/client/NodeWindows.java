@@ -8,11 +8,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the per-node state that all of a client's partitions share: the number of batches in flight to the node, and the node's {@link NodeTurns}.
+ * Holds the per-node state that all of a client's partitions share: the number of batches in flight
+ * to the node, and the node's {@link NodeTurns}.
  */
 final class NodeWindows {
   /**
-   * A client with at most this many partitions is never limited by {@code NodeTurns}. Such a client cannot keep enough threads busy to overload a node.
+   * A client with at most this many partitions is never limited by {@code NodeTurns}. Such a client
+   * cannot keep enough threads busy to overload a node.
    */
   private static final int PARTITIONS_FREE = 24;
 
@@ -20,16 +22,15 @@ final class NodeWindows {
   private final Map<NodeId, AtomicInteger> batches = new ConcurrentHashMap<>();
   private final Map<NodeId, NodeTurns> turns = new ConcurrentHashMap<>();
 
-  /**
-   * Returns the {@code NodeTurns} of a node. Every call must pass the same {@code tolerance}.
-   */
+  /** Returns the {@code NodeTurns} of a node. Every call must pass the same {@code tolerance}. */
   NodeTurns turnsAt(NodeId node, Duration tolerance) {
     return turns.computeIfAbsent(
         node, unused -> new NodeTurns(tolerance, () -> partitions.get() > PARTITIONS_FREE));
   }
 
   /**
-   * One partition's contribution to the number of batches in flight to a node. A share is not thread-safe, but different threads may use different shares concurrently.
+   * One partition's contribution to the number of batches in flight to a node. A share is not
+   * thread-safe, but different threads may use different shares concurrently.
    */
   final class Share {
     private AtomicInteger total = new AtomicInteger();
@@ -40,7 +41,8 @@ final class NodeWindows {
     }
 
     /**
-     * Sets the number of batches that this partition has in flight. If {@code leader} is null, the batches count toward no node.
+     * Sets the number of batches that this partition has in flight. If {@code leader} is null, the
+     * batches count toward no node.
      */
     void set(@Nullable NodeId leader, int inFlight) {
       AtomicInteger next =
@@ -54,7 +56,8 @@ final class NodeWindows {
     }
 
     /**
-     * Returns the number of batches that other partitions have in flight to the node that leads this partition.
+     * Returns the number of batches that other partitions have in flight to the node that leads
+     * this partition.
      */
     int others() {
       return total.get() - own;

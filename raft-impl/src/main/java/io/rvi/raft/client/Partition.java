@@ -29,9 +29,7 @@ final class Partition implements ReplicatedLog {
   private final Topics topics;
   private final GroupCalls calls;
 
-  /**
-   * The largest high watermark that this client has seen. It never decreases.
-   */
+  /** The largest high watermark that this client has seen. It never decreases. */
   private final AtomicLong seen = new AtomicLong();
 
   Partition(String topic, int number, PartitionAppender appender, Topics topics, GroupCalls calls) {
@@ -75,7 +73,8 @@ final class Partition implements ReplicatedLog {
   }
 
   /**
-   * Finds the start offset by reading at an invalid offset. The error reply to such a read contains the start offset, whichever release the node runs.
+   * Finds the start offset by reading at an invalid offset. The error reply to such a read contains
+   * the start offset, whichever release the node runs.
    */
   @Override
   public CompletableFuture<Long> startOffset() {
@@ -104,7 +103,10 @@ final class Partition implements ReplicatedLog {
   }
 
   /**
-   * Sends a query to the leader, and retries until the reply is neither empty nor stale. A reply is stale if its high watermark is below the one that this client had seen when the read began. A stale reply usually comes from a deposed leader, so the retries are linearizable. A stale reply to a linearizable read proves that the cluster was rolled back.
+   * Sends a query to the leader, and retries until the reply is neither empty nor stale. A reply is
+   * stale if its high watermark is below the one that this client had seen when the read began. A
+   * stale reply usually comes from a deposed leader, so the retries are linearizable. A stale reply
+   * to a linearizable read proves that the cluster was rolled back.
    */
   private <R, T> CompletableFuture<T> ask(
       String what,

@@ -17,8 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a client's appends to one partition, as one producer in the partition's producer table.
- * <p>Records wait in a queue until they are sent in a batch. Sent batches stay in a window, in sequence order, until they complete. After a leader failure the whole window is resent in order, and the producer table discards duplicates. A batch whose records have all expired is abandoned with an unknown outcome. Each batch carries a floor: the lowest sequence number that the client still awaits. The floor prevents an abandoned batch from being stored after later ones.
- * <p>All mutable state is confined to the mailbox. Records are sent when the mailbox drains or a batch is full. The appends of a burst therefore share one request. Such a burst occurs, for example, when a batch completes and its callers all append again.
+ *
+ * <p>Records wait in a queue until they are sent in a batch. Sent batches stay in a window, in
+ * sequence order, until they complete. After a leader failure the whole window is resent in order,
+ * and the producer table discards duplicates. A batch whose records have all expired is abandoned
+ * with an unknown outcome. Each batch carries a floor: the lowest sequence number that the client
+ * still awaits. The floor prevents an abandoned batch from being stored after later ones.
+ *
+ * <p>All mutable state is confined to the mailbox. Records are sent when the mailbox drains or a
+ * batch is full. The appends of a burst therefore share one request. Such a burst occurs, for
+ * example, when a batch completes and its callers all append again.
  */
 final class PartitionAppender {
   private static final Duration PAUSE_STEP = Duration.ofMillis(5);
@@ -43,7 +51,8 @@ final class PartitionAppender {
   private @Nullable Route route;
 
   /**
-   * The route to a leader that is transferring its leadership. It is set while this appender waits for the new leader.
+   * The route to a leader that is transferring its leadership. It is set while this appender waits
+   * for the new leader.
    */
   private @Nullable Route leaving;
 
@@ -166,7 +175,8 @@ final class PartitionAppender {
   }
 
   /**
-   * Whether to send a batch now. If other partitions keep the leader busy ({@code crowded}), a batch that is not full waits until this partition has no batch in flight.
+   * Whether to send a batch now. If other partitions keep the leader busy ({@code crowded}), a
+   * batch that is not full waits until this partition has no batch in flight.
    */
   private boolean isDue(boolean crowded) {
     return window.isEmpty()

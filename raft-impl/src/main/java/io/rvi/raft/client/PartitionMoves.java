@@ -37,7 +37,8 @@ final class PartitionMoves {
   }
 
   /**
-   * Reassigns a partition. The future completes when the partition's voters are exactly the wanted nodes, and one of them leads.
+   * Reassigns a partition. The future completes when the partition's voters are exactly the wanted
+   * nodes, and one of them leads.
    */
   CompletableFuture<Void> reassign(
       String topic, int partition, List<NodeId> wanted, long deadline) {
@@ -106,7 +107,8 @@ final class PartitionMoves {
   }
 
   /**
-   * Transfers a partition's leadership. The future completes when the wanted node leads the partition.
+   * Transfers a partition's leadership. The future completes when the wanted node leads the
+   * partition.
    */
   CompletableFuture<Void> transferLeadership(
       String topic, int partition, NodeId wanted, long deadline) {
@@ -158,7 +160,8 @@ final class PartitionMoves {
   }
 
   /**
-   * Confirms that the wanted node really leads, and repeats the transfer if it does not. The check is needed because the leader that the tracker has cached may be out of date.
+   * Confirms that the wanted node really leads, and repeats the transfer if it does not. The check
+   * is needed because the leader that the tracker has cached may be out of date.
    */
   private CompletableFuture<Void> confirm(Leader wanted, LeaderTracker leaders, long deadline) {
     return links

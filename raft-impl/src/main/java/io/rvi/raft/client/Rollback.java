@@ -4,7 +4,8 @@ import io.rvi.api.ErrorCode;
 import io.rvi.api.RequestFailedException;
 
 /**
- * Creates the error that reports a rolled-back cluster. A cluster counts as rolled back if a majority confirms a state that is older than one this client has already seen.
+ * Creates the error that reports a rolled-back cluster. A cluster counts as rolled back if a
+ * majority confirms a state that is older than one this client has already seen.
  */
 final class Rollback {
   private Rollback() {}

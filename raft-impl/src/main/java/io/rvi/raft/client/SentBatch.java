@@ -37,7 +37,8 @@ final class SentBatch {
   }
 
   /**
-   * Returns the encoded request, and records the send time. The request's floor, which is the lowest sequence number that the client still awaits, is first set to {@code floorNow}.
+   * Returns the encoded request, and records the send time. The request's floor, which is the
+   * lowest sequence number that the client still awaits, is first set to {@code floorNow}.
    */
   ByteString content(long floorNow, long now) {
     if (floorNow != floor) {
@@ -50,7 +51,8 @@ final class SentBatch {
   }
 
   /**
-   * Whether the batch was sent more than once. If so, the batch may have been stored even though one attempt was refused.
+   * Whether the batch was sent more than once. If so, the batch may have been stored even though
+   * one attempt was refused.
    */
   boolean wasResent() {
     return sends > 1;

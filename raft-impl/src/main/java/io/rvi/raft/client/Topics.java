@@ -32,7 +32,8 @@ final class Topics {
   private static final Duration CATALOG_WAIT = Duration.ofMillis(500);
 
   /**
-   * The spacing that limits repeated leader queries to 100 rounds per second across all partitions. The first {@link #QUERY_BURST} rounds of a burst are not delayed.
+   * The spacing that limits repeated leader queries to 100 rounds per second across all partitions.
+   * The first {@link #QUERY_BURST} rounds of a burst are not delayed.
    */
   private static final Duration QUERY_SPACING = Duration.ofMillis(10);
 

@@ -5,13 +5,21 @@ import java.time.Duration;
 /**
  * The election timeouts with which Ratis detects a dead leader in a given mean time.
  *
- * <p>A Ratis follower does not simply time out a fixed time after the last message. It draws a time {@code T} from {@code [min, max]}, sleeps that long, and becomes a candidate only if no message arrived in the last {@code T}. Otherwise it sleeps again. The first follower to become a candidate determines the detection time.
+ * <p>A Ratis follower does not simply time out a fixed time after the last message. It draws a time
+ * {@code T} from {@code [min, max]}, sleeps that long, and becomes a candidate only if no message
+ * arrived in the last {@code T}. Otherwise it sleeps again. The first follower to become a
+ * candidate determines the detection time.
  *
- * <p>With {@code max = 2 min}, as in Ratis's defaults, the mean detection time is {@code min} times a factor that depends only on the number of followers. The factors assume that the leader crashes under load, that is, just after sending a message. The crash of an idle leader is detected up to one heartbeat interval ({@code min / 2}) sooner, and about {@code min / 4} sooner on average. A test verifies the factors by simulating the follower's sleep loop.
+ * <p>With {@code max = 2 min}, as in Ratis's defaults, the mean detection time is {@code min} times
+ * a factor that depends only on the number of followers. The factors assume that the leader crashes
+ * under load, that is, just after sending a message. The crash of an idle leader is detected up to
+ * one heartbeat interval ({@code min / 2}) sooner, and about {@code min / 4} sooner on average. A
+ * test verifies the factors by simulating the follower's sleep loop.
  */
 public record ElectionTimeouts(Duration min, Duration max) {
   /**
-   * The ratio of the mean detection time to {@code min}, for 1 to 6 followers. The last value also applies to more than 6 followers.
+   * The ratio of the mean detection time to {@code min}, for 1 to 6 followers. The last value also
+   * applies to more than 6 followers.
    */
   private static final double[] FACTORS = {2.280, 1.960, 1.806, 1.711, 1.643, 1.590};
 

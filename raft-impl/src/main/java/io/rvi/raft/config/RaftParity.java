@@ -28,7 +28,8 @@ public final class RaftParity {
   }
 
   /**
-   * Returns the description of each parity item for the given cluster size. The size matters because more followers detect a crash sooner.
+   * Returns the description of each parity item for the given cluster size. The size matters
+   * because more followers detect a crash sooner.
    */
   public static Map<ParityItem, String> effective(Settings settings, int nodes) {
     Map<ParityItem, String> stated = ParityItem.ofCommon(settings);
@@ -118,7 +119,9 @@ public final class RaftParity {
   }
 
   /**
-   * Returns the mean failure detection time. Normally this is the common {@code failureDetection} setting. If Ratis's timeouts are set explicitly, the time is computed from them instead, and the result is empty unless the maximum timeout is twice the minimum.
+   * Returns the mean failure detection time. Normally this is the common {@code failureDetection}
+   * setting. If Ratis's timeouts are set explicitly, the time is computed from them instead, and
+   * the result is empty unless the maximum timeout is twice the minimum.
    */
   public static Optional<Duration> meanDetection(Settings settings, int nodes) {
     Duration asked = settings.get(CommonSettings.FAILURE_DETECTION);
@@ -155,7 +158,8 @@ public final class RaftParity {
   }
 
   /**
-   * Returns the values of the keys that are derived from other settings, as they appear in the properties that are passed to Ratis.
+   * Returns the values of the keys that are derived from other settings, as they appear in the
+   * properties that are passed to Ratis.
    */
   public static Map<String, String> derived(Settings settings, int nodes) {
     RaftProperties server = RatisProperties.server(settings, nodes, new Endpoint("localhost", 1));

@@ -130,7 +130,8 @@ public final class RaftSettings {
           "Whether many groups share heartbeats, pace retries and stretch timeouts. Not a Ratis key.");
 
   /**
-   * The transport setting. Its value serves only as a default. Use {@link #requiredTransport} to find out which transport is required.
+   * The transport setting. Its value serves only as a default. Use {@link #requiredTransport} to
+   * find out which transport is required.
    */
   static final Setting<Transport> TRANSPORT =
       Setting.of(
@@ -156,7 +157,8 @@ public final class RaftSettings {
       bytes("raft.grpc.flow.control.window", "1MiB", "gRPC flow control window.");
 
   /**
-   * The keys that imply the gRPC transport when they are set, because the TCP transport would ignore them partly or completely.
+   * The keys that imply the gRPC transport when they are set, because the TCP transport would
+   * ignore them partly or completely.
    */
   private static final List<Setting<?>> GRPC_KEYS =
       List.of(
@@ -306,7 +308,8 @@ public final class RaftSettings {
   }
 
   /**
-   * Defines a timeout setting. Its value must be positive, because a timeout of zero would always expire.
+   * Defines a timeout setting. Its value must be positive, because a timeout of zero would always
+   * expire.
    */
   private static Setting<Duration> timeout(String key, String value, String meaning) {
     return new Setting<>(

@@ -28,12 +28,14 @@ public final class RatisProperties {
   public static final int BATCH_RECORDS_MAX = 16_384;
 
   /**
-   * The longest duration that is passed to Ratis. Ratis holds election timeouts as milliseconds in an {@code int}, and an overflow would kill the thread that starts elections.
+   * The longest duration that is passed to Ratis. Ratis holds election timeouts as milliseconds in
+   * an {@code int}, and an overflow would kill the thread that starts elections.
    */
   public static final Duration DURATION_MAX = Duration.ofDays(24);
 
   /**
-   * A generous upper bound on the bytes that Ratis adds when it wraps a batch in a log entry and a message.
+   * A generous upper bound on the bytes that Ratis adds when it wraps a batch in a log entry and a
+   * message.
    */
   private static final int ENVELOPE_BYTES = 64 << 10;
 
@@ -54,7 +56,8 @@ public final class RatisProperties {
   private RatisProperties() {}
 
   /**
-   * Returns the configuration of a server. The configuration uses gRPC unless the settings require TCP, so a node must choose its transport before it calls this method.
+   * Returns the configuration of a server. The configuration uses gRPC unless the settings require
+   * TCP, so a node must choose its transport before it calls this method.
    *
    * @param nodes the cluster size
    * @param listen the address to bind
@@ -121,9 +124,7 @@ public final class RatisProperties {
     return properties;
   }
 
-  /**
-   * Returns how long a client waits for the reply to one attempt of a request.
-   */
+  /** Returns how long a client waits for the reply to one attempt of a request. */
   public static Duration attemptTimeout(Settings settings) {
     if (settings.isSet(RaftSettings.CLIENT_REQUEST_TIMEOUT)) {
       return capped(settings.get(RaftSettings.CLIENT_REQUEST_TIMEOUT));
@@ -162,7 +163,8 @@ public final class RatisProperties {
   }
 
   /**
-   * Checks that a size setting exceeds the size of the appender's buffer by at least {@code margin} bytes. Ratis does not start otherwise.
+   * Checks that a size setting exceeds the size of the appender's buffer by at least {@code margin}
+   * bytes. Ratis does not start otherwise.
    */
   private static void requireRoom(RaftProperties properties, Setting<Integer> size, int margin) {
     String appender = RaftSettings.APPENDER_BYTES.key();

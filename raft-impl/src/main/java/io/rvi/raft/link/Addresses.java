@@ -10,15 +10,15 @@ import java.util.Set;
  * Converts endpoints to and from Ratis peer addresses, which are gRPC targets on both transports.
  */
 public final class Addresses {
-  /**
-   * The host names that gRPC would mistake for the URI schemes of its resolvers.
-   */
+  /** The host names that gRPC would mistake for the URI schemes of its resolvers. */
   private static final Set<String> SCHEMES = Set.of("dns", "unix");
 
   private Addresses() {}
 
   /**
-   * Returns the gRPC target for an endpoint. The target is plain {@code host:port} whenever gRPC accepts that form, because Ratis stores targets in its logs and sends them to nodes of earlier releases.
+   * Returns the gRPC target for an endpoint. The target is plain {@code host:port} whenever gRPC
+   * accepts that form, because Ratis stores targets in its logs and sends them to nodes of earlier
+   * releases.
    */
   public static String of(Endpoint endpoint) {
     String host = endpoint.host();

@@ -37,7 +37,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 public final class NodeLink {
 
   /**
-   * A minimum log index that every replica has reached. A stale read with this minimum is served regardless of the replica's state.
+   * A minimum log index that every replica has reached. A stale read with this minimum is served
+   * regardless of the replica's state.
    */
   private static final long ANY_INDEX = -1;
 
@@ -69,7 +70,8 @@ public final class NodeLink {
   }
 
   /**
-   * Creates a link that connects through the given dialer. The backend's client uses this method, because its dialer has a dedicated network thread.
+   * Creates a link that connects through the given dialer. The backend's client uses this method,
+   * because its dialer has a dedicated network thread.
    */
   public static NodeLink to(NodeId node, Endpoint endpoint, Dialer dialer) {
     ClientId clientId = ClientId.randomId();
@@ -80,14 +82,16 @@ public final class NodeLink {
   }
 
   /**
-   * Loads the transport without connecting. On a busy machine, loading takes seconds for the first link that a process creates.
+   * Loads the transport without connecting. On a busy machine, loading takes seconds for the first
+   * link that a process creates.
    */
   public void prepare() {
     rpc.prepare();
   }
 
   /**
-   * Makes successful requests complete on the network thread, so their callbacks must not block. Call this method before the first request.
+   * Makes successful requests complete on the network thread, so their callbacks must not block.
+   * Call this method before the first request.
    */
   public void completeDirectly() {
     rpc.completeDirectly();

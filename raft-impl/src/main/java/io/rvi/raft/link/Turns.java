@@ -3,7 +3,9 @@ package io.rvi.raft.link;
 import java.time.Duration;
 
 /**
- * A rate limiter that allows an initial burst, and then spaces out its callers in the order of their requests. Each permit is called a turn. The limiter keeps the retries of many groups from using up the CPU time that those groups need to recover. Thread-safe.
+ * A rate limiter that allows an initial burst, and then spaces out its callers in the order of
+ * their requests. Each permit is called a turn. The limiter keeps the retries of many groups from
+ * using up the CPU time that those groups need to recover. Thread-safe.
  */
 public final class Turns {
   private final long spacingNanos;

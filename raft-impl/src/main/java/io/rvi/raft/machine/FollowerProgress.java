@@ -14,7 +14,8 @@ import org.apache.ratis.server.DivisionInfo;
  */
 public record FollowerProgress(RaftPeerId id, long matchIndex, long silentMs) {
   /**
-   * The number of entries by which a follower may lag and still count as caught up. Such a lag is normal under load, and the follower can make it up during a leadership transfer.
+   * The number of entries by which a follower may lag and still count as caught up. Such a lag is
+   * normal under load, and the follower can make it up during a leadership transfer.
    */
   private static final long ENTRIES_BEHIND_MAX = 1_000;
 
@@ -29,7 +30,8 @@ public record FollowerProgress(RaftPeerId id, long matchIndex, long silentMs) {
   }
 
   /**
-   * Returns the progress of all followers of a group, or an empty list if this node does not lead the group.
+   * Returns the progress of all followers of a group, or an empty list if this node does not lead
+   * the group.
    *
    * @param info the group's replica on this node
    */

@@ -21,7 +21,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 /** Access to the state of a group's replica on this node. */
 final class GroupView {
   /**
-   * The timeout of a leadership transfer. It is long enough for one uncontested election. Ratis rejects all writes during the transfer.
+   * The timeout of a leadership transfer. It is long enough for one uncontested election. Ratis
+   * rejects all writes during the transfer.
    */
   private static final long HAND_OVER_MAX_MS = 500;
 
@@ -51,10 +52,14 @@ final class GroupView {
   }
 
   /**
-   * Runs a query after confirming that the replica was still the leader after this call began. By then the replica has applied every write that was acknowledged before the call. That is because a leader applies the entries of its own term before it acknowledges them, and applies older entries before it becomes ready.
+   * Runs a query after confirming that the replica was still the leader after this call began. By
+   * then the replica has applied every write that was acknowledged before the call. That is because
+   * a leader applies the entries of its own term before it acknowledges them, and applies older
+   * entries before it becomes ready.
    *
    * @param question called once leadership is confirmed
-   * @return the answer. If the replica does not lead or is closing, the future fails with a {@code StateMachineException}, the only failure that Ratis returns as a normal reply.
+   * @return the answer. If the replica does not lead or is closing, the future fails with a {@code
+   *     StateMachineException}, the only failure that Ratis returns as a normal reply.
    */
   CompletableFuture<Message> ifLeading(
       ReplicaHost host, Supplier<CompletableFuture<Message>> question) {

@@ -65,7 +65,8 @@ final class OffsetIndex {
   }
 
   /**
-   * Forgets the records before {@code offset}, which must be the first offset of an entry. If {@code offset} is beyond the end, the index becomes empty and continues at that offset.
+   * Forgets the records before {@code offset}, which must be the first offset of an entry. If
+   * {@code offset} is beyond the end, the index becomes empty and continues at that offset.
    */
   synchronized void startAt(long offset) {
     if (offset <= start) {

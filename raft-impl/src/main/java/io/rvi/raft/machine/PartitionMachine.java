@@ -31,8 +31,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A partition's state machine, which assigns offsets to the records of applied batches.
- * <p>The Raft log is its only store, so at startup Ratis replays all entries after the {@link Snapshot}, if there is one. Ratis applies entries on one thread and runs queries on others.
- * <p>A query reports errors in its answer instead of failing, because {@code StateMachineException} is the only failure that Ratis returns as a normal reply. On gRPC, any other failure closes the whole stream, which fails the other requests on it too.
+ *
+ * <p>The Raft log is its only store, so at startup Ratis replays all entries after the {@link
+ * Snapshot}, if there is one. Ratis applies entries on one thread and runs queries on others.
+ *
+ * <p>A query reports errors in its answer instead of failing, because {@code StateMachineException}
+ * is the only failure that Ratis returns as a normal reply. On gRPC, any other failure closes the
+ * whole stream, which fails the other requests on it too.
  */
 public final class PartitionMachine extends BaseStateMachine {
   private final ReplicaHost host;
@@ -71,7 +76,8 @@ public final class PartitionMachine extends BaseStateMachine {
   /**
    * Replaces the oldest segments with a snapshot, and has Ratis delete them. Blocks on the disk.
    *
-   * @param expired the segments to delete, which must be closed and applied. At the time when they were chosen, the first segment must have been the one directly after the latest snapshot.
+   * @param expired the segments to delete, which must be closed and applied. At the time when they
+   *     were chosen, the first segment must have been the one directly after the latest snapshot.
    */
   public void purge(List<SegmentFile> expired, RaftServer.Division replica) throws IOException {
     SnapshotBuilder builder = new SnapshotBuilder(snapshots.latest());
@@ -108,9 +114,7 @@ public final class PartitionMachine extends BaseStateMachine {
     }
   }
 
-  /**
-   * Whether a snapshot from the leader has arrived since the segments were chosen for deletion.
-   */
+  /** Whether a snapshot from the leader has arrived since the segments were chosen for deletion. */
   private boolean isReplaced(List<SegmentFile> expired) {
     return snapshots.index() >= expired.get(0).firstIndex();
   }
@@ -198,7 +202,9 @@ public final class PartitionMachine extends BaseStateMachine {
   }
 
   /**
-   * Answers a query once leadership has been confirmed. The confirmation arrives on a network thread, which must not block. A status query may have to read the log, so the query runs on the reader pool, like every read of records.
+   * Answers a query once leadership has been confirmed. The confirmation arrives on a network
+   * thread, which must not block. A status query may have to read the log, so the query runs on the
+   * reader pool, like every read of records.
    */
   private CompletableFuture<Message> answerConfirmed(GroupView view, Query query) {
     try {

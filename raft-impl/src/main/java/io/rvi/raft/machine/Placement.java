@@ -19,9 +19,7 @@ import java.util.List;
 final class Placement {
   private final List<NodeId> ring;
 
-  /**
-   * The number of existing replicas and of preferred leaders on each node, in ring order.
-   */
+  /** The number of existing replicas and of preferred leaders on each node, in ring order. */
   private final long[] replicas;
 
   private final long[] leaders;
@@ -76,7 +74,8 @@ final class Placement {
   }
 
   /**
-   * Returns the sum of the squares of the nodes' loads if the new topic starts at ring position {@code begin}. A smaller sum means a better balance.
+   * Returns the sum of the squares of the nodes' loads if the new topic starts at ring position
+   * {@code begin}. A smaller sum means a better balance.
    */
   private long unevenness(int partitions, int width, int begin) {
     long[] carried = replicas.clone();

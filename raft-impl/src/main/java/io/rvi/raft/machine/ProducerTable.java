@@ -12,18 +12,32 @@ import java.util.UUID;
 
 /**
  * Tracks each producer's sequence numbers, so that a retried batch is stored only once.
- * <p>The table is replicated state. Only applied log entries change it, so it is identical on all replicas at the same log index.
- * <p>A sequence number is <em>settled</em> once it is below the producer's {@link AppendRequest#floor}, which means that the producer will never send it again. A batch with the sequence numbers {@code [first, first + count)} is new if it starts at the next expected number, or if all the numbers that it skips are settled ({@code first <= floor}). A batch that its producer abandoned therefore does not block later batches, and can no longer be stored once a later one has been.
- * <p>The table is bounded. It keeps the {@value #PRODUCERS_MAX} producers that appended most recently, and for each of them only the unsettled batches. The producer's window limits the number of those batches. If an evicted producer retries a batch that was already stored, the batch is stored twice.
+ *
+ * <p>The table is replicated state. Only applied log entries change it, so it is identical on all
+ * replicas at the same log index.
+ *
+ * <p>A sequence number is <em>settled</em> once it is below the producer's {@link
+ * AppendRequest#floor}, which means that the producer will never send it again. A batch with the
+ * sequence numbers {@code [first, first + count)} is new if it starts at the next expected number,
+ * or if all the numbers that it skips are settled ({@code first <= floor}). A batch that its
+ * producer abandoned therefore does not block later batches, and can no longer be stored once a
+ * later one has been.
+ *
+ * <p>The table is bounded. It keeps the {@value #PRODUCERS_MAX} producers that appended most
+ * recently, and for each of them only the unsettled batches. The producer's window limits the
+ * number of those batches. If an evicted producer retries a batch that was already stored, the
+ * batch is stored twice.
  */
 final class ProducerTable {
   /**
-   * The maximum number of producers, which far exceeds the number of clients that one partition has. Each producer takes a few dozen bytes.
+   * The maximum number of producers, which far exceeds the number of clients that one partition
+   * has. Each producer takes a few dozen bytes.
    */
   static final int PRODUCERS_MAX = 10_000;
 
   /**
-   * The maximum number of unsettled batches to keep per producer. It equals the largest window that a client can have.
+   * The maximum number of unsettled batches to keep per producer. It equals the largest window that
+   * a client can have.
    */
   static final int BATCHES_MAX = 1_024;
 
@@ -37,22 +51,19 @@ final class ProducerTable {
 
   /** The result of {@link #check}. */
   enum Verdict {
-    /**
-     * The batch is new. The caller must store it and then call {@link #stored}.
-     */
+    /** The batch is new. The caller must store it and then call {@link #stored}. */
     NEW,
     /** The batch is already in the log, at {@link #offsetOf}. */
     DUPLICATE,
-    /**
-     * The batch is out of sequence, because an earlier batch is neither stored nor settled.
-     */
+    /** The batch is out of sequence, because an earlier batch is neither stored nor settled. */
     OUT_OF_SEQUENCE,
     /** The batch was either stored or permanently dropped, and the table has no offset for it. */
     SETTLED
   }
 
   /**
-   * Classifies a batch from the log, and forgets the batches that are now settled because they lie below this batch's {@code floor}.
+   * Classifies a batch from the log, and forgets the batches that are now settled because they lie
+   * below this batch's {@code floor}.
    */
   Verdict check(AppendRequest batch) {
     Producer producer = producers.computeIfAbsent(batch.producer(), id -> new Producer());
@@ -99,7 +110,8 @@ final class ProducerTable {
   }
 
   /**
-   * Replaces the table's content with the output of {@link #rows}. The order of the rows determines which producers are evicted first.
+   * Replaces the table's content with the output of {@link #rows}. The order of the rows determines
+   * which producers are evicted first.
    */
   void restore(List<Snapshot.Producer> rows) {
     producers.clear();

@@ -16,7 +16,8 @@ final class RecordReader {
   static final int ANSWER_BYTES_MAX = 8 << 20;
 
   /**
-   * The maximum number of records in a reply. This limit is needed because empty records have no payload but still take memory.
+   * The maximum number of records in a reply. This limit is needed because empty records have no
+   * payload but still take memory.
    */
   static final int ANSWER_RECORDS_MAX = 1 << 16;
 

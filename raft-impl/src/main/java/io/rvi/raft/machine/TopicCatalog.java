@@ -28,7 +28,9 @@ final class TopicCatalog {
   private final Map<String, Topic> topics = new TreeMap<>();
 
   /**
-   * Each topic's initial assignment, together with every node that has since reported its replica as ready. This is kept because a partition's current row cannot distinguish a node that never held its replica from a node that lost its replica and was removed from the voters.
+   * Each topic's initial assignment, together with every node that has since reported its replica
+   * as ready. This is kept because a partition's current row cannot distinguish a node that never
+   * held its replica from a node that lost its replica and was removed from the voters.
    */
   private final Map<String, Topic> origins = new TreeMap<>();
 
@@ -68,7 +70,8 @@ final class TopicCatalog {
   }
 
   /**
-   * Updates a partition's row in the catalog, unless the command refers to a different generation of that row.
+   * Updates a partition's row in the catalog, unless the command refers to a different generation
+   * of that row.
    *
    * @return the topic after the command, or empty if the partition does not exist
    */

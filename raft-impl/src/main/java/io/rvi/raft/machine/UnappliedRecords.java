@@ -9,18 +9,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the records in a log that follow the last applied entry.
- * <p>After a restart the whole log is unapplied, and the replica receives many status queries while it replays the log. The count is therefore cached, and each call reads only the entries that were applied or appended since the previous one. The cache is valid as long as the last counted entry is still in the log, because Raft's log matching property then guarantees that the earlier entries are unchanged.
+ *
+ * <p>After a restart the whole log is unapplied, and the replica receives many status queries while
+ * it replays the log. The count is therefore cached, and each call reads only the entries that were
+ * applied or appended since the previous one. The cache is valid as long as the last counted entry
+ * is still in the log, because Raft's log matching property then guarantees that the earlier
+ * entries are unchanged.
+ *
  * <p>Thread-safe.
  */
 final class UnappliedRecords {
   /**
-   * The maximum number of entries to count. It is larger than any window of in-flight entries that is used in practice.
+   * The maximum number of entries to count. It is larger than any window of in-flight entries that
+   * is used in practice.
    */
   private static final int ENTRIES_MAX = 65_536;
 
-  /**
-   * The index of the entry just before the first counted entry.
-   */
+  /** The index of the entry just before the first counted entry. */
   private long after;
 
   /** The last entry counted, or null if there is none. */
@@ -58,7 +63,8 @@ final class UnappliedRecords {
   }
 
   /**
-   * Subtracts the records of the newly applied entries from the cached count. Returns false if counting must start from scratch.
+   * Subtracts the records of the newly applied entries from the cached count. Returns false if
+   * counting must start from scratch.
    */
   private boolean drop(RaftLog log, long applied, long upTo) {
     if (last == null

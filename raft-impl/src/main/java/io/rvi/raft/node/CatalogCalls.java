@@ -68,7 +68,8 @@ final class CatalogCalls implements AutoCloseable {
   }
 
   /**
-   * Pipelines several changes. Returns the topic as it is after the last change, or empty if the last request failed. The returned topic also shows whether the earlier changes took effect.
+   * Pipelines several changes. Returns the topic as it is after the last change, or empty if the
+   * last request failed. The returned topic also shows whether the earlier changes took effect.
    */
   Optional<Topic> changeAll(List<ChangeRow> commands) {
     return answer(

@@ -48,7 +48,8 @@ final class CatalogPeers implements AutoCloseable {
   }
 
   /**
-   * Asks every peer for the status of its catalog replica. The result omits the peers that did not respond, and has an empty value for a peer that has no replica.
+   * Asks every peer for the status of its catalog replica. The result omits the peers that did not
+   * respond, and has an empty value for a peer that has no replica.
    */
   Map<NodeId, Optional<ReplicaStatus>> ask() throws InterruptedException {
     Map<NodeId, Optional<ReplicaStatus>> heard = new TreeMap<>();

@@ -51,17 +51,23 @@ final class CatalogReconciler {
   private static final String REPAIR = "joining the catalog";
 
   /**
-   * How many consecutive polls may find no leader before this node checks that it is still a voter. Together, this many polls take longer than a normal election, so that a failover causes no extra requests.
+   * How many consecutive polls may find no leader before this node checks that it is still a voter.
+   * Together, this many polls take longer than a normal election, so that a failover causes no
+   * extra requests.
    */
   private static final int LEADERLESS_POLLS_MAX = 40;
 
   /**
-   * How long a founder waits for the other nodes to create their replicas. Without this limit, a node that responds but cannot reach all of its own peers would delay the first election forever.
+   * How long a founder waits for the other nodes to create their replicas. Without this limit, a
+   * node that responds but cannot reach all of its own peers would delay the first election
+   * forever.
    */
   private static final Duration FOUNDING_MAX = Duration.ofSeconds(30);
 
   /**
-   * How long a founder waits for a node that does not respond. Waiting longer would not help. Founding needs a response from every node, so while one node is down, no further node can become a founder.
+   * How long a founder waits for a node that does not respond. Waiting longer would not help.
+   * Founding needs a response from every node, so while one node is down, no further node can
+   * become a founder.
    */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
@@ -167,7 +173,8 @@ final class CatalogReconciler {
   }
 
   /**
-   * Waits until all other nodes have their catalog replicas. Gives up if one of them stops responding, or after {@code FOUNDING_MAX}.
+   * Waits until all other nodes have their catalog replicas. Gives up if one of them stops
+   * responding, or after {@code FOUNDING_MAX}.
    */
   private void awaitOtherFounders() throws InterruptedException {
     long startNanos = System.nanoTime();
@@ -199,7 +206,8 @@ final class CatalogReconciler {
   }
 
   /**
-   * Whether the catalog may have had a leader. Any term above 0 counts, because votes may have been cast in that term.
+   * Whether the catalog may have had a leader. Any term above 0 counts, because votes may have been
+   * cast in that term.
    */
   private static boolean hadLeader(ReplicaStatus status) {
     return status.term() > 0;

@@ -22,8 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last entry that a replica holds and knows to be committed. Unlike Ratis's commit index, the commit point is kept when the replica closes or the node restarts.
- * <p>Its file holds the term, the index and a CRC-32C of both. The file is overwritten in place, which also works on a full disk, and is never fsynced. After a power loss it can therefore be behind the log, ahead of it or empty, so it is checked against the log when read. Thread-safe.
+ * The last entry that a replica holds and knows to be committed. Unlike Ratis's commit index, the
+ * commit point is kept when the replica closes or the node restarts.
+ *
+ * <p>Its file holds the term, the index and a CRC-32C of both. The file is overwritten in place,
+ * which also works on a full disk, and is never fsynced. After a power loss it can therefore be
+ * behind the log, ahead of it or empty, so it is checked against the log when read. Thread-safe.
  */
 final class CommitPoint {
   private static final Logger LOG = LoggerFactory.getLogger(CommitPoint.class);
@@ -107,7 +111,8 @@ final class CommitPoint {
   }
 
   /**
-   * Returns the current commit point, and never blocks on the disk. The local log has already written that entry, because Ratis commits no entry before then.
+   * Returns the current commit point, and never blocks on the disk. The local log has already
+   * written that entry, because Ratis commits no entry before then.
    */
   TermIndex get() {
     RaftServer.Division current = replica;

@@ -10,7 +10,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * The part of a replica's log that must never be truncated. Every later leader has these entries too, unless the majority that elected it has lost data.
+ * The part of a replica's log that must never be truncated. Every later leader has these entries
+ * too, unless the majority that elected it has lost data.
  */
 record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
   /**
@@ -34,7 +35,8 @@ record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
   }
 
   /**
-   * Whether the entries from {@code index} on may be truncated. That is the case if they only record elections. May block on the disk.
+   * Whether the entries from {@code index} on may be truncated. That is the case if they only
+   * record elections. May block on the disk.
    */
   boolean isDispensableFrom(long index) throws IOException {
     RaftLog log = replica.getRaftLog();

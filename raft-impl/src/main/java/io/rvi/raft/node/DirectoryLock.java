@@ -37,7 +37,8 @@ final class DirectoryLock implements AutoCloseable {
   }
 
   /**
-   * Locks an existing directory, and creates its lock file if needed. Returns empty if the directory is already locked.
+   * Locks an existing directory, and creates its lock file if needed. Returns empty if the
+   * directory is already locked.
    */
   static Optional<DirectoryLock> take(Path root) throws IOException {
     return take(root, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

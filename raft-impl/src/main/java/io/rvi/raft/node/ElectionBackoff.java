@@ -15,16 +15,27 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Lengthens a node's election timeouts. The first-election timeout grows while one of the node's replicas keeps timing out as a candidate. The regular election timeouts grow as {@link TimeoutStretch} and {@link FutileTerms} decide.
- * <p>The first-election timeout is short so that a new group gets its leader quickly. Ratis also uses this timeout to limit each round of voting, and starts the next round as soon as one times out. If votes take longer than the timeout, every round fails, and the rounds add to the load that delays the votes.
- * <p>Ratis rereads the timeout's lower and upper bounds for each round, but not atomically. This class changes only the upper bound, so that Ratis never sees an upper bound below the lower one. Not thread-safe.
+ * Lengthens a node's election timeouts. The first-election timeout grows while one of the node's
+ * replicas keeps timing out as a candidate. The regular election timeouts grow as {@link
+ * TimeoutStretch} and {@link FutileTerms} decide.
+ *
+ * <p>The first-election timeout is short so that a new group gets its leader quickly. Ratis also
+ * uses this timeout to limit each round of voting, and starts the next round as soon as one times
+ * out. If votes take longer than the timeout, every round fails, and the rounds add to the load
+ * that delays the votes.
+ *
+ * <p>Ratis rereads the timeout's lower and upper bounds for each round, but not atomically. This
+ * class changes only the upper bound, so that Ratis never sees an upper bound below the lower one.
+ * Not thread-safe.
  */
 final class ElectionBackoff {
   private final RaftProperties properties;
   private final long configuredMs;
 
   /**
-   * The cap on the upper bound of the first-election timeout. The cap is twice the regular maximum election timeout. Ratis picks each round's timeout at random between the bounds. At this cap, many rounds last long enough for their vote requests to complete or time out.
+   * The cap on the upper bound of the first-election timeout. The cap is twice the regular maximum
+   * election timeout. Ratis picks each round's timeout at random between the bounds. At this cap,
+   * many rounds last long enough for their vote requests to complete or time out.
    */
   private final long limitMs;
 
@@ -37,7 +48,8 @@ final class ElectionBackoff {
   private long currentMs;
 
   /**
-   * Creates a backoff that modifies {@code properties}. Pass the instance that the Ratis server reads, not a copy.
+   * Creates a backoff that modifies {@code properties}. Pass the instance that the Ratis server
+   * reads, not a copy.
    */
   ElectionBackoff(RaftProperties properties) {
     this.properties = properties;
@@ -103,7 +115,9 @@ final class ElectionBackoff {
   }
 
   /**
-   * Sets the upper bound of the first-election timeout to twice the longest time that a current candidate has been campaigning. The bound stays between its configured value and {@link #limitMs}.
+   * Sets the upper bound of the first-election timeout to twice the longest time that a current
+   * candidate has been campaigning. The bound stays between its configured value and {@link
+   * #limitMs}.
    */
   private void updateFirstElections(long longestMs) {
     long nextMs = Math.max(configuredMs, Math.min(2 * longestMs, limitMs));

@@ -34,9 +34,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a {@link PeerLogs} for each replica that has had no leader for a while, or is <em>in doubt</em>. A replica is in doubt if it was opened from disk and has not yet caught up with a leader, because it may be an older copy of itself. The reports of the peers decide which elections a replica may take part in, and explain why its group is offline.
+ * Keeps a {@link PeerLogs} for each replica that has had no leader for a while, or is <em>in
+ * doubt</em>. A replica is in doubt if it was opened from disk and has not yet caught up with a
+ * leader, because it may be an older copy of itself. The reports of the peers decide which
+ * elections a replica may take part in, and explain why its group is offline.
  *
- * <p>The node sends a {@link CommitNotice} for these replicas, and for replicas that are not open. A replica that has caught up and has a leader causes no requests. Thread-safe.
+ * <p>The node sends a {@link CommitNotice} for these replicas, and for replicas that are not open.
+ * A replica that has caught up and has a leader causes no requests. Thread-safe.
  */
 final class ElectionGuard {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionGuard.class);
@@ -53,7 +57,8 @@ final class ElectionGuard {
   private final ScheduledThreadPoolExecutor thread;
 
   /**
-   * How long a group may lack a leader before it counts as offline. This is longer than a normal election, so that a failover causes no extra requests.
+   * How long a group may lack a leader before it counts as offline. This is longer than a normal
+   * election, so that a failover causes no extra requests.
    */
   private final long electionMaxNanos;
 
@@ -64,7 +69,8 @@ final class ElectionGuard {
   private final long deferenceMaxNanos;
 
   /**
-   * The {@code PeerLogs} of each replica. The key is the replica instance and not the group id, because a reopened replica is in doubt again.
+   * The {@code PeerLogs} of each replica. The key is the replica instance and not the group id,
+   * because a reopened replica is in doubt again.
    */
   private final Map<RaftServer.Division, PeerLogs> peerLogsByGroup = new WeakHashMap<>();
 
@@ -72,7 +78,8 @@ final class ElectionGuard {
   private final Map<RaftGroupId, String> obstacles = new ConcurrentHashMap<>();
 
   /**
-   * The names of the repairs that the last poll reported as blocked, one for each offline group. Used only on the guard's thread.
+   * The names of the repairs that the last poll reported as blocked, one for each offline group.
+   * Used only on the guard's thread.
    */
   private Set<String> reported = Set.of();
 
@@ -159,7 +166,8 @@ final class ElectionGuard {
   }
 
   /**
-   * Records the commit points that a peer has sent. A local replica that is not open yet is skipped, and learns the peer's commit point from the next notice.
+   * Records the commit points that a peer has sent. A local replica that is not open yet is
+   * skipped, and learns the peer's commit point from the next notice.
    */
   void receive(CommitNotice notice) {
     skipped.returned(notice.sender());
@@ -202,7 +210,8 @@ final class ElectionGuard {
   }
 
   /**
-   * Whether the local replica is still waiting for reports from its peers, and would therefore veto its own election. The wait ends when those peers respond or their time limit expires.
+   * Whether the local replica is still waiting for reports from its peers, and would therefore veto
+   * its own election. The wait ends when those peers respond or their time limit expires.
    */
   boolean awaitsPeers(RaftGroupId group) {
     return localReplicas.isOpening(group)
@@ -232,7 +241,9 @@ final class ElectionGuard {
   }
 
   /**
-   * Returns a replica's standing: its role, its term and its last log entry. Only flushed entries count, because a replica whose disk hangs cannot be elected on the basis of its unflushed entries.
+   * Returns a replica's standing: its role, its term and its last log entry. Only flushed entries
+   * count, because a replica whose disk hangs cannot be elected on the basis of its unflushed
+   * entries.
    */
   private static Standing standing(RaftServer.Division replica) {
     if (!replica.getInfo().isAlive()) {

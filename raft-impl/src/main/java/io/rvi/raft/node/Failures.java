@@ -20,13 +20,12 @@ final class Failures {
   private static final int REPLICAS_SHOWN_MAX = 20;
 
   /**
-   * Maps each cause to the replicas that it has stopped. The causes are in order of first occurrence.
+   * Maps each cause to the replicas that it has stopped. The causes are in order of first
+   * occurrence.
    */
   private final Map<String, Set<String>> replicasByCause = new LinkedHashMap<>();
 
-  /**
-   * Records a failure that is not tied to a particular replica.
-   */
+  /** Records a failure that is not tied to a particular replica. */
   synchronized void add(String cause) {
     replicasByCause.putIfAbsent(cause, new TreeSet<>());
   }

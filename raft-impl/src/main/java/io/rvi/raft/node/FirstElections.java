@@ -16,7 +16,9 @@ final class FirstElections {
   private static final int FIRST_WINDOW = 3;
 
   /**
-   * How long to wait for a pending group to finish its first election. If none does, the limit on pending groups doubles. The limit is not removed, because the other nodes may be slow rather than down. Opening all groups at once would then start more elections than can finish.
+   * How long to wait for a pending group to finish its first election. If none does, the limit on
+   * pending groups doubles. The limit is not removed, because the other nodes may be slow rather
+   * than down. Opening all groups at once would then start more elections than can finish.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -46,7 +48,9 @@ final class FirstElections {
   }
 
   /**
-   * Whether a group's first election is over: the group has stopped, or it has a leader and has applied an entry. Having a leader is not enough, because most of an election's work comes after the vote, when the leader opens its streams and commits.
+   * Whether a group's first election is over: the group has stopped, or it has a leader and has
+   * applied an entry. Having a leader is not enough, because most of an election's work comes after
+   * the vote, when the leader opens its streams and commits.
    */
   private static boolean hasSettled(DivisionInfo group) {
     return !group.isAlive() || (group.getLeaderId() != null && group.getLastAppliedIndex() >= 0);

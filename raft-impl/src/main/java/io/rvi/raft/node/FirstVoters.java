@@ -11,9 +11,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Announces this node's new replicas to the catalog. A replica qualifies if this node is one of its group's initial voters and has never held the replica.
+ * Announces this node's new replicas to the catalog. A replica qualifies if this node is one of its
+ * group's initial voters and has never held the replica.
  *
- * <p>Such a replica has made no promises. It may therefore vote with an empty log and the group's initial configuration, even if the assignment has changed since. The group may need that vote to elect a leader, even if the node is about to leave. A wiped replica never qualifies, because a node reports a replica as ready before opening it.
+ * <p>Such a replica has made no promises. It may therefore vote with an empty log and the group's
+ * initial configuration, even if the assignment has changed since. The group may need that vote to
+ * elect a leader, even if the node is about to leave. A wiped replica never qualifies, because a
+ * node reports a replica as ready before opening it.
  */
 final class FirstVoters {
   /**
@@ -36,7 +40,9 @@ final class FirstVoters {
   }
 
   /**
-   * Finds the topic's replicas that this node has never held and for which it is an initial voter. Registers them as planned, and reports them as ready. All are registered before any is opened, so that segment sizes are computed from the final number of groups.
+   * Finds the topic's replicas that this node has never held and for which it is an initial voter.
+   * Registers them as planned, and reports them as ready. All are registered before any is opened,
+   * so that segment sizes are computed from the final number of groups.
    *
    * @param topic the topic, freshly read from the catalog's leader
    * @return the resulting topic; empty if the catalog did not respond

@@ -14,7 +14,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Closes groups in parallel and in bounded time, despite a deadlock in Ratis.
- * <p>The thread that closes a log holds the log's lock while it waits for the cache eviction thread. The eviction thread may itself be waiting for that lock. Each group is therefore closed on its own thread. If a closing thread is stuck waiting for the eviction thread, this class interrupts the closing thread, which ends the wait and has no other effect.
+ *
+ * <p>The thread that closes a log holds the log's lock while it waits for the cache eviction
+ * thread. The eviction thread may itself be waiting for that lock. Each group is therefore closed
+ * on its own thread. If a closing thread is stuck waiting for the eviction thread, this class
+ * interrupts the closing thread, which ends the wait and has no other effect.
  */
 final class GroupCloser {
   private static final Logger LOG = LoggerFactory.getLogger(GroupCloser.class);

@@ -71,16 +71,12 @@ record GroupEntry(String name, List<NodeId> replicas, State state) {
     return topic + "/" + partition;
   }
 
-  /**
-   * Returns the topic name. Must not be called on the catalog's entry.
-   */
+  /** Returns the topic name. Must not be called on the catalog's entry. */
   String topic() {
     return name.substring(0, name.lastIndexOf('/'));
   }
 
-  /**
-   * Returns the partition number. Must not be called on the catalog's entry.
-   */
+  /** Returns the partition number. Must not be called on the catalog's entry. */
   int partition() {
     return Integer.parseInt(name.substring(name.lastIndexOf('/') + 1));
   }

@@ -73,14 +73,10 @@ final class GroupMonitor {
   private final long stallMaxNanos;
   private final long gapMaxNanos;
 
-  /**
-   * The monitoring state of each group. Accessed only by the monitoring thread.
-   */
+  /** The monitoring state of each group. Accessed only by the monitoring thread. */
   private final Map<RaftGroupId, Watched> watched = new HashMap<>();
 
-  /**
-   * When the last check ended or, before the first check, when monitoring started.
-   */
+  /** When the last check ended or, before the first check, when monitoring started. */
   private long idleSinceNanos;
 
   private final ScheduledThreadPoolExecutor timer;
@@ -100,11 +96,13 @@ final class GroupMonitor {
   /**
    * Creates a monitor that is idle until {@link #start}.
    *
-   * @param open supplies the running groups; neither the supplier nor the groups' getters may block on the disk
+   * @param open supplies the running groups; neither the supplier nor the groups' getters may block
+   *     on the disk
    * @param handOver transfers the leadership of groups, blocking for a few seconds at most
    * @param mark updates a group's marker file, given the monotonic time; may block indefinitely
    * @param mayHaveLostEntries false for a replica that is open for the first time
-   * @param observer receives, at each check, the open groups and the milliseconds since the last check ended; must not block
+   * @param observer receives, at each check, the open groups and the milliseconds since the last
+   *     check ended; must not block
    */
   GroupMonitor(
       NodeSpec spec,
@@ -134,7 +132,8 @@ final class GroupMonitor {
   }
 
   /**
-   * Stops monitoring. Returns within seconds even if the disk hangs, in which case a blocked daemon thread is left behind.
+   * Stops monitoring. Returns within seconds even if the disk hangs, in which case a blocked daemon
+   * thread is left behind.
    */
   void close() {
     marker.shutdownNow(); // Interrupt the marker thread first, so both threads stop concurrently.

@@ -21,14 +21,17 @@ final class GroupRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
 
   /**
-   * The minimum free disk space. If less is free, a group can fail to open even though its files are intact.
+   * The minimum free disk space. If less is free, a group can fail to open even though its files
+   * are intact.
    */
   private static final long FREE_BYTES_MIN = 1 << 20;
 
   private GroupRecovery() {}
 
   /**
-   * Truncates a torn write before Ratis opens the log. Throws if the log has damage that Ratis would mistake for a shorter log. With a shorter log, the replica could vote for a candidate that lacks acknowledged entries.
+   * Truncates a torn write before Ratis opens the log. Throws if the log has damage that Ratis
+   * would mistake for a shorter log. With a shorter log, the replica could vote for a candidate
+   * that lacks acknowledged entries.
    */
   static void repairLog(GroupEntry entry, Path home) throws StartException {
     Optional<LogDamage> damage;
@@ -129,7 +132,8 @@ final class GroupRecovery {
   }
 
   /**
-   * Explains why a group failed to open. Scans the log to locate any damage for the operator, because Ratis does not say where a bad checksum is.
+   * Explains why a group failed to open. Scans the log to locate any damage for the operator,
+   * because Ratis does not say where a bad checksum is.
    */
   private static String reason(Path home, Exception cause) {
     try {

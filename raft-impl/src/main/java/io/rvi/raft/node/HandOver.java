@@ -25,11 +25,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transfers the leadership of groups to followers. Ratis itself does not transfer leadership when it shuts down.
+ * Transfers the leadership of groups to followers. Ratis itself does not transfer leadership when
+ * it shuts down.
  *
- * <p>Once a transfer starts, Ratis rejects all writes until there is a new leader or the transfer times out. This class therefore first waits, for a limited time, until a follower is caught up. If that follower fails to take over, the next one is tried. A transfer counts as complete only once the new leader has committed an entry, because that first commit may need this node's replica.
+ * <p>Once a transfer starts, Ratis rejects all writes until there is a new leader or the transfer
+ * times out. This class therefore first waits, for a limited time, until a follower is caught up.
+ * If that follower fails to take over, the next one is tried. A transfer counts as complete only
+ * once the new leader has committed an entry, because that first commit may need this node's
+ * replica.
  *
- * <p>Ratis refuses every transfer during a voter change, and also until the leader has applied the first entry of its term. Both conditions persist while the leader's disk hangs. If the transfer is still refused after {@link #CATCH_UP_MAX}, the leader therefore steps down instead.
+ * <p>Ratis refuses every transfer during a voter change, and also until the leader has applied the
+ * first entry of its term. Both conditions persist while the leader's disk hangs. If the transfer
+ * is still refused after {@link #CATCH_UP_MAX}, the leader therefore steps down instead.
  */
 final class HandOver {
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
@@ -56,12 +63,14 @@ final class HandOver {
   /** Queries other nodes about their replicas of a group. */
   interface Peers extends AutoCloseable {
     /**
-     * Asks a node for the last index that it has applied in a group. The future fails if the node does not report the index.
+     * Asks a node for the last index that it has applied in a group. The future fails if the node
+     * does not report the index.
      */
     CompletableFuture<Long> applied(RaftPeerId node, RaftGroupId group);
 
     /**
-     * Asks a node whether it leads a group and has committed an entry in its term. The future fails if the node does not answer.
+     * Asks a node whether it leads a group and has committed an entry in its term. The future fails
+     * if the node does not answer.
      */
     CompletableFuture<Boolean> serves(RaftPeerId node, RaftGroupId group);
 
@@ -168,7 +177,8 @@ final class HandOver {
     }
 
     /**
-     * Starts the next attempt if one is due. Returns true once a new leader is serving requests, or if no follower is responsive.
+     * Starts the next attempt if one is due. Returns true once a new leader is serving requests, or
+     * if no follower is responsive.
      */
     boolean isOver(Duration waited) {
       if (!division.getInfo().isLeader()) {
@@ -194,7 +204,9 @@ final class HandOver {
     }
 
     /**
-     * Whether Ratis may be refusing the transfer, because the leader is not ready or a voter change is in progress. A non-voting follower counts as a sign of a voter change, because such a change is usually waiting for that follower to catch up.
+     * Whether Ratis may be refusing the transfer, because the leader is not ready or a voter change
+     * is in progress. A non-voting follower counts as a sign of a voter change, because such a
+     * change is usually waiting for that follower to catch up.
      */
     private boolean mayBeRefused() {
       return !division.getInfo().isLeaderReady()

@@ -47,13 +47,12 @@ final class LocalReplicas {
   private static final Logger LOG = LoggerFactory.getLogger(LocalReplicas.class);
 
   /**
-   * How long opening a group may take before it is considered hung. The limit is high because opening a group reads its whole log.
+   * How long opening a group may take before it is considered hung. The limit is high because
+   * opening a group reads its whole log.
    */
   private static final long OPEN_MAX_S = 600;
 
-  /**
-   * How long to wait for a group to close when it is being deleted or reopened.
-   */
+  /** How long to wait for a group to close when it is being deleted or reopened. */
   private static final Duration CLOSE_MAX = Duration.ofSeconds(30);
 
   private static final int DELETIONS_MAX = 3;
@@ -66,16 +65,15 @@ final class LocalReplicas {
   private final CommitPoints commits;
 
   /**
-   * The groups that are being opened or are waiting to be opened. Looking up such a group in Ratis may block until its log has been read.
+   * The groups that are being opened or are waiting to be opened. Looking up such a group in Ratis
+   * may block until its log has been read.
    */
   private final Set<RaftGroupId> opening = ConcurrentHashMap.newKeySet();
 
   /** Groups that failed for good. They are not reopened until the node restarts. */
   private final Set<RaftGroupId> givenUp = ConcurrentHashMap.newKeySet();
 
-  /**
-   * The groups that this node has created as an initial voter since it last started.
-   */
+  /** The groups that this node has created as an initial voter since it last started. */
   private final Set<RaftGroupId> firstOpened = ConcurrentHashMap.newKeySet();
 
   LocalReplicas(
@@ -101,7 +99,8 @@ final class LocalReplicas {
   }
 
   /**
-   * Reads each group's commit point (its last entry known to be committed) up front, so that the node can report the commit points without waiting for any log to open.
+   * Reads each group's commit point (its last entry known to be committed) up front, so that the
+   * node can report the commit points without waiting for any log to open.
    */
   void loadCommitPoints() throws StartException {
     for (GroupEntry entry : created()) {
@@ -118,7 +117,8 @@ final class LocalReplicas {
   }
 
   /**
-   * Opens the catalog and the created groups other than {@code deferred}, and finishes interrupted deletions. Partitions that are only planned are left to {@link ReplicaReconciler}.
+   * Opens the catalog and the created groups other than {@code deferred}, and finishes interrupted
+   * deletions. Partitions that are only planned are left to {@link ReplicaReconciler}.
    */
   void openAllExcept(List<GroupEntry> deferred) throws StartException {
     registry.requireOnly(spec.peers().keySet());
@@ -134,7 +134,8 @@ final class LocalReplicas {
   }
 
   /**
-   * Registers and opens a group that has never had an election. Does nothing if the group is already registered.
+   * Registers and opens a group that has never had an election. Does nothing if the group is
+   * already registered.
    */
   void openNew(GroupEntry entry) throws StartException {
     if (!registry.contains(entry.name())) {
@@ -369,7 +370,8 @@ final class LocalReplicas {
   }
 
   /**
-   * Prepares for a truncation of a group's log: calls {@link NewestSegments#beforeTruncation} and records a {@link PendingTruncation}. May block on the disk.
+   * Prepares for a truncation of a group's log: calls {@link NewestSegments#beforeTruncation} and
+   * records a {@link PendingTruncation}. May block on the disk.
    */
   void beforeTruncation(RaftGroupId group, long index) {
     try {
@@ -380,9 +382,7 @@ final class LocalReplicas {
     }
   }
 
-  /**
-   * Whether this node has a replica of the group and has not finished reading its log.
-   */
+  /** Whether this node has a replica of the group and has not finished reading its log. */
   boolean isOpening(RaftGroupId group) {
     return opening.contains(group);
   }
@@ -435,7 +435,8 @@ final class LocalReplicas {
   }
 
   /**
-   * Marks a group as permanently failed. Called when the group's log or the catalog's log cannot be written, or when the group keeps stopping.
+   * Marks a group as permanently failed. Called when the group's log or the catalog's log cannot be
+   * written, or when the group keeps stopping.
    */
   void giveUp(RaftGroupId group) {
     givenUp.add(group);

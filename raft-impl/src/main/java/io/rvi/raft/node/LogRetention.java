@@ -29,7 +29,8 @@ final class LogRetention {
   private static final long PERIOD_MS = 500;
 
   /**
-   * The maximum number of segments that one round deletes from a partition, so that one long log delays neither the other partitions nor a shutdown.
+   * The maximum number of segments that one round deletes from a partition, so that one long log
+   * delays neither the other partitions nor a shutdown.
    */
   private static final int SEGMENTS_MAX = 16;
 
@@ -82,7 +83,9 @@ final class LogRetention {
   }
 
   /**
-   * Returns the oldest segments that are past retention and whose entries are all applied, and therefore committed. The result ends at the first gap, because a directory listing can miss a file that is being renamed.
+   * Returns the oldest segments that are past retention and whose entries are all applied, and
+   * therefore committed. The result ends at the first gap, because a directory listing can miss a
+   * file that is being renamed.
    *
    * @param segments the segments in index order; the last one is always kept
    * @param firstIndex the first index after the snapshot
@@ -130,7 +133,8 @@ final class LogRetention {
   }
 
   /**
-   * Deletes a replica's expired segments. Returns true if the per-round limit was reached, in which case more expired segments may remain.
+   * Deletes a replica's expired segments. Returns true if the per-round limit was reached, in which
+   * case more expired segments may remain.
    */
   private boolean tryToPurge(RaftServer.Division replica, Set<String> stillBlocked) {
     RaftGroupId group = replica.getMemberId().getGroupId();

@@ -57,7 +57,8 @@ enum MetadataFile {
   }
 
   /**
-   * Rewrites a version 1 file as version 2. Does nothing if the file is missing or already has version 2.
+   * Rewrites a version 1 file as version 2. Does nothing if the file is missing or already has
+   * version 2.
    */
   void upgrade(Path file) throws IOException {
     if (Files.exists(file)) {

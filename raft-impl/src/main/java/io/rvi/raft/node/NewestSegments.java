@@ -18,9 +18,15 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Records the first index of each group's newest log segment in a small marker file. If that segment is lost, Ratis sees a valid, shorter log, and the replica would vote as if it had never held the lost entries. The marker reveals the loss.
+ * Records the first index of each group's newest log segment in a small marker file. If that
+ * segment is lost, Ratis sees a valid, shorter log, and the replica would vote as if it had never
+ * held the lost entries. The marker reveals the loss.
  *
- * <p>The marker advances at most once a second, so it can lag behind the log. It only ever points to a segment that has committed entries. Without fsync, a power loss can destroy even committed entries, and Ratis then deletes the segment. The marker is moved back before that happens, so that <b>it never points to a segment that Ratis has deleted</b>, unless the snapshot replaces that segment.
+ * <p>The marker advances at most once a second, so it can lag behind the log. It only ever points
+ * to a segment that has committed entries. Without fsync, a power loss can destroy even committed
+ * entries, and Ratis then deletes the segment. The marker is moved back before that happens, so
+ * that <b>it never points to a segment that Ratis has deleted</b>, unless the snapshot replaces
+ * that segment.
  */
 final class NewestSegments {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -37,9 +43,7 @@ final class NewestSegments {
   /** The commit index and the time at a check. */
   private record Check(long logIndex, long nanos) {}
 
-  /**
-   * Creates an instance that keeps its marker files in the directory {@code marks}.
-   */
+  /** Creates an instance that keeps its marker files in the directory {@code marks}. */
   NewestSegments(Path marks) {
     this.marks = marks;
   }
@@ -91,7 +95,9 @@ final class NewestSegments {
   }
 
   /**
-   * Loads a group's marker. If the marker points to the newest segment and that segment is empty, moves the marker back. Must be called before the log is opened, because Ratis deletes such a segment.
+   * Loads a group's marker. If the marker points to the newest segment and that segment is empty,
+   * moves the marker back. Must be called before the log is opened, because Ratis deletes such a
+   * segment.
    */
   synchronized void beforeOpening(RaftGroupId id, Path home) throws IOException {
     long noted = read(id);
@@ -106,7 +112,8 @@ final class NewestSegments {
   }
 
   /**
-   * Moves the marker back if its segment is about to be removed. Must be called before the entries from {@code index} on are removed. Blocks on the disk only if committed entries are removed.
+   * Moves the marker back if its segment is about to be removed. Must be called before the entries
+   * from {@code index} on are removed. Blocks on the disk only if committed entries are removed.
    */
   void beforeTruncation(RaftGroupId id, Path home, long index) throws IOException {
     if (marked.getOrDefault(id, NONE) >= index) {
@@ -119,7 +126,8 @@ final class NewestSegments {
   }
 
   /**
-   * Removes a group's marker. If the group has no segments left, later checks do not recreate the marker.
+   * Removes a group's marker. If the group has no segments left, later checks do not recreate the
+   * marker.
    */
   synchronized void forget(RaftGroupId id) throws IOException {
     lastChecks.remove(id);

@@ -68,7 +68,8 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Returns the transport that the node last used. Earlier releases supported only gRPC and did not record the transport.
+   * Returns the transport that the node last used. Earlier releases supported only gRPC and did not
+   * record the transport.
    */
   Transport transport() throws StartException {
     Path file = root.resolve(TRANSPORT);
@@ -95,16 +96,12 @@ final class NodeDirectory implements AutoCloseable {
     return groupsOf(root);
   }
 
-  /**
-   * Returns the same path as {@link #groups}, for a data directory that has not been opened.
-   */
+  /** Returns the same path as {@link #groups}, for a data directory that has not been opened. */
   static Path groupsOf(Path root) {
     return root.resolve("groups");
   }
 
-  /**
-   * Returns the same path as {@link #registry}, for a data directory that has not been opened.
-   */
+  /** Returns the same path as {@link #registry}, for a data directory that has not been opened. */
   static Path registryOf(Path root) {
     return root.resolve("groups.list");
   }
@@ -255,7 +252,8 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Checks that the node list and the group registry exist if any group directory does. A node writes both files before it creates its first group.
+   * Checks that the node list and the group registry exist if any group directory does. A node
+   * writes both files before it creates its first group.
    */
   private void requireMetadata() throws IOException {
     for (Path file : List.of(root.resolve(NODES), registry())) {

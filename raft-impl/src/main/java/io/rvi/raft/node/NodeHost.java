@@ -136,7 +136,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Returns the operator's instructions for discarding the conflicting records. The instructions cover all of the node's replicas, because the other replicas may be closed before a leader contacts them.
+   * Returns the operator's instructions for discarding the conflicting records. The instructions
+   * cover all of the node's replicas, because the other replicas may be closed before a leader
+   * contacts them.
    */
   private String giveUpRemedy(RaftServer.Division replica, long conflict) {
     return conflict <= SnapshotStore.of(replica).index()
@@ -151,7 +153,10 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Whether a request adds records, and so must be refused when the heap is full. Entries for elections and catalog changes are still accepted, because reads depend on them. Uncommitted entries of earlier terms are accepted too, because a new leader serves requests only after it has committed them.
+   * Whether a request adds records, and so must be refused when the heap is full. Entries for
+   * elections and catalog changes are still accepted, because reads depend on them. Uncommitted
+   * entries of earlier terms are accepted too, because a new leader serves requests only after it
+   * has committed them.
    */
   private static boolean addsRecords(
       RaftServer.Division replica, AppendEntriesRequestProto request) {
@@ -172,7 +177,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Answers a {@link Query.Standings} query, which asks for the state of this node's replicas, without going through a state machine. The catalog's state machine could answer too, but a full disk closes the catalog along with the other replicas.
+   * Answers a {@link Query.Standings} query, which asks for the state of this node's replicas,
+   * without going through a state machine. The catalog's state machine could answer too, but a full
+   * disk closes the catalog along with the other replicas.
    */
   @Override
   public Optional<ByteString> answer(ByteString query) {
@@ -208,7 +215,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Refuses a leadership transfer to this node if its replica is unreadable or would veto its own election. A transfer deposes the leader even if the target does not campaign afterwards.
+   * Refuses a leadership transfer to this node if its replica is unreadable or would veto its own
+   * election. A transfer deposes the leader even if the target does not campaign afterwards.
    */
   @Override
   public boolean mayTakeOver(RaftGroupId group) {

@@ -19,15 +19,30 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the other nodes' reports about one group, and decides which candidates the local replica may support.
- * <p>If a peer has reported an entry as <b>committed</b>, any candidate that lacks the entry is refused. The refusal stands even if the peer falls silent, and only a later report from that peer can lift it. This rule never blocks a majority of intact replicas, because such a majority always has a member with that entry.
- * <p>A replica that was opened from disk may be an older copy of itself, and so may have forgotten entries that it acknowledged and votes that it cast. The replica is <i>in doubt</i> until it has caught up with a leader. Until then it compares each candidate's log with the log of every responsive peer that could lead. A report need not be fresh, because anything that the replica has forgotten had reached the peers before the replica was opened.
+ * Stores the other nodes' reports about one group, and decides which candidates the local replica
+ * may support.
+ *
+ * <p>If a peer has reported an entry as <b>committed</b>, any candidate that lacks the entry is
+ * refused. The refusal stands even if the peer falls silent, and only a later report from that peer
+ * can lift it. This rule never blocks a majority of intact replicas, because such a majority always
+ * has a member with that entry.
+ *
+ * <p>A replica that was opened from disk may be an older copy of itself, and so may have forgotten
+ * entries that it acknowledged and votes that it cast. The replica is <i>in doubt</i> until it has
+ * caught up with a leader. Until then it compares each candidate's log with the log of every
+ * responsive peer that could lead. A report need not be fresh, because anything that the replica
+ * has forgotten had reached the peers before the replica was opened.
  *
  * <ul>
- * <li>If a peer's log is merely <b>newer</b>, its extra entries may have been acknowledged, but usually they are uncommitted. The replica <i>defers</i> to that peer: it refuses the candidate for a limited time, which is long enough for a healthy peer to win. This timer pauses while the peer leads, and restarts whenever entries arrive.
- * <li>If a peer's log is <b>unknown</b>, the replica waits a limited time for the peer's report.
+ *   <li>If a peer's log is merely <b>newer</b>, its extra entries may have been acknowledged, but
+ *       usually they are uncommitted. The replica <i>defers</i> to that peer: it refuses the
+ *       candidate for a limited time, which is long enough for a healthy peer to win. This timer
+ *       pauses while the peer leads, and restarts whenever entries arrive.
+ *   <li>If a peer's log is <b>unknown</b>, the replica waits a limited time for the peer's report.
  * </ul>
- * <p>All nodes are asked, because an older copy may not know the current voters. Times are monotonic. Thread-safe.
+ *
+ * <p>All nodes are asked, because an older copy may not know the current voters. Times are
+ * monotonic. Thread-safe.
  */
 final class PeerLogs {
   /**
@@ -37,7 +52,8 @@ final class PeerLogs {
   static final Duration PATIENCE = Duration.ofSeconds(3);
 
   /**
-   * How long to wait for a peer to open its log. The wait is limited because the peer's disk may hang, or the peer may keep crashing.
+   * How long to wait for a peer to open its log. The wait is limited because the peer's disk may
+   * hang, or the peer may keep crashing.
    */
   static final Duration OPENING_MAX = Duration.ofSeconds(30);
 
@@ -45,12 +61,14 @@ final class PeerLogs {
   static final Duration FRESH = Duration.ofMillis(500);
 
   /**
-   * The minimum time before the same {@code Arrival} may restart the waits again. Without this limit, a peer that keeps crashing would extend the waits each time it returns.
+   * The minimum time before the same {@code Arrival} may restart the waits again. Without this
+   * limit, a peer that keeps crashing would extend the waits each time it returns.
    */
   static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
 
   /**
-   * The minimum number of voting rounds for which the replica defers to a peer with a newer log, even if this node has a long pause.
+   * The minimum number of voting rounds for which the replica defers to a peer with a newer log,
+   * even if this node has a long pause.
    */
   private static final int DEFERRED_ROUNDS_MIN = 4;
 
@@ -65,14 +83,10 @@ final class PeerLogs {
 
   private final Map<NodeId, TermIndex> logEnds = new HashMap<>();
 
-  /**
-   * The end of the local log at the last call of {@code review}.
-   */
+  /** The end of the local log at the last call of {@code review}. */
   private @Nullable TermIndex ownLast;
 
-  /**
-   * The recorded arrivals. A peer's arrivals are removed when the peer falls silent.
-   */
+  /** The recorded arrivals. A peer's arrivals are removed when the peer falls silent. */
   private final Set<Arrival> present = new HashSet<>();
 
   /** When each arrival last restarted the waits. */
@@ -85,7 +99,8 @@ final class PeerLogs {
   private final Set<NodeId> crashed = new HashSet<>();
 
   /**
-   * When each peer first reported that it is opening its log. A restart of the peer does not reset this time.
+   * When each peer first reported that it is opening its log. A restart of the peer does not reset
+   * this time.
    */
   private final Map<NodeId, Long> openingSinceNanos = new HashMap<>();
 
@@ -101,12 +116,16 @@ final class PeerLogs {
   private boolean defers = true;
 
   /**
-   * The state that this replica must catch up with, which is the first report received from the newest leader. Later reports from that leader do not replace it, so that the replica can catch up even under load.
+   * The state that this replica must catch up with, which is the first report received from the
+   * newest leader. Later reports from that leader do not replace it, so that the replica can catch
+   * up even under load.
    */
   private @Nullable Standing goal;
 
   /**
-   * The event that a peer's replica has appeared, either still opening or fully open. The two states count as separate events, because the peer starts its own waits only once its replica is open.
+   * The event that a peer's replica has appeared, either still opening or fully open. The two
+   * states count as separate events, because the peer starts its own waits only once its replica is
+   * open.
    */
   private record Arrival(NodeId peer, boolean open) {}
 
@@ -115,7 +134,8 @@ final class PeerLogs {
   /**
    * Why a candidate is not supported.
    *
-   * @param term the term that the candidate must reach or exceed, or 0 if the objection is not about the term
+   * @param term the term that the candidate must reach or exceed, or 0 if the objection is not
+   *     about the term
    * @param text the cause and the remedy
    */
   record Objection(long term, String text) {}
@@ -197,7 +217,9 @@ final class PeerLogs {
   }
 
   /**
-   * Handles the arrival of new entries. Restarts the timer for deferring to a newer log, and marks the reports of peers with newer logs as fresh. On a slow link, such a peer can seem silent, because its replies queue behind the entries that it sends.
+   * Handles the arrival of new entries. Restarts the timer for deferring to a newer log, and marks
+   * the reports of peers with newer logs as fresh. On a slow link, such a peer can seem silent,
+   * because its replies queue behind the entries that it sends.
    */
   private void entriesArrived(TermIndex last, long nowNanos) {
     restartDeference();
@@ -226,7 +248,8 @@ final class PeerLogs {
   }
 
   /**
-   * Clears the in-doubt state if the replica is the leader, or if it has caught up with a leader and no peer has reported a later term.
+   * Clears the in-doubt state if the replica is the leader, or if it has caught up with a leader
+   * and no peer has reported a later term.
    *
    * @param own the state of the local replica
    */
@@ -280,7 +303,9 @@ final class PeerLogs {
   }
 
   /**
-   * Counts a vote request towards the time limit for deferring to a newer log. The request counts only if there is no other objection to the candidate, because only then has the peer with the newer log had an equal chance to win.
+   * Counts a vote request towards the time limit for deferring to a newer log. The request counts
+   * only if there is no other objection to the candidate, because only then has the peer with the
+   * newer log had an equal chance to win.
    */
   synchronized void countDeference(
       TermIndex last, Set<NodeId> voters, long limitNanos, long nowNanos) {
@@ -300,7 +325,8 @@ final class PeerLogs {
   }
 
   /**
-   * Whether other peers may still be waiting for a replica that is stuck opening its log. A peer that started later than this replica also stops waiting later.
+   * Whether other peers may still be waiting for a replica that is stuck opening its log. A peer
+   * that started later than this replica also stops waiting later.
    */
   private boolean peersMayAwaitAnOpening(long nowNanos) {
     return nowNanos - waitingSinceNanos < OPENING_MAX.toNanos()
@@ -321,7 +347,11 @@ final class PeerLogs {
   }
 
   /**
-   * Finds a peer whose log proves that a sole voter's log, which ends at {@code last}, is an older copy. A peer that was added as the second voter is proof only if its log ends in a later term. Within the same term, that peer may simply have entries that the sole voter sent but never flushed. Such entries cannot be from a later term, because a leader changes the voters only after a commit in its own term.
+   * Finds a peer whose log proves that a sole voter's log, which ends at {@code last}, is an older
+   * copy. A peer that was added as the second voter is proof only if its log ends in a later term.
+   * Within the same term, that peer may simply have entries that the sole voter sent but never
+   * flushed. Such entries cannot be from a later term, because a leader changes the voters only
+   * after a commit in its own term.
    */
   synchronized Optional<NodeId> supersedingSoleVoter(TermIndex last) {
     return newerThan(
@@ -334,7 +364,8 @@ final class PeerLogs {
   }
 
   /**
-   * Whether all the given peers have responded recently, one of them is the leader, and the others are in-sync voters.
+   * Whether all the given peers have responded recently, one of them is the leader, and the others
+   * are in-sync voters.
    */
   synchronized boolean areHealthy(List<NodeId> nodes, long nowNanos) {
     Standing leader = goal;
@@ -368,7 +399,8 @@ final class PeerLogs {
   }
 
   /**
-   * Checks the term of an election. While the replica is in doubt, returns an objection if the peers' reports show that the term has passed or has already had a leader.
+   * Checks the term of an election. While the replica is in doubt, returns an objection if the
+   * peers' reports show that the term has passed or has already had a leader.
    */
   synchronized Optional<Objection> toTerm(long term) {
     return reports.values().stream()
@@ -458,7 +490,9 @@ final class PeerLogs {
   }
 
   /**
-   * Returns the peers whose logs are unknown and that the replica is still waiting for. Elapsed time alone does not end the wait for a silent peer. A request to the peer must also have failed, because this node may have stalled and never asked it.
+   * Returns the peers whose logs are unknown and that the replica is still waiting for. Elapsed
+   * time alone does not end the wait for a silent peer. A request to the peer must also have
+   * failed, because this node may have stalled and never asked it.
    */
   synchronized List<NodeId> awaited(long nowNanos) {
     return peers.stream()

@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * An empty file that exists while Ratis truncates a log. Ratis deletes, shortens and renames segments in several steps, and a crash between any two steps leaves what looks like a damaged log.
+ * An empty file that exists while Ratis truncates a log. Ratis deletes, shortens and renames
+ * segments in several steps, and a crash between any two steps leaves what looks like a damaged
+ * log.
  *
  * @param home the group's directory
  * @param index the first entry to remove

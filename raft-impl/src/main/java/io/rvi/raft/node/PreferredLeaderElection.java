@@ -14,7 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically returns leadership to the preferred leaders. Otherwise failures and restarts would eventually leave one node leading everything. Ratis rejects writes during a transfer, so groups are transferred one at a time, and only to a replica that is caught up. If this node's heap is full, this class transfers leadership to any replica whose node still has room on its heap.
+ * Periodically returns leadership to the preferred leaders. Otherwise failures and restarts would
+ * eventually leave one node leading everything. Ratis rejects writes during a transfer, so groups
+ * are transferred one at a time, and only to a replica that is caught up. If this node's heap is
+ * full, this class transfers leadership to any replica whose node still has room on its heap.
  */
 final class PreferredLeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(PreferredLeaderElection.class);
@@ -58,7 +61,8 @@ final class PreferredLeaderElection {
   }
 
   /**
-   * Transfers the leadership of this node's groups if this node's heap is full. A follower whose heap is also full is not chosen, because such a follower does not report that it has caught up.
+   * Transfers the leadership of this node's groups if this node's heap is full. A follower whose
+   * heap is also full is not chosen, because such a follower does not report that it has caught up.
    */
   private void leaveIfFull() {
     if (heap.refusalAsLeader().isEmpty()) {
@@ -89,7 +93,8 @@ final class PreferredLeaderElection {
   }
 
   /**
-   * Returns the group's preferred leader, or empty if that is this node or if the partition is being reassigned.
+   * Returns the group's preferred leader, or empty if that is this node or if the partition is
+   * being reassigned.
    */
   private Optional<NodeId> preferred(GroupEntry entry) {
     Row row = entry.isCatalog() ? null : replicas.row(entry);

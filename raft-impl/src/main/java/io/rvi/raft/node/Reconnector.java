@@ -26,9 +26,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Replaces the connections to a peer that was unreachable, as soon as it is reachable again.
  *
- * <p>While packets are lost, TCP doubles the pause between retransmissions, up to two minutes. After the network recovers, an old connection therefore stays silent for about as long as the outage lasted.
+ * <p>While packets are lost, TCP doubles the pause between retransmissions, up to two minutes.
+ * After the network recovers, an old connection therefore stays silent for about as long as the
+ * outage lasted.
  *
- * <p>This class dials a peer that does not answer until the peer accepts a connection. A peer that is merely slow or paused accepts the first attempt, so its existing connections and their queued data are kept. Peers that answer are never dialled. Thread-safe.
+ * <p>This class dials a peer that does not answer until the peer accepts a connection. A peer that
+ * is merely slow or paused accepts the first attempt, so its existing connections and their queued
+ * data are kept. Peers that answer are never dialled. Thread-safe.
  */
 final class Reconnector {
   private static final Logger LOG = LoggerFactory.getLogger(Reconnector.class);
@@ -101,7 +105,8 @@ final class Reconnector {
   }
 
   /**
-   * Whether the peer has recently responded as a follower. On a slow link, a dial can time out behind queued data even though the existing connections work.
+   * Whether the peer has recently responded as a follower. On a slow link, a dial can time out
+   * behind queued data even though the existing connections work.
    */
   private boolean answers(NodeId peer) {
     try {

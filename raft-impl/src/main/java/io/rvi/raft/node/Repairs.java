@@ -72,7 +72,8 @@ final class Repairs {
   }
 
   /**
-   * Joins the given messages into one line for a node's status. Only the first few are shown, so the line stays short even if many groups are affected.
+   * Joins the given messages into one line for a node's status. Only the first few are shown, so
+   * the line stays short even if many groups are affected.
    */
   static String summarize(List<String> all) {
     String shown =

@@ -20,13 +20,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates and deletes this node's partition replicas to match the catalog, on its own thread.
- * <p>The local catalog replica only triggers a check. Every action is based on a fresh response from the catalog's leader. A node reports a replica to the catalog as <i>ready</i> before the replica becomes a voter. The node reports a replica as <i>lost</i> if the catalog lists the replica as ready but the node's {@link GroupRegistry} has no entry for it. These reports give two guarantees:
+ *
+ * <p>The local catalog replica only triggers a check. Every action is based on a fresh response
+ * from the catalog's leader. A node reports a replica to the catalog as <i>ready</i> before the
+ * replica becomes a voter. The node reports a replica as <i>lost</i> if the catalog lists the
+ * replica as ready but the node's {@link GroupRegistry} has no entry for it. These reports give two
+ * guarantees:
  *
  * <ul>
- * <li>A wiped replica never resumes voting on its own. It is reported as lost, removed from the voters, and then recreated as a non-voter for the leader to add.
- * <li>A replica is deleted only after a reassignment away from this node has completed. The node cannot have become a voter again in the meantime, because that requires a new ready report, which only this thread sends.
+ *   <li>A wiped replica never resumes voting on its own. It is reported as lost, removed from the
+ *       voters, and then recreated as a non-voter for the leader to add.
+ *   <li>A replica is deleted only after a reassignment away from this node has completed. The node
+ *       cannot have become a voter again in the meantime, because that requires a new ready report,
+ *       which only this thread sends.
  * </ul>
- * <p>The one exception is a replica with a damaged log. Such a replica is also reported as lost, but it keeps running until the group has removed it from the voters, and only then is deleted and recreated. An older copy that {@link SoleVoters} keeps closed is replaced in the same way.
+ *
+ * <p>The one exception is a replica with a damaged log. Such a replica is also reported as lost,
+ * but it keeps running until the group has removed it from the voters, and only then is deleted and
+ * recreated. An older copy that {@link SoleVoters} keeps closed is replaced in the same way.
  */
 final class ReplicaReconciler {
   private static final long PERIOD_MS = 100;
@@ -191,7 +202,8 @@ final class ReplicaReconciler {
   }
 
   /**
-   * Reports this node's lost replicas as blocked repairs. The group's leader normally reports blocked repairs, but a group that has lost a replica may have no leader.
+   * Reports this node's lost replicas as blocked repairs. The group's leader normally reports
+   * blocked repairs, but a group that has lost a replica may have no leader.
    */
   private void reportLost(Topic topic) {
     String repair = "replacing lost replicas of " + topic.name();

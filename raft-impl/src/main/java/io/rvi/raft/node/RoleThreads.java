@@ -21,7 +21,8 @@ final class RoleThreads {
   private static final Logger LOG = LoggerFactory.getLogger(RoleThreads.class);
 
   /**
-   * The time limit of {@link #end}. A leader holds the division's lock while it steps down, so the limit is twice the maximum duration of a step-down.
+   * The time limit of {@link #end}. A leader holds the division's lock while it steps down, so the
+   * limit is twice the maximum duration of a step-down.
    */
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 

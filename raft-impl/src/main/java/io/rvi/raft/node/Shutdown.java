@@ -4,7 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs a node's shutdown exactly once. Later callers wait for the shutdown to finish, because the port and the directory are in use until then. A halt cuts short the waits of a graceful shutdown.
+ * Runs a node's shutdown exactly once. Later callers wait for the shutdown to finish, because the
+ * port and the directory are in use until then. A halt cuts short the waits of a graceful shutdown.
  */
 final class Shutdown {
   private final AtomicBoolean begun = new AtomicBoolean();
@@ -23,7 +24,8 @@ final class Shutdown {
   }
 
   /**
-   * Shuts down gracefully. The first caller runs {@code end}; later callers wait until {@code end} has finished or they are interrupted.
+   * Shuts down gracefully. The first caller runs {@code end}; later callers wait until {@code end}
+   * has finished or they are interrupted.
    */
   void inOrder(Runnable end) {
     if (begun.compareAndSet(false, true)) {

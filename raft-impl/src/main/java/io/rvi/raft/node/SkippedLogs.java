@@ -21,7 +21,8 @@ final class SkippedLogs {
   private final NodeId node;
 
   /**
-   * The messages about skipped logs that were, or may have been, newer than the log of the supported candidate. The messages are kept until the node stops.
+   * The messages about skipped logs that were, or may have been, newer than the log of the
+   * supported candidate. The messages are kept until the node stops.
    */
   private final Map<Replica, String> newer = new LinkedHashMap<>();
 

@@ -26,7 +26,10 @@ import org.apache.ratis.server.protocol.TermIndex;
 /**
  * Opens, at startup, the replicas whose files say that they are their group's only voter.
  *
- * <p>Such a replica elects itself without sending a vote request that {@link ElectionGuard} could veto. If it is an older copy from before a reassignment, it would become a second leader alongside the real one. This class therefore collects the replica's {@link PeerLogs} before opening it, and keeps it closed if another voter has a newer log.
+ * <p>Such a replica elects itself without sending a vote request that {@link ElectionGuard} could
+ * veto. If it is an older copy from before a reassignment, it would become a second leader
+ * alongside the real one. This class therefore collects the replica's {@link PeerLogs} before
+ * opening it, and keeps it closed if another voter has a newer log.
  */
 final class SoleVoters {
   private static final long POLL_INTERVAL_MS = 50;
@@ -37,7 +40,8 @@ final class SoleVoters {
   private final UnreadableLogs unreadable;
 
   /**
-   * The state of each sole-voter replica that is not open yet. This node reports these states to its peers, so that two nodes never wait for each other.
+   * The state of each sole-voter replica that is not open yet. This node reports these states to
+   * its peers, so that two nodes never wait for each other.
    */
   private final Map<RaftGroupId, Standing> waiting = new ConcurrentHashMap<>();
 
@@ -78,7 +82,9 @@ final class SoleVoters {
   }
 
   /**
-   * Whether a planned registry entry is outdated: it lists this node as the group's sole voter, but the group has since run and gained other voters. May wait for the peers' reports. Call only after {@link #openAll}, and from one thread.
+   * Whether a planned registry entry is outdated: it lists this node as the group's sole voter, but
+   * the group has since run and gained other voters. May wait for the peers' reports. Call only
+   * after {@link #openAll}, and from one thread.
    *
    * @param row the partition's row, freshly read from the catalog's leader
    */
@@ -146,7 +152,8 @@ final class SoleVoters {
   }
 
   /**
-   * Collects the peers' reports on the waiting groups. Blocks until every peer has reported or the wait for it has expired.
+   * Collects the peers' reports on the waiting groups. Blocks until every peer has reported or the
+   * wait for it has expired.
    */
   private Map<RaftGroupId, PeerLogs> peerLogs() throws StartException {
     Set<NodeId> peers = new HashSet<>(spec.peers().keySet());

@@ -39,7 +39,9 @@ final class StandingCalls implements AutoCloseable {
   }
 
   /**
-   * Asks the peers for the state of their replicas, and sends them this node's commit points (the last entry known to be committed in each group). Closes the connections if there is nothing to ask or send.
+   * Asks the peers for the state of their replicas, and sends them this node's commit points (the
+   * last entry known to be committed in each group). Closes the connections if there is nothing to
+   * ask or send.
    */
   synchronized void exchange(
       Set<NodeId> peers,

@@ -62,7 +62,9 @@ final class Successors {
   }
 
   /**
-   * Whether a takeover is pending: no follower is serving as leader yet, but one may still do so. Each call queries the followers again, except those whose previous query is pending or has failed.
+   * Whether a takeover is pending: no follower is serving as leader yet, but one may still do so.
+   * Each call queries the followers again, except those whose previous query is pending or has
+   * failed.
    */
   boolean isTakeOverPending() {
     boolean pending = false;
@@ -106,7 +108,8 @@ final class Successors {
   }
 
   /**
-   * Whether some responsive voter has this node's whole log, and so could get this node's vote if this node stepped down.
+   * Whether some responsive voter has this node's whole log, and so could get this node's vote if
+   * this node stepped down.
    */
   boolean anyVoterHasWholeLog() {
     try {
@@ -118,9 +121,7 @@ final class Successors {
     }
   }
 
-  /**
-   * Whether any follower of this node is a non-voter. Unresponsive followers count too.
-   */
+  /** Whether any follower of this node is a non-voter. Unresponsive followers count too. */
   boolean anyIsNoVoter() {
     return FollowerProgress.of(division.getInfo()).stream()
         .anyMatch(follower -> !isVoter(follower.id()));

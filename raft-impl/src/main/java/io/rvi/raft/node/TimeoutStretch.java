@@ -5,7 +5,12 @@ import java.util.List;
 
 /**
  * The factor by which an overloaded node with many replicas lengthens its election timeouts.
- * <p>Under load, one garbage collection can outlast the timeout and start an election in every group. These elections then delay each other's votes beyond the timeout, and repeat without end, even after the load has stopped. The factor therefore rises after a pause, since longer pauses are likely to follow. It also rises when many elections are unfinished, to give them more time. Does no I/O and reads no clock. Not thread-safe.
+ *
+ * <p>Under load, one garbage collection can outlast the timeout and start an election in every
+ * group. These elections then delay each other's votes beyond the timeout, and repeat without end,
+ * even after the load has stopped. The factor therefore rises after a pause, since longer pauses
+ * are likely to follow. It also rises when many elections are unfinished, to give them more time.
+ * Does no I/O and reads no clock. Not thread-safe.
  */
 final class TimeoutStretch {
   /** A node with up to this many replicas always keeps the configured failure detection time. */
@@ -20,7 +25,8 @@ final class TimeoutStretch {
   private static final int PAUSES_PER_TIMEOUT = 6;
 
   /**
-   * The number of simultaneous elections that counts as an election storm. Fewer elections do not overload a node.
+   * The number of simultaneous elections that counts as an election storm. Fewer elections do not
+   * overload a node.
    */
   private static final int STORM_ELECTIONS = 8;
 

@@ -11,9 +11,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Decides which transport a node uses, so that an upgrade with unchanged settings does not split a cluster.
+ * Decides which transport a node uses, so that an upgrade with unchanged settings does not split a
+ * cluster.
  *
- * <p>An explicit setting takes precedence. Otherwise, a node that has groups keeps the transport that is recorded in its directory. If an earlier release created the directory, that transport is gRPC. A node without groups is new or was wiped. It uses the same transport as its running peers, or TCP if no peer answers.
+ * <p>An explicit setting takes precedence. Otherwise, a node that has groups keeps the transport
+ * that is recorded in its directory. If an earlier release created the directory, that transport is
+ * gRPC. A node without groups is new or was wiped. It uses the same transport as its running peers,
+ * or TCP if no peer answers.
  */
 final class TransportChoice {
   private TransportChoice() {}

@@ -30,14 +30,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Handles running replicas whose log cannot be read. Ratis would let such a replica keep leading.
  *
- * <p>The replica transfers leadership, and its files are then checked. If they are damaged, the replica stays marked as <i>unreadable</i> until {@link ReplicaReconciler} replaces it or the node restarts. It still votes and acknowledges entries, because it may be needed for a majority. It leads only if no other replica can, and then keeps trying to transfer leadership. Thread-safe.
+ * <p>The replica transfers leadership, and its files are then checked. If they are damaged, the
+ * replica stays marked as <i>unreadable</i> until {@link ReplicaReconciler} replaces it or the node
+ * restarts. It still votes and acknowledges entries, because it may be needed for a majority. It
+ * leads only if no other replica can, and then keeps trying to transfer leadership. Thread-safe.
  */
 final class UnreadableLogs {
   private static final Logger LOG = LoggerFactory.getLogger(UnreadableLogs.class);
   private static final long PERIOD_MS = 100;
 
   /**
-   * The pause after a failed leadership transfer. It is long because Ratis rejects writes during each attempt.
+   * The pause after a failed leadership transfer. It is long because Ratis rejects writes during
+   * each attempt.
    */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
 
@@ -148,7 +152,8 @@ final class UnreadableLogs {
   }
 
   /**
-   * Marks a replica as unusable before it has been opened. {@code reason} gives the cause and the remedy.
+   * Marks a replica as unusable before it has been opened. {@code reason} gives the cause and the
+   * remedy.
    */
   void reject(GroupEntry entry, String reason) {
     Failure failure = new Failure(reason, peers);
@@ -163,7 +168,8 @@ final class UnreadableLogs {
   }
 
   /**
-   * Whether a replica is marked as damaged, either because scans of its files have confirmed the failure or because the replica was rejected before it was opened.
+   * Whether a replica is marked as damaged, either because scans of its files have confirmed the
+   * failure or because the replica was rejected before it was opened.
    */
   boolean isDamaged(GroupEntry entry) {
     Failure failure = failures.isEmpty() ? null : failures.get(entry.id(spec.cluster()));
@@ -175,7 +181,10 @@ final class UnreadableLogs {
   }
 
   /**
-   * Whether a replica is damaged and can safely be replaced. Another replica must be the leader, and no voter change may be pending. There must also be at least two other replicas, and all of them must have just reported that they are in sync. Most of a damaged log is still intact, so the log is not deleted unless those healthy copies exist.
+   * Whether a replica is damaged and can safely be replaced. Another replica must be the leader,
+   * and no voter change may be pending. There must also be at least two other replicas, and all of
+   * them must have just reported that they are in sync. Most of a damaged log is still intact, so
+   * the log is not deleted unless those healthy copies exist.
    */
   boolean isReplaceable(GroupEntry entry, Row row) {
     Failure failure = failures.isEmpty() ? null : failures.get(entry.id(spec.cluster()));
@@ -202,9 +211,7 @@ final class UnreadableLogs {
             == row.target().size();
   }
 
-  /**
-   * Forgets a replica's failure. Called once the replica has been deleted.
-   */
+  /** Forgets a replica's failure. Called once the replica has been deleted. */
   void forget(GroupEntry entry) {
     failures.remove(entry.id(spec.cluster()));
   }

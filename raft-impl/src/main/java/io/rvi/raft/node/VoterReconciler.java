@@ -175,7 +175,9 @@ final class VoterReconciler {
   }
 
   /**
-   * Returns the first leaving node that is safe to remove, which means that a majority of the remaining voters is caught up. Without such a majority, a removal could leave the change uncommitted and the group unable to elect a leader.
+   * Returns the first leaving node that is safe to remove, which means that a majority of the
+   * remaining voters is caught up. Without such a majority, a removal could leave the change
+   * uncommitted and the group unable to elect a leader.
    */
   private NodeId removable(
       Collection<NodeId> leaving, RaftServer.Division division, Set<NodeId> voters)
@@ -197,7 +199,8 @@ final class VoterReconciler {
   }
 
   /**
-   * Returns the nodes that count as caught up: this node, and each follower that has nearly all committed entries and has responded since this call began.
+   * Returns the nodes that count as caught up: this node, and each follower that has nearly all
+   * committed entries and has responded since this call began.
    */
   private Set<NodeId> caughtUp(RaftServer.Division division) throws InterruptedException {
     long silenceMaxMs =

@@ -19,7 +19,8 @@ record EntryFrame(int start, int body, int length) {
   static final int LENGTH_BYTES_MAX = 5;
 
   /**
-   * Reads the frame at {@code start}. Returns empty if the bytes there are not a valid length in Ratis's encoding.
+   * Reads the frame at {@code start}. Returns empty if the bytes there are not a valid length in
+   * Ratis's encoding.
    *
    * @param end the exclusive limit of the bytes that may be read
    */

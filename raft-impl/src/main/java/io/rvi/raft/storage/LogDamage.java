@@ -31,8 +31,12 @@ public record LogDamage(Path file, long index, String what) {
   }
 
   /**
-   * Truncates a torn write at the end of the open segment, because Ratis would treat it as corruption and refuse to start. The entry was never acknowledged, because an entry is acknowledged only after it is fully written.
-   * <p>Any other damage in that file is reported and left in place. Ratis would mistake some kinds of damage for the end of the log.
+   * Truncates a torn write at the end of the open segment, because Ratis would treat it as
+   * corruption and refuse to start. The entry was never acknowledged, because an entry is
+   * acknowledged only after it is fully written.
+   *
+   * <p>Any other damage in that file is reported and left in place. Ratis would mistake some kinds
+   * of damage for the end of the log.
    *
    * @param group the group's directory
    * @throws IOException if the file cannot be read or truncated; the message names it
@@ -57,8 +61,12 @@ public record LogDamage(Path file, long index, String what) {
   }
 
   /**
-   * Finds the damage that Ratis would accept, or would reject only after discarding data: a missing file, or a closed segment with fewer entries than its name says. Ratis truncates or deletes such a segment, and treats it as the end of the log if no later segment has entries.
-   * <p>In an intact closed segment, only the entry lengths are read. The open segment is left to {@link #cutTornTail}.
+   * Finds the damage that Ratis would accept, or would reject only after discarding data: a missing
+   * file, or a closed segment with fewer entries than its name says. Ratis truncates or deletes
+   * such a segment, and treats it as the end of the log if no later segment has entries.
+   *
+   * <p>In an intact closed segment, only the entry lengths are read. The open segment is left to
+   * {@link #cutTornTail}.
    *
    * @param group the group's directory
    * @return the first such damage
@@ -91,7 +99,8 @@ public record LogDamage(Path file, long index, String what) {
   }
 
   /**
-   * Like {@link #find(Path)}, but for a log that is in use. It skips the content of the segment that is being written.
+   * Like {@link #find(Path)}, but for a log that is in use. It skips the content of the segment
+   * that is being written.
    */
   public static Optional<LogDamage> findInClosed(Path group) throws IOException {
     return find(RetainedLog.read(group), file -> file.lastIndex().isPresent());

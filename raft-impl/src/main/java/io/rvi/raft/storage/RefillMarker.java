@@ -5,13 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * An empty marker file that exists while a joining replica is copying the log, and has neither voted nor acknowledged an entry. The methods that create and delete the file are durable on return.
+ * An empty marker file that exists while a joining replica is copying the log, and has neither
+ * voted nor acknowledged an entry. The methods that create and delete the file are durable on
+ * return.
  *
  * @param home the directory of the replica's group
  */
 public record RefillMarker(Path home) {
   /**
-   * Whether the marker exists. If it does, the log is incomplete and must be discarded before the replica is opened.
+   * Whether the marker exists. If it does, the log is incomplete and must be discarded before the
+   * replica is opened.
    */
   public boolean exists() {
     return Files.exists(file());

@@ -14,13 +14,15 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
- * Reads the latest state of a group that is not open. A read stops at the first damage in a file and does not report it. Use {@link LogDamage} to find damage.
+ * Reads the latest state of a group that is not open. A read stops at the first damage in a file
+ * and does not report it. Use {@link LogDamage} to find damage.
  *
  * @param home the group's directory
  */
 public record StoredLog(Path home) {
   /**
-   * Returns the last entry, or empty if there is none. If retention has deleted that entry, the result has only its term and index.
+   * Returns the last entry, or empty if there is none. If retention has deleted that entry, the
+   * result has only its term and index.
    */
   public Optional<LogEntryProto> lastEntry() throws IOException {
     return lastEntryUpTo(Long.MAX_VALUE);
@@ -50,7 +52,9 @@ public record StoredLog(Path home) {
   }
 
   /**
-   * Returns the configuration that Ratis applied last. It is cheap to read, but may lag behind the log. Ratis keeps it in a file that is only a copy of a log entry, and a full disk can leave that file incomplete. In that case this method reads the log instead, as Ratis does.
+   * Returns the configuration that Ratis applied last. It is cheap to read, but may lag behind the
+   * log. Ratis keeps it in a file that is only a copy of a log entry, and a full disk can leave
+   * that file incomplete. In that case this method reads the log instead, as Ratis does.
    */
   public Optional<RaftConfigurationProto> appliedConfiguration() throws IOException {
     Path file = home.resolve("current").resolve("raft-meta.conf");

@@ -12,9 +12,17 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.apache.ratis.thirdparty.com.google.protobuf.WireFormat;
 
 /**
- * Distinguishes a torn write from an entry with a corrupt length field. Both look like an entry that extends past the written part of the file.
- * <p>Two tests reveal corruption. First, a torn write is the last write to its file, so no later entry of the log can follow it. Second, if a corrupt entry is the last one, its true length can be derived from the end of the written bytes. Its checksum is then valid for that length, which is not so for a torn write.
- * <p>A record whose payload contains part of a Ratis log file can make a torn write appear to be followed by entries. That is reported as damage, which keeps the replica from starting but loses no records.
+ * Distinguishes a torn write from an entry with a corrupt length field. Both look like an entry
+ * that extends past the written part of the file.
+ *
+ * <p>Two tests reveal corruption. First, a torn write is the last write to its file, so no later
+ * entry of the log can follow it. Second, if a corrupt entry is the last one, its true length can
+ * be derived from the end of the written bytes. Its checksum is then valid for that length, which
+ * is not so for a torn write.
+ *
+ * <p>A record whose payload contains part of a Ratis log file can make a torn write appear to be
+ * followed by entries. That is reported as damage, which keeps the replica from starting but loses
+ * no records.
  */
 final class TornTail {
   /**

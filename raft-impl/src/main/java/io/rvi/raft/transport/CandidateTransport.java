@@ -18,7 +18,8 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps the gRPC transport for Ratis's candidates. Vote requests pass through {@link Candidacy}, and a failed vote request makes its channel reconnect. All other calls are forwarded unchanged.
+ * Wraps the gRPC transport for Ratis's candidates. Vote requests pass through {@link Candidacy},
+ * and a failed vote request makes its channel reconnect. All other calls are forwarded unchanged.
  */
 final class CandidateTransport implements InvocationHandler {
   private final GrpcServices transport;

@@ -14,7 +14,8 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * The gRPC call that sends the heartbeats of many groups and returns their replies in the same order. Heartbeats and replies are ordinary Ratis messages, each preceded by its length.
+ * The gRPC call that sends the heartbeats of many groups and returns their replies in the same
+ * order. Heartbeats and replies are ordinary Ratis messages, each preceded by its length.
  */
 final class HeartbeatRpc {
   /**
@@ -32,9 +33,7 @@ final class HeartbeatRpc {
               .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Send"))
               .build();
 
-  /**
-   * The reply that tells the leader to send a group's heartbeats separately.
-   */
+  /** The reply that tells the leader to send a group's heartbeats separately. */
   static final AppendEntriesReplyProto DECLINED =
       AppendEntriesReplyProto.newBuilder()
           .setResult(AppendEntriesReplyProto.AppendResult.INCONSISTENCY)

@@ -11,9 +11,17 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Confirms that a node still leads a group. If a majority has responded to messages sent after a check began, no other leader had been elected when it began (Ongaro, "Consensus: Bridging Theory and Practice", section 6.4).
- * <p>Ratis 3.3.0 does the same for its own linearizable reads, but skips the check if nothing has been committed since the previous one ({@code ReadIndexHeartbeats.addAppendEntriesListener}). A leader that was paused while the others elected a new one has committed nothing, so it serves stale data when it resumes. This backend therefore does not use Ratis's linearizable reads.
- * <p>The alternatives are worse: a leader lease would depend on clocks, and logging an empty entry for each read would cost an fsync on a majority.
+ * Confirms that a node still leads a group. If a majority has responded to messages sent after a
+ * check began, no other leader had been elected when it began (Ongaro, "Consensus: Bridging Theory
+ * and Practice", section 6.4).
+ *
+ * <p>Ratis 3.3.0 does the same for its own linearizable reads, but skips the check if nothing has
+ * been committed since the previous one ({@code ReadIndexHeartbeats.addAppendEntriesListener}). A
+ * leader that was paused while the others elected a new one has committed nothing, so it serves
+ * stale data when it resumes. This backend therefore does not use Ratis's linearizable reads.
+ *
+ * <p>The alternatives are worse: a leader lease would depend on clocks, and logging an empty entry
+ * for each read would cost an fsync on a majority.
  */
 public final class LeadershipChecks {
   private static final String KEY = LeadershipChecks.class.getName();
@@ -33,7 +41,8 @@ public final class LeadershipChecks {
   }
 
   /**
-   * Returns the instance that was {@linkplain #putInto put into} the parameters, or a new instance if there is none.
+   * Returns the instance that was {@linkplain #putInto put into} the parameters, or a new instance
+   * if there is none.
    */
   public static LeadershipChecks of(Parameters parameters) {
     return Objects.requireNonNullElseGet(

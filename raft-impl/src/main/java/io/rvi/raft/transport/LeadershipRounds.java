@@ -18,7 +18,9 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending leadership checks of one group. They are resolved in rounds of heartbeats. All checks that arrive during a round share the next round, so a large number of checks costs no more than a single check.
+ * The pending leadership checks of one group. They are resolved in rounds of heartbeats. All checks
+ * that arrive during a round share the next round, so a large number of checks costs no more than a
+ * single check.
  */
 final class LeadershipRounds {
   private final Set<LogAppender> appenders = new HashSet<>();
@@ -33,7 +35,8 @@ final class LeadershipRounds {
   private final Set<LogAppender> askedAgain = new HashSet<>();
 
   /**
-   * The result of the current round, or null if no round is running. It is usually null, so the reply handler tests it without taking the lock.
+   * The result of the current round, or null if no round is running. It is usually null, so the
+   * reply handler tests it without taking the lock.
    */
   private volatile @Nullable CompletableFuture<Boolean> running;
 
@@ -51,7 +54,9 @@ final class LeadershipRounds {
   }
 
   /**
-   * Whether a round that has already begun is certain to end. A round may never end if the leader has just stopped its appenders or has not yet started them, because neither a reply nor a stop event would arrive.
+   * Whether a round that has already begun is certain to end. A round may never end if the leader
+   * has just stopped its appenders or has not yet started them, because neither a reply nor a stop
+   * event would arrive.
    */
   private boolean canEnd(RaftServer.Division division) {
     Set<RaftPeerId> asked;

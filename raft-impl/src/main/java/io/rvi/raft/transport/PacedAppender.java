@@ -47,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PacedAppender extends GrpcLogAppender {
   /**
-   * The number of groups that can share a follower without an extra pause between polls of a full stream. Each additional group adds 1 ms to that pause.
+   * The number of groups that can share a follower without an extra pause between polls of a full
+   * stream. Each additional group adds 1 ms to that pause.
    */
   private static final int POLLING_GROUPS_FREE = 4;
 
@@ -77,7 +78,8 @@ final class PacedAppender extends GrpcLogAppender {
   private volatile boolean triggered;
 
   /**
-   * Whether, since its last successful reply, the follower has reported a log that ends before the follower's match index.
+   * Whether, since its last successful reply, the follower has reported a log that ends before the
+   * follower's match index.
    */
   private final AtomicBoolean reportedLess = new AtomicBoolean();
 
@@ -87,7 +89,8 @@ final class PacedAppender extends GrpcLogAppender {
   private final UnansweredEntries unanswered = new UnansweredEntries();
 
   /**
-   * The follower's match index at the last round of shared heartbeats. Only the timer thread uses this field and {@code stuckRounds}.
+   * The follower's match index at the last round of shared heartbeats. Only the timer thread uses
+   * this field and {@code stuckRounds}.
    */
   private long lastMatch = -1;
 
@@ -135,7 +138,8 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Builds the next request, skipping entries that are still in flight. Ratis calls this under the appender's lock, and then opens a stream if the appender has none.
+   * Builds the next request, skipping entries that are still in flight. Ratis calls this under the
+   * appender's lock, and then opens a stream if the appender has none.
    */
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
@@ -238,7 +242,8 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Returns this appender's heartbeat for the next shared message, or null if the appender must send the heartbeat itself.
+   * Returns this appender's heartbeat for the next shared message, or null if the appender must
+   * send the heartbeat itself.
    */
   @Nullable AppendEntriesRequestProto sharedHeartbeat() {
     try {
@@ -344,7 +349,9 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Returns the milliseconds until the next heartbeat is due, using Ratis's schedule with the configured election timeout. This replica's timeout may have been lengthened, while the follower still uses the configured one.
+   * Returns the milliseconds until the next heartbeat is due, using Ratis's schedule with the
+   * configured election timeout. This replica's timeout may have been lengthened, while the
+   * follower still uses the configured one.
    */
   private long configuredHeartbeatWaitMs() {
     return Math.max(
@@ -353,7 +360,9 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Returns the pause between polls of a stream that is not ready. Ratis uses this value for nothing else, and reads it when it opens a stream. With a pause of 1 ms, the polls of many groups would starve the network thread that they are waiting for.
+   * Returns the pause between polls of a stream that is not ready. Ratis uses this value for
+   * nothing else, and reads it when it opens a stream. With a pause of 1 ms, the polls of many
+   * groups would starve the network thread that they are waiting for.
    */
   @Override
   protected TimeDuration getWaitTimeMin() {
@@ -406,7 +415,11 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Returns the index at which to resume after the follower has rejected a request. Ratis falls back to the match index whenever a follower reports a lower index, and so never gets past the conflicting tail of a follower that was restored from an older copy. This method uses the lower index instead, but only if the follower reports one twice. A single report may be a late reply from a healthy follower.
+   * Returns the index at which to resume after the follower has rejected a request. Ratis falls
+   * back to the match index whenever a follower reports a lower index, and so never gets past the
+   * conflicting tail of a follower that was restored from an older copy. This method uses the lower
+   * index instead, but only if the follower reports one twice. A single report may be a late reply
+   * from a healthy follower.
    */
   @Override
   protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {

@@ -31,17 +31,20 @@ public final class PacedGrpc implements RpcType {
   public static final String EAGER_KEY = "appender.eager";
 
   /**
-   * The property that, when false, makes each group handle its heartbeats, retries and timeouts independently.
+   * The property that, when false, makes each group handle its heartbeats, retries and timeouts
+   * independently.
    */
   public static final String SHARED_KEY = "appender.shared";
 
   /**
-   * The maximum number of attempts to create an appender while another appender of the same group is stopping.
+   * The maximum number of attempts to create an appender while another appender of the same group
+   * is stopping.
    */
   private static final int TRIES = 20;
 
   /**
-   * The total number of retries that all groups may send to a silent peer within one minimum election timeout.
+   * The total number of retries that all groups may send to a silent peer within one minimum
+   * election timeout.
    */
   private static final int RETRIES_PER_TIMEOUT = 16;
 
@@ -53,7 +56,8 @@ public final class PacedGrpc implements RpcType {
   }
 
   /**
-   * Returns the configured minimum election timeout in milliseconds. The timeout that the replica currently uses may be longer.
+   * Returns the configured minimum election timeout in milliseconds. The timeout that the replica
+   * currently uses may be longer.
    */
   static long timeoutMinMs(RaftServer.Division replica) {
     return RaftServerConfigKeys.Rpc.timeoutMin(replica.getRaftServer().getProperties())

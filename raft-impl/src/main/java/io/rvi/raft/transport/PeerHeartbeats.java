@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** The sending side of {@link SharedHeartbeats}, for one peer. */
 final class PeerHeartbeats {
   /**
-   * The minimum number of groups for which heartbeats are shared. With fewer groups, Ratis's separate heartbeats are cheap enough.
+   * The minimum number of groups for which heartbeats are shared. With fewer groups, Ratis's
+   * separate heartbeats are cheap enough.
    */
   static final int GROUPS_MIN = 8;
 
@@ -36,9 +37,7 @@ final class PeerHeartbeats {
   private volatile boolean active;
   private int roundsLeft;
 
-  /**
-   * The channel to the peer, which is opened on first use. Guarded by this.
-   */
+  /** The channel to the peer, which is opened on first use. Guarded by this. */
   private @Nullable ManagedChannel channel;
 
   private boolean closed;
@@ -135,7 +134,9 @@ final class PeerHeartbeats {
     }
 
     /**
-     * Handles a failed call. The failure is ignored if the peer is down or slow, because separate heartbeats would not reach the peer either. After any other failure, the groups send their heartbeats separately.
+     * Handles a failed call. The failure is ignored if the peer is down or slow, because separate
+     * heartbeats would not reach the peer either. After any other failure, the groups send their
+     * heartbeats separately.
      */
     @Override
     public void onError(Throwable failure) {

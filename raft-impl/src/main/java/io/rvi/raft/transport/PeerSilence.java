@@ -9,11 +9,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rate-limits the retries that all groups of a node send to one unresponsive peer over gRPC.
- * <p>Each Ratis appender retries independently, and each retry opens two streams and tries to connect. With dozens of groups, that starves the elections that the peer's failure has caused. This class makes the groups take turns, and lifts the limit for all of them as soon as the peer replies to any group. Thread-safe.
+ *
+ * <p>Each Ratis appender retries independently, and each retry opens two streams and tries to
+ * connect. With dozens of groups, that starves the elections that the peer's failure has caused.
+ * This class makes the groups take turns, and lifts the limit for all of them as soon as the peer
+ * replies to any group. Thread-safe.
  */
 final class PeerSilence {
   /**
-   * The number of retries that are allowed without a wait, so that a node with only a few groups is not slowed down.
+   * The number of retries that are allowed without a wait, so that a node with only a few groups is
+   * not slowed down.
    */
   static final int BURST = 32;
 

@@ -13,7 +13,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * The callbacks through which a transport (gRPC or TCP) asks and notifies its node about replica state that Ratis does not track. No method may block on routine requests.
+ * The callbacks through which a transport (gRPC or TCP) asks and notifies its node about replica
+ * state that Ratis does not track. No method may block on routine requests.
  */
 public interface ReplicaChecks {
   /**
@@ -34,14 +35,16 @@ public interface ReplicaChecks {
       throws IOException {}
 
   /**
-   * Answers a query that needs no open replica. Returns empty if a state machine has to answer the query.
+   * Answers a query that needs no open replica. Returns empty if a state machine has to answer the
+   * query.
    */
   default Optional<ByteString> answer(ByteString query) {
     return Optional.empty();
   }
 
   /**
-   * Called when a peer has requested a replica's vote, or has responded to the replica's vote request.
+   * Called when a peer has requested a replica's vote, or has responded to the replica's vote
+   * request.
    */
   default void contacted(RaftServer.Division replica, RaftPeerId peer) {}
 
@@ -70,16 +73,15 @@ public interface ReplicaChecks {
   default void appenderReadFailed(RaftGroupId group, IOException cause) {}
 
   /**
-   * Returns the checks that were {@linkplain #putInto put into} the parameters, or an instance that checks nothing if there are none.
+   * Returns the checks that were {@linkplain #putInto put into} the parameters, or an instance that
+   * checks nothing if there are none.
    */
   static ReplicaChecks of(Parameters parameters) {
     return Objects.requireNonNullElse(
         parameters.get(ReplicaChecks.class.getName(), ReplicaChecks.class), new ReplicaChecks() {});
   }
 
-  /**
-   * Stores these checks in a node's parameters, so that the node's transport uses them.
-   */
+  /** Stores these checks in a node's parameters, so that the node's transport uses them. */
   default void putInto(Parameters parameters) {
     parameters.put(ReplicaChecks.class.getName(), this, ReplicaChecks.class);
   }

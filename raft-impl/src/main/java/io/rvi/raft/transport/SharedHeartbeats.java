@@ -28,8 +28,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the heartbeats of a node's groups to each peer in one gRPC message.
- * <p>A Ratis heartbeat passes through about eight threads. The heartbeats of a hundred groups keep a core busy, and once they are late, the resulting elections delay them further.
- * <p>Only the delivery differs. Ratis still builds the heartbeats, they are sent at Ratis's usual interval, and they pass through the follower's {@link FencedServer}. A reply tells the leader only that the follower is alive and what it has committed: it acknowledges no entry and confirms no read. After any reply other than success, the group sends its own heartbeats until one succeeds.
+ *
+ * <p>A Ratis heartbeat passes through about eight threads. The heartbeats of a hundred groups keep
+ * a core busy, and once they are late, the resulting elections delay them further.
+ *
+ * <p>Only the delivery differs. Ratis still builds the heartbeats, they are sent at Ratis's usual
+ * interval, and they pass through the follower's {@link FencedServer}. A reply tells the leader
+ * only that the follower is alive and what it has committed: it acknowledges no entry and confirms
+ * no read. After any reply other than success, the group sends its own heartbeats until one
+ * succeeds.
  */
 public final class SharedHeartbeats {
   private static final String KEY = SharedHeartbeats.class.getName();
@@ -61,7 +68,8 @@ public final class SharedHeartbeats {
   }
 
   /**
-   * Stores this object in a node's parameters, so that the node's {@link PacedGrpc} transport uses it.
+   * Stores this object in a node's parameters, so that the node's {@link PacedGrpc} transport uses
+   * it.
    */
   public void putInto(Parameters parameters) {
     parameters.put(KEY, this, SharedHeartbeats.class);

@@ -15,7 +15,9 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
 /**
- * Sends a leader's snapshot to one follower over gRPC, while heartbeats continue. Ratis's implementation is not used, because it blocks the appender until the reply arrives, sends snapshots to a follower that is down, and counts the reply as an acknowledgement.
+ * Sends a leader's snapshot to one follower over gRPC, while heartbeats continue. Ratis's
+ * implementation is not used, because it blocks the appender until the reply arrives, sends
+ * snapshots to a follower that is down, and counts the reply as an acknowledgement.
  */
 final class SnapshotSender {
 
@@ -53,7 +55,8 @@ final class SnapshotSender {
   }
 
   /**
-   * Sends the snapshot if the follower needs it and is responsive. Call it on the appender's thread.
+   * Sends the snapshot if the follower needs it and is responsive. Call it on the appender's
+   * thread.
    */
   void sendIfDue() {
     if (!replaces(follower.getNextIndex())

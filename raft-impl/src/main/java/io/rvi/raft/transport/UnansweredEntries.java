@@ -5,11 +5,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tracks the in-flight messages that contain entries, on a leader's current gRPC stream to one follower.
+ * Tracks the in-flight messages that contain entries, on a leader's current gRPC stream to one
+ * follower.
  *
- * <p>Ratis forgets such a message after its request timeout, and resends entries whenever the follower reports that it lacks them. On a slow link those entries are simply still in flight, and the duplicates then take half of the bandwidth or more. A stream either delivers in order or fails, so entries that are on it need not be resent.
+ * <p>Ratis forgets such a message after its request timeout, and resends entries whenever the
+ * follower reports that it lacks them. On a slow link those entries are simply still in flight, and
+ * the duplicates then take half of the bandwidth or more. A stream either delivers in order or
+ * fails, so entries that are on it need not be resent.
  *
- * <p>A replica that closes during an append never replies to it. The next heartbeat then fails the stream, but not if the replica has already reopened. Messages therefore count as in flight only until a timeout. The timeout doubles each time it expires, until it covers the largest message on the slowest link. Times are monotonic. Thread-safe.
+ * <p>A replica that closes during an append never replies to it. The next heartbeat then fails the
+ * stream, but not if the replica has already reopened. Messages therefore count as in flight only
+ * until a timeout. The timeout doubles each time it expires, until it covers the largest message on
+ * the slowest link. Times are monotonic. Thread-safe.
  */
 final class UnansweredEntries {
   static final Duration FIRST_WAIT = Duration.ofSeconds(30);

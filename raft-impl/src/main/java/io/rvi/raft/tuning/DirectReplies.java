@@ -38,7 +38,8 @@ public final class DirectReplies {
   }
 
   /**
-   * Makes a leader handle a follower's replies directly on the network thread. Applies to the streams for entries that the leader opens after this call.
+   * Makes a leader handle a follower's replies directly on the network thread. Applies to the
+   * streams for entries that the leader opens after this call.
    */
   public static void fromFollower(GrpcServicesImpl leader, RaftPeerId follower) throws IOException {
     PeerProxyMap<?> peers = leader.getProxies();
@@ -46,14 +47,16 @@ public final class DirectReplies {
   }
 
   /**
-   * Makes a client handle a server's replies directly on the network thread. Applies to the streams that the client opens after this call.
+   * Makes a client handle a server's replies directly on the network thread. Applies to the streams
+   * that the client opens after this call.
    */
   public static void fromServer(GrpcClientRpc client, RaftPeerId server) throws IOException {
     intercept(RatisInternals.get().clientStub, client.getProxies().getProxy(server));
   }
 
   /**
-   * Replaces a connection's stub with one that has the interceptor, because Ratis offers no hook into its channels. This method must be idempotent, because groups share a connection.
+   * Replaces a connection's stub with one that has the interceptor, because Ratis offers no hook
+   * into its channels. This method must be idempotent, because groups share a connection.
    */
   private static void intercept(PrivateField<?> member, Object connection) {
     @SuppressWarnings("unchecked") // A stub's methods return stubs of its own class.
@@ -73,7 +76,8 @@ public final class DirectReplies {
   }
 
   /**
-   * Runs the callbacks for successful replies on the network thread, and moves all other callbacks off that thread.
+   * Runs the callbacks for successful replies on the network thread, and moves all other callbacks
+   * off that thread.
    */
   private static final class Interceptor implements ClientInterceptor {
     @Override

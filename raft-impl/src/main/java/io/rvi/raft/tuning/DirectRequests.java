@@ -19,7 +19,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles routine appends on the network thread that received them.
- * <p>That thread serves many connections, so it must not wait. An append goes to a pool if it is not {@link RoutineAppends routine} or arrives during a vote. All other requests go to the pool too. The check takes no lock, so an append that races with a vote or a failed write can still wait for that one disk operation.
+ *
+ * <p>That thread serves many connections, so it must not wait. An append goes to a pool if it is
+ * not {@link RoutineAppends routine} or arrives during a vote. All other requests go to the pool
+ * too. The check takes no lock, so an append that races with a vote or a failed write can still
+ * wait for that one disk operation.
  */
 public final class DirectRequests implements ServerInterceptor {
   private final RaftServer server;
@@ -83,7 +87,8 @@ public final class DirectRequests implements ServerInterceptor {
     private final Callbacks callbacks;
 
     /**
-     * The target replica of the last append that ran on the pool. It is cached because a lookup blocks while the replica is opening.
+     * The target replica of the last append that ran on the pool. It is cached because a lookup
+     * blocks while the replica is opening.
      */
     private volatile RaftServer.@Nullable Division replica;
 

@@ -6,7 +6,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Changes the election timeouts of a running replica. Ratis sets them only once, when the replica opens.
+ * Changes the election timeouts of a running replica. Ratis sets them only once, when the replica
+ * opens.
  */
 public final class ElectionTimers {
   private ElectionTimers() {}

@@ -11,7 +11,8 @@ import org.apache.ratis.util.ExitUtils;
  */
 public final class JvmWideState {
   /**
-   * The system property that {@link GrpcFactory} sets to false. False is also the default in the Netty version that reads the property.
+   * The system property that {@link GrpcFactory} sets to false. False is also the default in the
+   * Netty version that reads the property.
    */
   private static final String CACHE_PROPERTY =
       "org.apache.ratis.thirdparty.io.netty.allocator.useCacheForAllThreads";
@@ -19,7 +20,9 @@ public final class JvmWideState {
   private JvmWideState() {}
 
   /**
-   * Makes Ratis throw if it cannot bind its port, instead of exiting the JVM. Doing so initializes {@link ExitUtils}, which replaces the default handler for uncaught exceptions, so this method restores the previous handler.
+   * Makes Ratis throw if it cannot bind its port, instead of exiting the JVM. Doing so initializes
+   * {@link ExitUtils}, which replaces the default handler for uncaught exceptions, so this method
+   * restores the previous handler.
    */
   public static synchronized void disableExit() {
     Thread.UncaughtExceptionHandler own = Thread.getDefaultUncaughtExceptionHandler();

@@ -30,7 +30,8 @@ public final class PeerChannels {
   }
 
   /**
-   * Discards a half-built message, which would otherwise make the next message fail. The caller must hold the appender's lock.
+   * Discards a half-built message, which would otherwise make the next message fail. The caller
+   * must hold the appender's lock.
    */
   public static void dropUnsentEntries(GrpcLogAppender appender) {
     ((DataQueue<?>) RatisInternals.get().unsentEntries.get(appender)).clear();

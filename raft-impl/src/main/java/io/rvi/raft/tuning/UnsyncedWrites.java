@@ -13,8 +13,13 @@ import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes the fsync that Ratis's {@code unsafe-flush} queues after every write to one replica's log. A segment is still synced when it closes, and the term and vote are not affected.
- * <p>Ratis's log writer calls the state machine just before each flush. At that point this class writes the buffer to the operating system and marks the segment as synced, so that Ratis skips its fsync. The mark is cleared when Ratis then attaches a callback to the segment's flush future. All of this runs on the log writer's thread, the only one that uses this object.
+ * Removes the fsync that Ratis's {@code unsafe-flush} queues after every write to one replica's
+ * log. A segment is still synced when it closes, and the term and vote are not affected.
+ *
+ * <p>Ratis's log writer calls the state machine just before each flush. At that point this class
+ * writes the buffer to the operating system and marks the segment as synced, so that Ratis skips
+ * its fsync. The mark is cleared when Ratis then attaches a callback to the segment's flush future.
+ * All of this runs on the log writer's thread, the only one that uses this object.
  */
 public final class UnsyncedWrites {
   /** The property that, when true, keeps Ratis's fsync. */
@@ -25,9 +30,7 @@ public final class UnsyncedWrites {
   private final RatisInternals ratis = RatisInternals.get();
   private @Nullable Object writer;
 
-  /**
-   * The flush future of a segment that was marked as synced without an fsync.
-   */
+  /** The flush future of a segment that was marked as synced without an fsync. */
   private final class Unsynced extends CompletableFuture<@Nullable Void> {
     private final Object segment;
 

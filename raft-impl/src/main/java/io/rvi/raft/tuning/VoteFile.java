@@ -17,7 +17,10 @@ import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 
 /**
  * Stores a replica's term and vote in Ratis's format, in place of Ratis's own writer.
- * <p>Ratis's writer renames its temporary file over the valid file even after the write has failed, so a full disk erases the vote. Ratis also continues in a term that it could not store. In this class, a failed write leaves the previous file intact and is reported. Thread-safe.
+ *
+ * <p>Ratis's writer renames its temporary file over the valid file even after the write has failed,
+ * so a full disk erases the vote. Ratis also continues in a term that it could not store. In this
+ * class, a failed write leaves the previous file intact and is reported. Thread-safe.
  */
 public final class VoteFile implements RaftStorageMetadataFile {
   private final Path file;
@@ -37,7 +40,8 @@ public final class VoteFile implements RaftStorageMetadataFile {
   }
 
   /**
-   * Writes the first vote file of a new group, so that Ratis does not create it with its own writer.
+   * Writes the first vote file of a new group, so that Ratis does not create it with its own
+   * writer.
    */
   public static void createIfNew(Path home) throws IOException {
     Path file = in(home);
@@ -66,7 +70,8 @@ public final class VoteFile implements RaftStorageMetadataFile {
   }
 
   /**
-   * Whether a write of the replica's vote file has failed. If so, the replica may be in a term that it would forget at its next start.
+   * Whether a write of the replica's vote file has failed. If so, the replica may be in a term that
+   * it would forget at its next start.
    */
   public static boolean hasFailed(RaftServer.Division replica) {
     return replica.getRaftStorage().getMetadataFile() instanceof VoteFile votes && votes.failed;

@@ -1,5 +1,8 @@
 /**
- * Changes Ratis behavior that no Ratis setting controls. This package removes gRPC's thread handoffs, skips an fsync that no request waits for, replaces the writer of the vote file, and adjusts the election timeouts of running replicas. This is the only package that uses Ratis's private members. Read {@link io.rvi.raft.tuning.RatisInternals} first, which lists them.
+ * Changes Ratis behavior that no Ratis setting controls. This package removes gRPC's thread
+ * handoffs, skips an fsync that no request waits for, replaces the writer of the vote file, and
+ * adjusts the election timeouts of running replicas. This is the only package that uses Ratis's
+ * private members. Read {@link io.rvi.raft.tuning.RatisInternals} first, which lists them.
  */
 @NullMarked
 package io.rvi.raft.tuning;

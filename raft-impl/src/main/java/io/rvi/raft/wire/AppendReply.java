@@ -19,11 +19,13 @@ public record AppendReply(Verdict verdict, long baseOffset, long epoch) {
     /** The records are in the log, stored by this entry or by an earlier copy of the batch. */
     STORED(1),
     /**
-     * Nothing was stored, because an earlier batch of the producer has not been stored and the producer may still send it.
+     * Nothing was stored, because an earlier batch of the producer has not been stored and the
+     * producer may still send it.
      */
     OUT_OF_SEQUENCE(2),
     /**
-     * The batch is already settled, which means that the producer has declared that it will not send it again. If the batch was stored, its offsets are no longer known.
+     * The batch is already settled, which means that the producer has declared that it will not
+     * send it again. If the batch was stored, its offsets are no longer known.
      */
     SETTLED(3);
 

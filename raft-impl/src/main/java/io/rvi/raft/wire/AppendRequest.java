@@ -10,11 +10,15 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
  * A client batch, which is the content of one Ratis write request and of one Raft log entry.
- * <p>The format is big-endian, with sizes in bytes: version (1), producer (16), first sequence (8), floor (8), record count (4), and then each record's length (4) and payload.
+ *
+ * <p>The format is big-endian, with sizes in bytes: version (1), producer (16), first sequence (8),
+ * floor (8), record count (4), and then each record's length (4) and payload.
  *
  * @param producer identifies one client's sequence of appends to one partition
  * @param firstSequence the sequence number of the first record; the others are consecutive
- * @param floor the lowest sequence number that the producer may still send, with {@code 0 <= floor <= firstSequence}. All lower sequence numbers are <em>settled</em>: the producer will never send them again, whether or not they were stored.
+ * @param floor the lowest sequence number that the producer may still send, with {@code 0 <= floor
+ *     <= firstSequence}. All lower sequence numbers are <em>settled</em>: the producer will never
+ *     send them again, whether or not they were stored.
  * @param count the number of records, at least 1
  * @param body the records' lengths and payloads
  */

@@ -7,10 +7,14 @@ import java.util.List;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Updates a partition's {@link Row} in the catalog. The reply is the resulting {@link Topic}, or empty if the partition does not exist. A stale command for an earlier generation has no effect.
+ * Updates a partition's {@link Row} in the catalog. The reply is the resulting {@link Topic}, or
+ * empty if the partition does not exist. A stale command for an earlier generation has no effect.
  *
- * @param generation the generation of the row that the command refers to. For {@link Kind#REASSIGN} it is the request id instead. Older logs contain the request id 0, which always counts as a new request.
- * @param nodes the target nodes for {@link Kind#REASSIGN}, none for {@link Kind#REACHED}, and otherwise one node
+ * @param generation the generation of the row that the command refers to. For {@link Kind#REASSIGN}
+ *     it is the request id instead. Older logs contain the request id 0, which always counts as a
+ *     new request.
+ * @param nodes the target nodes for {@link Kind#REASSIGN}, none for {@link Kind#REACHED}, and
+ *     otherwise one node
  */
 public record ChangeRow(Kind kind, String topic, int partition, long generation, List<NodeId> nodes)
     implements CatalogCommand {

@@ -34,9 +34,7 @@ public final class Names {
     return new NodeId(Integer.parseInt(peer.toString().substring(1)));
   }
 
-  /**
-   * Converts Ratis peers to node ids. The id of each peer must have come from {@link #peer}.
-   */
+  /** Converts Ratis peers to node ids. The id of each peer must have come from {@link #peer}. */
   public static Set<NodeId> nodes(Collection<RaftPeer> peers) {
     return peers.stream().map(peer -> node(peer.getId())).collect(Collectors.toSet());
   }

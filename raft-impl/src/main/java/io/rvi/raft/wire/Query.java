@@ -13,7 +13,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 /** A request to a replica's state machine that does not change replicated state. */
 public sealed interface Query {
   /**
-   * The kind byte of a {@link Linearizable} query. The encoding of the wrapped query follows this byte.
+   * The kind byte of a {@link Linearizable} query. The encoding of the wrapped query follows this
+   * byte.
    */
   byte LINEARIZABLE = 7;
 
@@ -36,7 +37,10 @@ public sealed interface Query {
   }
 
   /**
-   * Requests the {@link ReplicaStatus} of a group's replica on the receiving node. The reply is empty if the node does not host the group. The query can be addressed to the catalog group, which every node hosts. That matters on gRPC, where Ratis closes the whole stream if a request addresses a group that the node does not host.
+   * Requests the {@link ReplicaStatus} of a group's replica on the receiving node. The reply is
+   * empty if the node does not host the group. The query can be addressed to the catalog group,
+   * which every node hosts. That matters on gRPC, where Ratis closes the whole stream if a request
+   * addresses a group that the node does not host.
    */
   record Status(UUID group) implements Query {
     @Override
@@ -46,7 +50,10 @@ public sealed interface Query {
   }
 
   /**
-   * Asks whether the receiving node leads a group and is ready to serve. The reply is the {@link ReplicaStatus} if so, and is empty otherwise. Unlike {@link Status}, which counts all unapplied records, this query adds no work for a replica that is replaying its log. Address it to the catalog group, for the reason given at {@link Status}.
+   * Asks whether the receiving node leads a group and is ready to serve. The reply is the {@link
+   * ReplicaStatus} if so, and is empty otherwise. Unlike {@link Status}, which counts all unapplied
+   * records, this query adds no work for a replica that is replaying its log. Address it to the
+   * catalog group, for the reason given at {@link Status}.
    */
   record Leading(UUID group) implements Query {
     @Override
@@ -73,7 +80,10 @@ public sealed interface Query {
   }
 
   /**
-   * Requests the last applied index of a group's replica on the receiving node. The reply is encoded by {@link #answer}. It is empty if the node does not host the group or is not fit to become the group's leader. Address the query to the catalog group, for the reason given at {@link Status}.
+   * Requests the last applied index of a group's replica on the receiving node. The reply is
+   * encoded by {@link #answer}. It is empty if the node does not host the group or is not fit to
+   * become the group's leader. Address the query to the catalog group, for the reason given at
+   * {@link Status}.
    */
   record Applied(UUID group) implements Query {
     @Override
@@ -104,7 +114,9 @@ public sealed interface Query {
   }
 
   /**
-   * Asks the catalog for a topic's initial assignment. The reply is a {@link Topic}, or is empty if the topic does not exist. Each row of the topic lists the partition's initial voters. A row marks a node as ready if that node has ever reported a replica.
+   * Asks the catalog for a topic's initial assignment. The reply is a {@link Topic}, or is empty if
+   * the topic does not exist. Each row of the topic lists the partition's initial voters. A row
+   * marks a node as ready if that node has ever reported a replica.
    */
   record Origin(String topic) implements Query {
     @Override
@@ -114,9 +126,12 @@ public sealed interface Query {
   }
 
   /**
-   * Asks a node about its replicas of several groups. The reply has one {@link Standing} per group, in order. Address the query to the catalog group.
+   * Asks a node about its replicas of several groups. The reply has one {@link Standing} per group,
+   * in order. Address the query to the catalog group.
    *
-   * <p>Version 2 of the query also requests each replica's last committed entry. Version 2 is marked by a reserved id at the end of the list, rather than by a new kind byte. A node of an earlier release can therefore still answer it, with a version 1 reply.
+   * <p>Version 2 of the query also requests each replica's last committed entry. Version 2 is
+   * marked by a reserved id at the end of the list, rather than by a new kind byte. A node of an
+   * earlier release can therefore still answer it, with a version 1 reply.
    */
   record Standings(List<UUID> groups) implements Query {
     private static final UUID VERSION_2 = new UUID(0, 2);
@@ -159,7 +174,9 @@ public sealed interface Query {
   }
 
   /**
-   * Asks a node why a group has no leader. The reply is UTF-8 text, for display only, that gives the cause and the remedy. It is empty if the node knows of no cause. Address the query to the catalog group.
+   * Asks a node why a group has no leader. The reply is UTF-8 text, for display only, that gives
+   * the cause and the remedy. It is empty if the node knows of no cause. Address the query to the
+   * catalog group.
    */
   record Obstacle(UUID group) implements Query {
     @Override

@@ -42,16 +42,12 @@ public record Row(
     return new Row(0, replicas, replicas, Set.of(), Set.of());
   }
 
-  /**
-   * Whether the partition is stored on exactly its target nodes, and no replica is lost.
-   */
+  /** Whether the partition is stored on exactly its target nodes, and no replica is lost. */
   public boolean settled() {
     return replicas.equals(target) && lost.isEmpty() && ready.equals(Set.copyOf(target));
   }
 
-  /**
-   * Returns the target nodes, followed by the current replicas that are not in the target.
-   */
+  /** Returns the target nodes, followed by the current replicas that are not in the target. */
   public List<NodeId> shown() {
     List<NodeId> all = new ArrayList<>(target);
     replicas.stream().filter(node -> !target.contains(node)).forEach(all::add);

@@ -16,31 +16,24 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * @param committed the last entry that it holds and knows to be committed, whatever its role
  */
 public record Standing(Role role, long term, long lastTerm, long lastIndex, TermIndex committed) {
-  /**
-   * The placeholder for the last entry of a log that is empty.
-   */
+  /** The placeholder for the last entry of a log that is empty. */
   public static final TermIndex NO_ENTRY = TermIndex.valueOf(0, -1);
 
-  /**
-   * The standing of a node that has no running replica.
-   */
+  /** The standing of a node that has no running replica. */
   public static final Standing ABSENT = new Standing(Role.ABSENT, 0, 0, -1);
 
-  /**
-   * The standing of a node that has a replica and is still reading its log.
-   */
+  /** The standing of a node that has a replica and is still reading its log. */
   public static final Standing OPENING = new Standing(Role.OPENING, 0, 0, -1);
 
-  /**
-   * The standing of a node that is about to create its replica, and so has no log yet.
-   */
+  /** The standing of a node that is about to create its replica, and so has no log yet. */
   public static final Standing PLANNED = new Standing(Role.PLANNED, 0, 0, -1);
 
   private static final int BYTES = 1 + 3 * 8;
   private static final int COMMIT_BYTES = 2 * 8;
 
   /**
-   * The byte that precedes the committed entries in a version 2 reply. It differs from the ordinal of every role.
+   * The byte that precedes the committed entries in a version 2 reply. It differs from the ordinal
+   * of every role.
    */
   private static final byte COMMITS_FOLLOW = -2;
 
@@ -58,7 +51,8 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
      */
     SECOND_VOTER,
     /**
-     * A voter in a joint configuration, except for the {@code SECOND_VOTER} case. The other voters may never have received that configuration.
+     * A voter in a joint configuration, except for the {@code SECOND_VOTER} case. The other voters
+     * may never have received that configuration.
      */
     JOINT_VOTER,
     VOTER,

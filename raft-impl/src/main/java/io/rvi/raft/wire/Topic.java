@@ -39,7 +39,8 @@ public record Topic(String name, int replicas, List<Row> rows) {
   }
 
   /**
-   * Returns a number that increases with each reassignment or lost replica of any partition. Of two copies of the topic, the one with the higher number is newer.
+   * Returns a number that increases with each reassignment or lost replica of any partition. Of two
+   * copies of the topic, the one with the higher number is newer.
    */
   public long version() {
     return rows.stream().mapToLong(Row::generation).sum();

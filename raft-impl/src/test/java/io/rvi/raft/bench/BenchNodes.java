@@ -139,7 +139,8 @@ final class BenchNodes implements AutoCloseable {
   }
 
   /**
-   * Returns the class path for a variant. Ratis uses the first metrics implementation that it finds, so for bare variants, Ratis's default implementation is put first.
+   * Returns the class path for a variant. Ratis uses the first metrics implementation that it
+   * finds, so for bare variants, Ratis's default implementation is put first.
    */
   private static String classPath(Variant variant) {
     List<String> entries =

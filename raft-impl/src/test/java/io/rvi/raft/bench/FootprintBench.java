@@ -37,7 +37,8 @@ final class FootprintBench {
   private static final Variant OURS = Variant.ours("rvi", WINDOW, CALM);
 
   /**
-   * The variant for restart measurements. It keeps the default failure detection time, so that a restart waits for an election as long as it normally would.
+   * The variant for restart measurements. It keeps the default failure detection time, so that a
+   * restart waits for an election as long as it normally would.
    */
   private static final Variant RESTARTED =
       Variant.ours("rvi", WINDOW, Map.of("request.deadline", "60s"));

@@ -13,9 +13,12 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Compares variants over several forks. A fork is one round in which every variant runs once. Prints the results of each fork, and then each variant's ratio to the first variant in the same fork, with a 95 % bootstrap interval over the forks.
+ * Compares variants over several forks. A fork is one round in which every variant runs once.
+ * Prints the results of each fork, and then each variant's ratio to the first variant in the same
+ * fork, with a 95 % bootstrap interval over the forks.
  *
- * <p>The arguments are {@code latency|saturation|settings FORKS WARMUP_S MEASURE_S [VARIANT...]}. All variants run if none is named.
+ * <p>The arguments are {@code latency|saturation|settings FORKS WARMUP_S MEASURE_S [VARIANT...]}.
+ * All variants run if none is named.
  */
 final class RaftBench {
   private static final int RESAMPLES = 10_000;
@@ -118,7 +121,9 @@ final class RaftBench {
   }
 
   /**
-   * Formats a variant's median over the forks, and the geometric mean of its ratios to the first variant. Each ratio is taken within one fork, because changes in background load between forks outweigh the differences between the variants.
+   * Formats a variant's median over the forks, and the geometric mean of its ratios to the first
+   * variant. Each ratio is taken within one fork, because changes in background load between forks
+   * outweigh the differences between the variants.
    */
   private String ratio(Variant variant, ToDoubleFunction<BenchFork.Result> metric) {
     double[] mine = values(variant, metric);

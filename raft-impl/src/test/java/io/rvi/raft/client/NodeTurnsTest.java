@@ -22,7 +22,8 @@ final class NodeTurnsTest {
   private long now;
 
   /**
-   * Makes all partitions ask for permission to send at the same time, and returns how many are admitted.
+   * Makes all partitions ask for permission to send at the same time, and returns how many are
+   * admitted.
    */
   private long round(long responseTime) {
     long admitted = turns.stream().filter(NodeTurns.Turn::take).count();

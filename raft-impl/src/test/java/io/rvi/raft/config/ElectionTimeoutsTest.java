@@ -13,7 +13,8 @@ final class ElectionTimeoutsTest {
   private static final int TRIALS = 40_000;
 
   /**
-   * How long the followers run before the crash, as a multiple of the maximum election timeout. The warm-up keeps their sleeps from being aligned.
+   * How long the followers run before the crash, as a multiple of the maximum election timeout. The
+   * warm-up keeps their sleeps from being aligned.
    */
   private static final double WARM_UP = 40;
 
@@ -44,7 +45,9 @@ final class ElectionTimeoutsTest {
   }
 
   /**
-   * Returns the simulated mean time until the first follower campaigns, in milliseconds. Each follower repeatedly picks a random timeout, sleeps for that long, and campaigns if no message arrived during the sleep.
+   * Returns the simulated mean time until the first follower campaigns, in milliseconds. Each
+   * follower repeatedly picks a random timeout, sleeps for that long, and campaigns if no message
+   * arrived during the sleep.
    */
   private static double simulatedMeanMs(ElectionTimeouts timeouts, int nodes, long seed) {
     Random random = new Random(seed);
@@ -60,7 +63,8 @@ final class ElectionTimeoutsTest {
   }
 
   /**
-   * Returns the time at which one follower becomes a candidate, in milliseconds. The leader sends its last message and crashes at time 0.
+   * Returns the time at which one follower becomes a candidate, in milliseconds. The leader sends
+   * its last message and crashes at time 0.
    */
   private static double candidateAt(ElectionTimeouts timeouts, Random random) {
     double min = timeouts.min().toMillis();

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 final class TurnsTest {
   private static final Duration SPACING = Duration.ofNanos(10);
 
-  /**
-   * A start time so close to the maximum that the clock overflows during each test.
-   */
+  /** A start time so close to the maximum that the clock overflows during each test. */
   private final long start = Long.MAX_VALUE - SPACING.toNanos();
 
   private final Turns turns = new Turns(SPACING, 3, start);

@@ -73,7 +73,8 @@ final class CatalogRowsTest {
   }
 
   /**
-   * A node that was ready for an earlier target must not be treated as a new replica, because the group may already count its vote.
+   * A node that was ready for an earlier target must not be treated as a new replica, because the
+   * group may already count its vote.
    */
   @Test
   void shouldRememberWhoWasReadyOnTheWayToAnEarlierTarget() {

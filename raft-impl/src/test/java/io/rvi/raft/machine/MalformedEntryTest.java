@@ -29,7 +29,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a leader rejects a malformed entry, and that a replica survives one that is already in its log.
+ * Tests that a leader rejects a malformed entry, and that a replica survives one that is already in
+ * its log.
  */
 final class MalformedEntryTest {
   private static final ByteString BATCH =

@@ -37,9 +37,7 @@ final class SnapshotTest {
           List.of(TermIndex.valueOf(1, 0), TermIndex.valueOf(2, 5)),
           List.of(new Snapshot.Producer(new UUID(3, 4), 7, List.of(new Snapshot.Batch(6, 7, 6)))));
 
-  /**
-   * {@link #SAMPLE} encoded in format version 1. Every later release must be able to read it.
-   */
+  /** {@link #SAMPLE} encoded in format version 1. Every later release must be able to read it. */
   private static final String STORED =
       "01000000000000000200000000000000090000000000000007000000060802100522000000000200"
           + "00000000000001000000000000000000000000000000020000000000000005000000010000000000"

@@ -31,7 +31,8 @@ final class GroupMonitorTest {
   private static final long WAIT_MAX_S = 30;
 
   /**
-   * The maximum time that closing the monitor may take. This time is far below the test's own wait limit.
+   * The maximum time that closing the monitor may take. This time is far below the test's own wait
+   * limit.
    */
   private static final Duration END_MAX = Duration.ofSeconds(5);
 

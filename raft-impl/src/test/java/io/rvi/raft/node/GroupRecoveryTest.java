@@ -16,7 +16,8 @@ final class GroupRecoveryTest {
   @TempDir Path home;
 
   /**
-   * A missing fsync would show only after a power loss, so the test looks for the call in the JVM's flight recorder.
+   * A missing fsync would show only after a power loss, so the test looks for the call in the JVM's
+   * flight recorder.
    */
   @Test
   void shouldFsyncTheNewestSegmentEvenIfNothingIsTruncated() throws Exception {

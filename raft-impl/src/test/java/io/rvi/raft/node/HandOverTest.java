@@ -196,7 +196,8 @@ final class HandOverTest {
   }
 
   /**
-   * Creates a handover in which the {@code willing} followers accept the leadership, and all other followers refuse it at once.
+   * Creates a handover in which the {@code willing} followers accept the leadership, and all other
+   * followers refuse it at once.
    */
   private HandOver handOver(Map<RaftPeerId, Long> applied, List<RaftPeerId> willing) {
     RaftServer server =

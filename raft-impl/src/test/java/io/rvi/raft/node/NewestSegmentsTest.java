@@ -33,7 +33,8 @@ final class NewestSegmentsTest {
   }
 
   /**
-   * A leader can truncate a committed segment, because a majority that lost power without fsync can elect a leader that lacks committed entries.
+   * A leader can truncate a committed segment, because a majority that lost power without fsync can
+   * elect a leader that lacks committed entries.
    */
   @Test
   void shouldAcceptACommittedSegmentThatALeaderTruncatesButStillMissAnOlderOne(@TempDir Path home)
@@ -50,7 +51,8 @@ final class NewestSegmentsTest {
   }
 
   /**
-   * Creates a log of three segments, and returns a {@code NewestSegments} that has recorded it. The second segment holds the last committed entry.
+   * Creates a log of three segments, and returns a {@code NewestSegments} that has recorded it. The
+   * second segment holds the last committed entry.
    */
   private static NewestSegments markThreeSegments(Path home) throws IOException {
     Path current = Files.createDirectory(home.resolve("current"));

@@ -32,7 +32,8 @@ public final class ObservedNodes {
   }
 
   /**
-   * Whether the most recently started instance of a node still restricts its votes, as a node does after it reopens its replicas.
+   * Whether the most recently started instance of a node still restricts its votes, as a node does
+   * after it reopens its replicas.
    */
   public boolean isInDoubt(NodeId node) {
     return Objects.requireNonNull(started.get(node)).isInDoubt();

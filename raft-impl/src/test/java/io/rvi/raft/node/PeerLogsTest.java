@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests which candidates a replica votes for while its own log may have been rolled back to an older copy.
+ * Tests which candidates a replica votes for while its own log may have been rolled back to an
+ * older copy.
  */
 final class PeerLogsTest {
   private static final NodeId A = new NodeId(2);
@@ -121,7 +122,8 @@ final class PeerLogsTest {
   }
 
   /**
-   * The time limit for deferring to a peer's newer log starts only when the wait for a silent node ends. That peer may have restarted too, in which case it is waiting for the same silent node.
+   * The time limit for deferring to a peer's newer log starts only when the wait for a silent node
+   * ends. That peer may have restarted too, in which case it is waiting for the same silent node.
    */
   @Test
   void shouldBeginTheDeferenceOnlyOnceNoPeerIsAwaited() {
@@ -276,7 +278,8 @@ final class PeerLogsTest {
   }
 
   /**
-   * Requests a vote for the old log once per round, and returns the time at which the vote is first granted.
+   * Requests a vote for the old log once per round, and returns the time at which the vote is first
+   * granted.
    */
   private long campaignUntilSupported(long startNanos) {
     for (long now = startNanos; now < startNanos + 10 * LIMIT; now += ROUND) {

@@ -43,9 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Closes a real single-voter group while one of its role changes is paused halfway.
- */
+/** Closes a real single-voter group while one of its role changes is paused halfway. */
 final class RoleThreadsTest {
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 

@@ -15,9 +15,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that a node shuts down only once, however many callers request it.
- */
+/** Tests that a node shuts down only once, however many callers request it. */
 final class ShutdownTest {
   private static final long WAIT_MAX_S = 30;
 

@@ -18,9 +18,7 @@ public final class StoredGroups {
     return data.resolve("groups").resolve(group);
   }
 
-  /**
-   * Returns the file that stores the commit point of a topic's first partition.
-   */
+  /** Returns the file that stores the commit point of a topic's first partition. */
   public static Path commitFile(Path data, String topic) throws IOException {
     return CommitPoint.fileIn(home(data, topic));
   }
@@ -35,7 +33,8 @@ public final class StoredGroups {
   }
 
   /**
-   * Resets the registry entry of a topic's first partition to {@code PLANNED}, the state that it had before its directory was created.
+   * Resets the registry entry of a topic's first partition to {@code PLANNED}, the state that it
+   * had before its directory was created.
    */
   public static void markPlanned(Path data, String topic) throws IOException, StartException {
     GroupRegistry registry = GroupRegistry.read(data.resolve("groups.list"));

@@ -7,7 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the factor by which timeouts are stretched, with a minimum election timeout of 300 ms and an update every 100 ms.
+ * Tests the factor by which timeouts are stretched, with a minimum election timeout of 300 ms and
+ * an update every 100 ms.
  */
 final class TimeoutStretchTest {
   private static final int MANY = TimeoutStretch.REPLICAS_FREE + 1;

@@ -36,7 +36,8 @@ final class LogDamageTest {
   private static final int PREALLOCATED_BYTES = 4 << 20;
 
   /**
-   * The approximate number of prefixes of a torn entry to test. For a short entry, every prefix is tested.
+   * The approximate number of prefixes of a torn entry to test. For a short entry, every prefix is
+   * tested.
    */
   private static final int BEGINNINGS = 100;
 
@@ -133,7 +134,8 @@ final class LogDamageTest {
   }
 
   /**
-   * This damage needs a separate check, because Ratis treats an entry that extends past the end of its file as the end of the log.
+   * This damage needs a separate check, because Ratis treats an entry that extends past the end of
+   * its file as the end of the log.
    */
   @ParameterizedTest
   @CsvSource({"50", "500", "20480"})
@@ -281,9 +283,7 @@ final class LogDamageTest {
     return end;
   }
 
-  /**
-   * Flips the same bit in the array and in the file.
-   */
+  /** Flips the same bit in the array and in the file. */
   private static void flip(Path file, byte[] bytes, int bit) {
     bytes[bit / 8] ^= (byte) (1 << (bit % 8));
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {

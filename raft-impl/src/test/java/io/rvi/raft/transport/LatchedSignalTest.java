@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that a signal is not lost if it arrives before the thread starts waiting.
- */
+/** Tests that a signal is not lost if it arrives before the thread starts waiting. */
 final class LatchedSignalTest {
   @Test
   void shouldEndTheNextWaitAndNoOther() throws Exception {

@@ -26,7 +26,8 @@ final class SharedHeartbeatsTest {
   private static final int PARTITIONS = 2 * PeerHeartbeats.GROUPS_MIN;
 
   /**
-   * The number of heartbeat rounds to wait for. Together they take longer than the failure detection time.
+   * The number of heartbeat rounds to wait for. Together they take longer than the failure
+   * detection time.
    */
   private static final int ROUNDS = 12;
 
@@ -79,7 +80,8 @@ final class SharedHeartbeatsTest {
   }
 
   /**
-   * Blocks the next appender that sends an entry. The appender stays blocked until it is interrupted at the end of its leader's term.
+   * Blocks the next appender that sends an entry. The appender stays blocked until it is
+   * interrupted at the end of its leader's term.
    */
   private static void hangNextAppender() {
     AtomicBoolean first = new AtomicBoolean(true);

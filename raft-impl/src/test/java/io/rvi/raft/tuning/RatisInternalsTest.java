@@ -15,9 +15,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests that the backend refuses to run on a Ratis version whose internals it does not know.
- */
+/** Tests that the backend refuses to run on a Ratis version whose internals it does not know. */
 final class RatisInternalsTest {
   @TempDir private Path changes;
 

@@ -9,8 +9,11 @@ import org.jspecify.annotations.Nullable;
  * The result of one fault trial of a run.
  *
  * @param trial what the trial recorded
- * @param verdict the checker's verdict on the history; null if the trial failed. The verdict applies even to a void trial (one that does not count), because a violation is real in any trial
- * @param atRisk records acknowledged before the last fault; null without a verdict, and in bundles older than rules version 5
+ * @param verdict the checker's verdict on the history; null if the trial failed. The verdict
+ *     applies even to a void trial (one that does not count), because a violation is real in any
+ *     trial
+ * @param atRisk records acknowledged before the last fault; null without a verdict, and in bundles
+ *     older than rules version 5
  */
 public record FaultFinding(FaultRecord trial, @Nullable Verdict verdict, @Nullable Long atRisk) {
   /** A finding without a count of the records at risk. */

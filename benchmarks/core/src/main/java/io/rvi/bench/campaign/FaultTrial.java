@@ -94,7 +94,8 @@ public final class FaultTrial {
   }
 
   /**
-   * Waits until the cluster is healthy, so that the load does not start while replicas are still joining.
+   * Waits until the cluster is healthy, so that the load does not start while replicas are still
+   * joining.
    */
   private static void awaitWhole(Cluster cluster) {
     Optional<String> sick = new Health(cluster, TOPIC).await(PATIENCE);

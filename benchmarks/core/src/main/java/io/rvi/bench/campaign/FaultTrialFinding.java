@@ -13,7 +13,8 @@ import java.util.List;
  */
 public record FaultTrialFinding(FaultOutcome faults, Verdict verdict) {
   /**
-   * Returns lines of text that list each fault and then give the verdict. For a void trial, a line before the verdict says why it is void.
+   * Returns lines of text that list each fault and then give the verdict. For a void trial, a line
+   * before the verdict says why it is void.
    */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Thrown for a configuration that cannot be used. The message has one line per problem. Each line names the key, says where its value came from, and says what to do.
+ * Thrown for a configuration that cannot be used. The message has one line per problem. Each line
+ * names the key, says where its value came from, and says what to do.
  */
 public final class ConfigException extends RuntimeException {
   /**

@@ -54,12 +54,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigLayers implements HostKeys.Values {
   /**
-   * The settings that a run sets once for all backends. They exclude {@code flush}, because a run can compare several flush classes.
+   * The settings that a run sets once for all backends. They exclude {@code flush}, because a run
+   * can compare several flush classes.
    */
   static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
 
   /**
-   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The default run ({@link #FIRST_LOOK_NODES}) adds three more nodes per backend, which run with fsync.
+   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The
+   * default run ({@link #FIRST_LOOK_NODES}) adds three more nodes per backend, which run with
+   * fsync.
    */
   private static final int BRIEF_NODES = 10;
 
@@ -81,9 +84,11 @@ final class ConfigLayers implements HostKeys.Values {
   private final String home;
 
   /**
-   * Merges the sources. Unknown keys and invalid values are reported to {@code problems} and left out.
+   * Merges the sources. Unknown keys and invalid values are reported to {@code problems} and left
+   * out.
    *
-   * @param overridden the keys that JMH options override, each mapped to its option. A workload file must not set these keys
+   * @param overridden the keys that JMH options override, each mapped to its option. A workload
+   *     file must not set these keys
    */
   ConfigLayers(
       Collection<LogBackend> builtIn,
@@ -96,7 +101,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Merges the sources and the {@code weakest} inputs. The caller has read those inputs from a separate file, and every source overrides them.
+   * Merges the sources and the {@code weakest} inputs. The caller has read those inputs from a
+   * separate file, and every source overrides them.
    */
   ConfigLayers(
       Collection<LogBackend> builtIn,
@@ -154,7 +160,9 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Replaces each {@linkplain SharedKeys shared key} with the keys of the backends that will run. A key that was set for one backend wins over the shared key, unless it comes from a source with lower precedence.
+   * Replaces each {@linkplain SharedKeys shared key} with the keys of the backends that will run. A
+   * key that was set for one backend wins over the shared key, unless it comes from a source with
+   * lower precedence.
    */
   void share(Collection<String> selected, Problems problems) {
     for (Setting<?> shared : SharedKeys.of(available)) {
@@ -195,7 +203,9 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Expands {@code ~} in the paths of backend settings and in the paths of recorded delays, because the code that reads them does not know the home directory. The run's other paths are expanded where they are used.
+   * Expands {@code ~} in the paths of backend settings and in the paths of recorded delays, because
+   * the code that reads them does not know the home directory. The run's other paths are expanded
+   * where they are used.
    */
   private String withHome(String key, String text) {
     if (backends.contains(key.split("\\.", 2)[0]) && text.startsWith("~/")) {
@@ -286,14 +296,17 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns a deviation if one backend cannot run in this JVM, which forces a preview run to start all backends as separate processes. Otherwise the list is empty.
+   * Returns a deviation if one backend cannot run in this JVM, which forces a preview run to start
+   * all backends as separate processes. Otherwise the list is empty.
    */
   List<Deviation> lostShortcuts() {
     return lostShortcuts;
   }
 
   /**
-   * Whether the user set only keys that allow the default run to stay in one JVM. Setting any other key selects separate processes, even if it is set to its default value. This ensures that runs that differ only in that key are measured in the same way.
+   * Whether the user set only keys that allow the default run to stay in one JVM. Setting any other
+   * key selects separate processes, even if it is set to its default value. This ensures that runs
+   * that differ only in that key are measured in the same way.
    */
   private boolean isFirstLook() {
     return FIRST_LOOK_KEYS.containsAll(given.keySet());
@@ -311,7 +324,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Removes the values that are not in {@code wanted} from a list setting, unless the user set that setting. If no value remains, the first wanted value is used.
+   * Removes the values that are not in {@code wanted} from a list setting, unless the user set that
+   * setting. If no value remains, the first wanted value is used.
    */
   <T> void narrow(Setting<List<T>> key, List<T> wanted) {
     if (!isUsers(key) && !wanted.isEmpty() && !wanted.containsAll(value(key))) {
@@ -340,7 +354,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns the names of the selected backends. This runs before the other keys are parsed, so invalid values are ignored here and reported later with all other problems.
+   * Returns the names of the selected backends. This runs before the other keys are parsed, so
+   * invalid values are ignored here and reported later with all other problems.
    */
   private static List<String> selected(List<Input> inputs) {
     KeyNames only = new KeyNames().add("", List.of(RunKeys.BACKEND, RunKeys.PRESET));
@@ -500,7 +515,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns the values that were set for one backend. There is one map for each listed min ISR value, in ascending order of that value.
+   * Returns the values that were set for one backend. There is one map for each listed min ISR
+   * value, in ascending order of that value.
    */
   List<Map<String, String>> sweepOf(String backend) {
     Map<String, String> texts = givenTo(backend);
@@ -517,7 +533,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Returns the values that were set for this backend, merged with those that were set for all backends. The backend-specific values win.
+   * Returns the values that were set for this backend, merged with those that were set for all
+   * backends. The backend-specific values win.
    */
   private Map<String, String> givenTo(String backend) {
     Map<String, String> texts = new TreeMap<>();
@@ -556,7 +573,8 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Whether a backend's key is displayed. The backend must be selected. A common key with a backend prefix, such as {@code isr.linger}, is displayed only if it was set.
+   * Whether a backend's key is displayed. The backend must be selected. A common key with a backend
+   * prefix, such as {@code isr.linger}, is displayed only if it was set.
    */
   private boolean isShown(String key, Setting<?> setting, Collection<String> selected) {
     boolean copy = COMMON.stream().anyMatch(common -> common.key().equals(setting.key()));

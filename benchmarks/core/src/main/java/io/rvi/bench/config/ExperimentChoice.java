@@ -9,10 +9,13 @@ import java.util.TreeSet;
  * The experiments that a run includes, and their settings.
  *
  * @param kinds the selected experiments, without duplicates
- * @param minInSync the values of {@code min.insync.replicas} at which failure tolerance is measured, as written in the configuration; empty for only the backend's own setting
+ * @param minInSync the values of {@code min.insync.replicas} at which failure tolerance is
+ *     measured, as written in the configuration; empty for only the backend's own setting
  * @param lossRecords the records in each topic of a disk-loss trial; 0 for no such trials
- * @param outageTrials the number of trials of each outage event at the counts in {@code outageReplicas}
- * @param outageTrialsElsewhere the number of trials of each event at the other replica counts; 0 for none
+ * @param outageTrials the number of trials of each outage event at the counts in {@code
+ *     outageReplicas}
+ * @param outageTrialsElsewhere the number of trials of each event at the other replica counts; 0
+ *     for none
  * @param outageReplicas the replica counts that get {@code outageTrials} trials
  * @param outageRatePerSecond appends per second during outage trials
  * @param outageEvents the names of the events to inject, or only {@link #EVERY_EVENT}

@@ -5,7 +5,8 @@ public enum ExperimentKind {
   /** Open-loop latency and throughput with all replicas up, and their baselines. */
   LATENCY,
   /**
-   * How many crashes a cluster tolerates and still resumes writes, and how many disk losses its records survive.
+   * How many crashes a cluster tolerates and still resumes writes, and how many disk losses its
+   * records survive.
    */
   TOLERANCE,
   /** How long writes stop after each type of failure. */

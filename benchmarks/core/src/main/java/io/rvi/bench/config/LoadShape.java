@@ -11,12 +11,15 @@ import java.util.Optional;
  * @param ratePerSecond the target rate of the open loop, in appends per second
  * @param arrivals the arrival pattern: {@code constant}, {@code poisson} or {@code bursts}
  * @param warmup how long the load runs before it is measured
- * @param warmupMax the longest that the warm-up may take to reach a steady state; zero for a fixed warm-up
+ * @param warmupMax the longest that the warm-up may take to reach a steady state; zero for a fixed
+ *     warm-up
  * @param duration how long the load is measured
  * @param saturation how long a pipelined load runs at full speed; zero for none
- * @param linkDelay the one-way delay of every link between nodes, in the syntax of {@link Delay#parse}; empty for no delay
+ * @param linkDelay the one-way delay of every link between nodes, in the syntax of {@link
+ *     Delay#parse}; empty for no delay
  * @param crashes whether replicas are killed and restarted afterwards
- * @param resumeMax how long the surviving nodes must respond but commit nothing before writes count as stopped
+ * @param resumeMax how long the surviving nodes must respond but commit nothing before writes count
+ *     as stopped
  */
 public record LoadShape(
     int recordBytes,

@@ -31,7 +31,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Lists the settings that must be equal for a fair comparison (the parity items), with the effective value that each backend reports. A run is rejected if its backends differ in an item, unless the difference is inherent to their designs. The user can allow such a difference by name, and every output that compares the backends then says so.
+ * Lists the settings that must be equal for a fair comparison (the parity items), with the
+ * effective value that each backend reports. A run is rejected if its backends differ in an item,
+ * unless the difference is inherent to their designs. The user can allow such a difference by name,
+ * and every output that compares the backends then says so.
  *
  * @param rows one for each item that a backend of the run reports
  */
@@ -46,7 +49,8 @@ public record ParitySheet(List<Row> rows) {
    * One parity item.
    *
    * @param values the effective value by backend
-   * @param isInherent whether a difference is unavoidable, because it is inherent to the designs or because a product cannot use the common value
+   * @param isInherent whether a difference is unavoidable, because it is inherent to the designs or
+   *     because a product cannot use the common value
    */
   public record Row(String key, Map<String, String> values, boolean isInherent) {
     public Row {
@@ -131,7 +135,9 @@ public record ParitySheet(List<Row> rows) {
   }
 
   /**
-   * Whether an item differs only because some backend cannot follow the shared settings. Such a backend is a third-party product or lacks a feature. If a backend-specific key contributes to the difference, the difference is attributed to the user instead.
+   * Whether an item differs only because some backend cannot follow the shared settings. Such a
+   * backend is a third-party product or lacks a feature. If a backend-specific key contributes to
+   * the difference, the difference is attributed to the user instead.
    */
   private static boolean isProductsLimit(ParityItem item, List<Statement> all) {
     return all.stream().map(one -> one.text(item)).distinct().count() > 1
@@ -207,7 +213,9 @@ public record ParitySheet(List<Row> rows) {
     }
 
     /**
-     * Whether the backend may be unable to use the same value for an item as the other backends. For an external program, this is true of every item. For other backends, it is true only of the items that depend on a missing feature.
+     * Whether the backend may be unable to use the same value for an item as the other backends.
+     * For an external program, this is true of every item. For other backends, it is true only of
+     * the items that depend on a missing feature.
      */
     boolean isLimited(ParityItem item) {
       Set<Feature> explaining =
@@ -223,7 +231,8 @@ public record ParitySheet(List<Row> rows) {
   }
 
   /**
-   * Returns the parity items that one backend reports. If an item varies between clusters, its text lists all of its values.
+   * Returns the parity items that one backend reports. If an item varies between clusters, its text
+   * lists all of its values.
    */
   private static Map<ParityItem, String> stated(
       RunConfig config, LogBackend backend, Settings given) {

@@ -16,7 +16,9 @@ public enum Preset {
   /** A preview at one to five replicas that takes minutes. */
   QUICK,
   /**
-   * Measures latency and throughput, including their intervals, at one to five replicas with and without fsync. It also measures outages and the number of failures tolerated. At three replicas, it adds a slow follower, power loss and the sustained rate.
+   * Measures latency and throughput, including their intervals, at one to five replicas with and
+   * without fsync. It also measures outages and the number of failures tolerated. At three
+   * replicas, it adds a slow follower, power loss and the sustained rate.
    */
   STANDARD,
   /** All experiments at one to seven replicas, with enough repetitions for intervals. */
@@ -43,17 +45,21 @@ public enum Preset {
   /** Compares isr and raft with Kafka, etcd, ZooKeeper and MySQL, at three replicas. */
   REFERENCE,
   /**
-   * Measures the latency of the backends and of two baselines, one for each acknowledgement rule. All are measured at three round-trip times between nodes.
+   * Measures the latency of the backends and of two baselines, one for each acknowledgement rule.
+   * All are measured at three round-trip times between nodes.
    */
   DISTANCE,
   /** Crashes tolerated, stalls and median latency at 1, 2, 3 and 5 replicas, in one JVM. */
   BRIEF,
   /**
-   * Compares three systems: Raft, ISR at min ISR 2, and Kafka. Raft and ISR each run with and without fsync. The preset measures a power loss on one node, disk losses, kills, and latency at two rates.
+   * Compares three systems: Raft, ISR at min ISR 2, and Kafka. Raft and ISR each run with and
+   * without fsync. The preset measures a power loss on one node, disk losses, kills, and latency at
+   * two rates.
    */
   DESIGNS,
   /**
-   * Compares three systems: Raft with fsync, ISR at min ISR 2, and Kafka. Each is measured with a slow follower and with distant nodes.
+   * Compares three systems: Raft with fsync, ISR at min ISR 2, and Kafka. Each is measured with a
+   * slow follower and with distant nodes.
    */
   DESIGNS_NETWORK;
 

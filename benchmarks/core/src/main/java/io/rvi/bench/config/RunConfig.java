@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The validated configuration of a run, created by {@code RunConfigReader}. Every value has been parsed, and incompatible combinations have been rejected.
+ * The validated configuration of a run, created by {@code RunConfigReader}. Every value has been
+ * parsed, and incompatible combinations have been rejected.
  *
  * @param preset the preset that the values started from
  * @param grid the dimensions of the cells
@@ -27,7 +28,8 @@ import java.util.TreeMap;
  * @param optimizingCompiler whether the JVMs of nodes under load use C2
  * @param jmh whether JMH also runs a closed-loop append benchmark on each backend
  * @param faults the faults to inject into a separate cluster of each cell; may be empty
- * @param repetitions how often each cell runs on a fresh cluster; each repetition is one statistical sample
+ * @param repetitions how often each cell runs on a fresh cluster; each repetition is one
+ *     statistical sample
  * @param seed the seed for the order of cells and all other random choices
  * @param settings the resolved settings by backend, without {@code flush}, which each cell adds
  * @param output the directory in which bundles are created
@@ -119,7 +121,8 @@ public record RunConfig(
   }
 
   /**
-   * Returns the duration of the load in a trial with {@code faults}. This is the usual duration, extended if necessary to include the recovery from the last fault.
+   * Returns the duration of the load in a trial with {@code faults}. This is the usual duration,
+   * extended if necessary to include the recovery from the last fault.
    */
   public Duration faultLoad() {
     Duration healed = faults.length().plus(AFTER_LAST_HEAL);
@@ -151,9 +154,7 @@ public record RunConfig(
     return zookeeper.equals(RunKeys.OWN_ZOOKEEPER);
   }
 
-  /**
-   * Returns the effective value of any run key, including the keys that experiments declare.
-   */
+  /** Returns the effective value of any run key, including the keys that experiments declare. */
   public <T> T value(Setting<T> key) {
     return key.parse(assignment(key).map(Assignment::text).orElse(key.defaultText()));
   }

@@ -40,7 +40,8 @@ import java.util.stream.Stream;
  * @param scenario all other conditions
  * @param effective the value of every key, including defaults, sorted by key
  * @param assumed the keys that the file does not set, each with its assumed value
- * @param assumedLimits the resources (leader, link or disk) whose capacity is assumed because the file does not give it
+ * @param assumedLimits the resources (leader, link or disk) whose capacity is assumed because the
+ *     file does not give it
  */
 public record ScenarioFile(
     List<Integer> replicas,
@@ -134,7 +135,8 @@ public record ScenarioFile(
   }
 
   /**
-   * Creates a scenario file whose assumed limits are derived from the text of {@code assumed}, as in earlier releases.
+   * Creates a scenario file whose assumed limits are derived from the text of {@code assumed}, as
+   * in earlier releases.
    *
    * @deprecated use {@link #read(Path)}, which derives the limits from the keys in the file
    */
@@ -158,7 +160,8 @@ public record ScenarioFile(
   }
 
   /**
-   * Like {@link #read(Path)}, but also reports keys that have no effect or that conflict with each other.
+   * Like {@link #read(Path)}, but also reports keys that have no effect or that conflict with each
+   * other.
    */
   public static ScenarioFile read(Path file, Consumer<String> notes) {
     List<Input> inputs =
@@ -215,7 +218,8 @@ public record ScenarioFile(
   }
 
   /**
-   * Whether the round trip is too long for failure detection. As in a run, four median round trips must fit into the detection time. The p99 round trip must fit too.
+   * Whether the round trip is too long for failure detection. As in a run, four median round trips
+   * must fit into the detection time. The p99 round trip must fit too.
    */
   private boolean outlastsDetection() {
     Delay trip = scenario.delays().linkRtt();
@@ -347,7 +351,8 @@ public record ScenarioFile(
   }
 
   /**
-   * Builds a delay from its quantiles if any are given. Otherwise the delay is lognormal or constant.
+   * Builds a delay from its quantiles if any are given. Otherwise the delay is lognormal or
+   * constant.
    */
   private static Delay delay(String name, Settings given, Map<String, String> texts) {
     Optional<Quantiles> quantiles = Quantiles.of(name, texts);

@@ -70,7 +70,8 @@ final class UnusedKeys {
   }
 
   /**
-   * Reports each shared key that is unused because every selected experiment reads an experiment-specific key instead.
+   * Reports each shared key that is unused because every selected experiment reads an
+   * experiment-specific key instead.
    */
   private void replaced() {
     for (String key : new TreeSet<>(selected.get(0).replacedKeys().keySet())) {

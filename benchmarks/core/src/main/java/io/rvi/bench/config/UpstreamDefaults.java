@@ -3,11 +3,15 @@ package io.rvi.bench.config;
 import java.util.Map;
 
 /**
- * The default settings of Kafka and Ratis, expressed as run keys. A key is left out if rvi's default already matches, so that a common key such as {@code replicationWindow} can still change it.
+ * The default settings of Kafka and Ratis, expressed as run keys. A key is left out if rvi's
+ * default already matches, so that a common key such as {@code replicationWindow} can still change
+ * it.
  */
 final class UpstreamDefaults {
   /**
-   * The defaults of Apache Kafka 3.9.0 in ZooKeeper mode. No key corresponds to {@code num.replica.fetchers=1}: one Kafka fetch covers all partitions from a broker, whereas ISR fetches each partition separately.
+   * The defaults of Apache Kafka 3.9.0 in ZooKeeper mode. No key corresponds to {@code
+   * num.replica.fetchers=1}: one Kafka fetch covers all partitions from a broker, whereas ISR
+   * fetches each partition separately.
    */
   static final Map<String, String> KAFKA =
       Map.ofEntries(
@@ -28,9 +32,7 @@ final class UpstreamDefaults {
           // existing configurations change it.
           Map.entry("allow", "linger,batchBytes,pendingBytes,request.deadline,failureDetection"));
 
-  /**
-   * The defaults of Apache Ratis 3.3.0.
-   */
+  /** The defaults of Apache Ratis 3.3.0. */
   static final Map<String, String> RATIS =
       Map.ofEntries(
           // Ratis acknowledges after an fsync unless unsafe-flush is enabled. The flush class

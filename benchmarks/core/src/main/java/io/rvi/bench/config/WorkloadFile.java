@@ -91,7 +91,8 @@ final class WorkloadFile {
   /**
    * Reads a file and reports its invalid values to {@code problems}.
    *
-   * @param override if the user has set the given key, returns the name of the key or JMH parameter through which it was set. The user's value overrides the file
+   * @param override if the user has set the given key, returns the name of the key or JMH parameter
+   *     through which it was set. The user's value overrides the file
    * @param partitions the partition count to use if the file sets none or its count is overridden
    */
   WorkloadFile(
@@ -128,7 +129,8 @@ final class WorkloadFile {
   }
 
   /**
-   * Whether an input is a workload field, which shows that the user passed a workload file as a configuration file.
+   * Whether an input is a workload field, which shows that the user passed a workload file as a
+   * configuration file.
    */
   static boolean isField(Input input) {
     return input.origin().kind() == Origin.Kind.FILE && input.key().equals(PARTITIONS);
@@ -145,7 +147,10 @@ final class WorkloadFile {
   }
 
   /**
-   * Shortens the file's warm-up and duration until the data recorded for a load at this rate fits into the client's memory. The rate is kept, because it determines the latency. The warm-up is shortened first. If the file also sets the duration, the warm-up is not cut below half of the available time.
+   * Shortens the file's warm-up and duration until the data recorded for a load at this rate fits
+   * into the client's memory. The rate is kept, because it determines the latency. The warm-up is
+   * shortened first. If the file also sets the duration, the warm-up is not cut below half of the
+   * available time.
    */
   void shorten(int rate, Duration warmUp, Duration measured) {
     Duration room = Duration.ofSeconds(KeyChecks.APPENDS_MAX / rate);
@@ -253,7 +258,8 @@ final class WorkloadFile {
   }
 
   /**
-   * Sets the rate. An unsupported rate produces a note instead of an error. Most published workloads have rates meant for several machines, and those workloads must still be usable.
+   * Sets the rate. An unsupported rate produces a note instead of an error. Most published
+   * workloads have rates meant for several machines, and those workloads must still be usable.
    */
   private void mapRate(long rate) {
     Setting<Integer> key = RunKeys.RATE_PER_SECOND;

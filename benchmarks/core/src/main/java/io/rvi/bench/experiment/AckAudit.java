@@ -33,9 +33,7 @@ public record AckAudit(
    */
   public record LastFault(long atNs, long ackedBefore) {}
 
-  /**
-   * Creates an audit without the time of the last fault.
-   */
+  /** Creates an audit without the time of the last fault. */
   public AckAudit(
       long acked,
       long lost,

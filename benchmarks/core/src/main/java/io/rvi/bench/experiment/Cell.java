@@ -21,12 +21,15 @@ import java.util.TreeMap;
 /**
  * One configuration to measure. Each measurement uses a fresh cluster.
  *
- * @param replicas the number of replicas of each partition, which is also the number of nodes; 1 or more
- * @param flush whether a replica must fsync a record before its copy counts towards an acknowledgement
+ * @param replicas the number of replicas of each partition, which is also the number of nodes; 1 or
+ *     more
+ * @param flush whether a replica must fsync a record before its copy counts towards an
+ *     acknowledgement
  * @param recordBytes payload bytes of a record, {@value #RECORD_BYTES_MIN} or more
  * @param settings the backend's settings, except {@code flush}
  * @param crashes whether replicas are killed and restarted after latency has been measured
- * @param declaration the backend's protocol and traits, which are stored so that a bundle can be read without the backend
+ * @param declaration the backend's protocol and traits, which are stored so that a bundle can be
+ *     read without the backend
  */
 public record Cell(
     String backend,
@@ -38,7 +41,8 @@ public record Cell(
     boolean crashes,
     Declaration declaration) {
   /**
-   * The smallest record size in bytes. Each record must have room to identify its writer and its sequence number.
+   * The smallest record size in bytes. Each record must have room to identify its writer and its
+   * sequence number.
    */
   public static final int RECORD_BYTES_MIN = Payload.BYTES_MIN;
 
@@ -62,25 +66,15 @@ public record Cell(
   public enum Trait {
     /** The backend runs the servers of a third-party product. */
     EXTERNAL,
-    /**
-     * The backend's servers are not JVMs.
-     */
+    /** The backend's servers are not JVMs. */
     NATIVE,
-    /**
-     * The backend maps the log onto a key-value store.
-     */
+    /** The backend maps the log onto a key-value store. */
     KEY_VALUE_STORE,
-    /**
-     * The backend's clusters include controllers, which store no records.
-     */
+    /** The backend's clusters include controllers, which store no records. */
     CONTROLLERS,
-    /**
-     * The backend's nodes notice a killed peer without waiting for a timeout.
-     */
+    /** The backend's nodes notice a killed peer without waiting for a timeout. */
     NOTICES_KILLS,
-    /**
-     * Traffic between the backend's nodes cannot be cut or delayed.
-     */
+    /** Traffic between the backend's nodes cannot be cut or delayed. */
     NO_LINK_FAULTS,
     /** Every node holds every partition. */
     NO_PLACEMENT,
@@ -91,9 +85,7 @@ public record Cell(
      * those of other backends.
      */
     FIXED_DETECTION,
-    /**
-     * The backend's replication group expels crashed nodes, which shrinks the quorum.
-     */
+    /** The backend's replication group expels crashed nodes, which shrinks the quorum. */
     NO_FIXED_MEMBERSHIP,
     /** The backend's nodes run in JVMs that rvi starts, and each node needs its own JVM. */
     NEEDS_OWN_JVM,
@@ -104,9 +96,7 @@ public record Cell(
     ELECTS_LAST_LEADER
   }
 
-  /**
-   * Creates a cell, and asks its backend for the declaration that applies to these settings.
-   */
+  /** Creates a cell, and asks its backend for the declaration that applies to these settings. */
   public Cell(
       String backend,
       int replicas,
@@ -190,15 +180,14 @@ public record Cell(
     return declaration.protocol() != ReplicationProtocol.UNDECLARED;
   }
 
-  /**
-   * Whether this cell's backend declared the trait.
-   */
+  /** Whether this cell's backend declared the trait. */
   public boolean has(Trait trait) {
     return declaration.traits().contains(trait);
   }
 
   /**
-   * Returns how many replicas must be in sync to accept an append, or 1 if the backend has no such setting.
+   * Returns how many replicas must be in sync to accept an append, or 1 if the backend has no such
+   * setting.
    */
   public int minInSync() {
     return Integer.parseInt(settings.getOrDefault(MIN_IN_SYNC, "1"));

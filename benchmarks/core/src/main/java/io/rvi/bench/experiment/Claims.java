@@ -21,17 +21,11 @@ public record Claims(List<Claim> claims) {
   public enum Status {
     /** The data agree with the claim, and the sample is large enough. */
     CONFIRMED,
-    /**
-     * The data contradict the claim.
-     */
+    /** The data contradict the claim. */
     REFUTED,
-    /**
-     * The data neither confirm nor refute the claim.
-     */
+    /** The data neither confirm nor refute the claim. */
     INCONCLUSIVE,
-    /**
-     * The run has no data on the claim.
-     */
+    /** The run has no data on the claim. */
     NOT_RUN;
 
     /** The status in words, such as {@code not run}. */
@@ -44,7 +38,8 @@ public record Claims(List<Claim> claims) {
    * One claim.
    *
    * @param id such as C01
-   * @param seen the observation with its numbers; if the claim was not tested, why not or how to test it
+   * @param seen the observation with its numbers; if the claim was not tested, why not or how to
+   *     test it
    * @param trials the number of trials behind the observation
    * @param data the derived files that hold the data
    * @param direction whether a predicted effect exists; null if the claim has no separate size
@@ -87,7 +82,8 @@ public record Claims(List<Claim> claims) {
   }
 
   /**
-   * The verdict on either the direction or the size of an effect, with the criterion that was applied.
+   * The verdict on either the direction or the size of an effect, with the criterion that was
+   * applied.
    */
   public record Part(Status status, String expected) {}
 

@@ -8,22 +8,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of a crash trial, which kills replicas under load, restarts them and reads all records back.
+ * The results of a crash trial, which kills replicas under load, restarts them and reads all
+ * records back.
  *
  * @param kills the kills in order; empty if replicas were killed simultaneously
  * @param audit the checker's verdict on the trial's history
  * @param counts the load's operations by outcome
- * @param restartedAfterMs the time from the first restart to the first append that committed after it
+ * @param restartedAfterMs the time from the first restart to the first append that committed after
+ *     it
  * @param variant how replicas were killed; null in bundles that predate variants
  * @param seed the seed that chose the victims; null in bundles that predate variants
- * @param crowds the groups that were killed together and then restarted; null in bundles that predate variants
+ * @param crowds the groups that were killed together and then restarted; null in bundles that
+ *     predate variants
  * @param refusal the errors that a client got while writes were stopped; null if not tested
  * @param follower a follower that was killed and restored before the other kills; null if none was
  * @param ratePerSecond the rate of the load; null before rules version 6
- * @param undecided why the trial could not determine the number of crashes survived; null if it could
- * @param earlier the earlier attempts at this trial, which were undecided or contradicted theory. Each ran on its own cluster. Null if there were none
+ * @param undecided why the trial could not determine the number of crashes survived; null if it
+ *     could
+ * @param earlier the earlier attempts at this trial, which were undecided or contradicted theory.
+ *     Each ran on its own cluster. Null if there were none
  * @param leaders leaders that were killed and restored before the other kills; null if none were
- * @param healthyGapNs the longest gap between acknowledgements before the first kill; null if the trial timed no stall, and before rules version 16
+ * @param healthyGapNs the longest gap between acknowledgements before the first kill; null if the
+ *     trial timed no stall, and before rules version 16
  */
 public record CrashFinding(
     List<Kill> kills,
@@ -110,7 +116,8 @@ public record CrashFinding(
   }
 
   /**
-   * Creates a finding of a trial that determined the number of crashes survived on the first attempt.
+   * Creates a finding of a trial that determined the number of crashes survived on the first
+   * attempt.
    */
   public CrashFinding(
       List<Kill> kills,
@@ -137,7 +144,8 @@ public record CrashFinding(
   }
 
   /**
-   * Returns every kill of a single replica in this trial, in order. It includes the replicas that were restored before the other kills.
+   * Returns every kill of a single replica in this trial, in order. It includes the replicas that
+   * were restored before the other kills.
    */
   public List<Kill> allKills() {
     return Stream.of(
@@ -194,7 +202,8 @@ public record CrashFinding(
    * @param leader whether the leader was among them
    * @param atMs the time since the start of the load
    * @param resumed whether an append that was sent after the kill committed in time
-   * @param outageNs the time from the last acknowledgement before the kill to the first one after it; null unless {@code resumed}
+   * @param outageNs the time from the last acknowledgement before the kill to the first one after
+   *     it; null unless {@code resumed}
    * @param proof the evidence that the replicas were down
    */
   public record Crowd(
@@ -224,8 +233,10 @@ public record CrashFinding(
    * @param leader whether the replica led the partition
    * @param downAfter the number of replicas that were down after this kill
    * @param atMs the time since the start of the load
-   * @param resumed whether an append that was sent after the kill committed; null if writes had already stopped, or if the trial could not decide
-   * @param outageNs the time from the last acknowledgement before the kill to the first one after it; null unless {@code resumed}
+   * @param resumed whether an append that was sent after the kill committed; null if writes had
+   *     already stopped, or if the trial could not decide
+   * @param outageNs the time from the last acknowledgement before the kill to the first one after
+   *     it; null unless {@code resumed}
    * @param proof the evidence that the replica was down; null in older bundles
    */
   public record Kill(

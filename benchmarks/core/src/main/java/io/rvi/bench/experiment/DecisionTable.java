@@ -4,9 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures that a design review needs, by backend and replica count. The table serialises to JSON.
+ * The figures that a design review needs, by backend and replica count. The table serialises to
+ * JSON.
  *
- * @param stamp a warning label for the whole table, or an empty string. It is {@code PREVIEW} if there are too few repetitions for intervals. It is {@code DEGRADED PAIR} with the differences if the backends differ in settings that could be equal
+ * @param stamp a warning label for the whole table, or an empty string. It is {@code PREVIEW} if
+ *     there are too few repetitions for intervals. It is {@code DEGRADED PAIR} with the differences
+ *     if the backends differ in settings that could be equal
  * @param notes what a reader must know, one sentence each: topology, load, method, limits
  * @param rows one row per cell, ordered by replica count, backend and flush class
  */
@@ -88,14 +91,18 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
    * The failures that a cell survived.
    *
    * @param writesResume W: the number of crashes after which writes resume by themselves
-   * @param permanentLoss L: the number of disk losses that a record survives if only the minimum number of replicas acknowledged it
+   * @param permanentLoss L: the number of disk losses that a record survives if only the minimum
+   *     number of replicas acknowledged it
    * @param lost acked records that could not be read back after all replicas had been restarted
    * @param duplicated records read back more than once
    * @param acked acknowledged records that were checked
    * @param trials the number of crash-and-restart trials
-   * @param lostShareMax95 the upper 95% bound on the share of trials that lose records; null if there were no trials or a record was lost
-   * @param outage the time from the last acknowledgement before the leader was killed to the first one after the kill
-   * @param permanentLossFull L_full: the number of disk losses that a record survives if every replica has it; null if not tested
+   * @param lostShareMax95 the upper 95% bound on the share of trials that lose records; null if
+   *     there were no trials or a record was lost
+   * @param outage the time from the last acknowledgement before the leader was killed to the first
+   *     one after the kill
+   * @param permanentLossFull L_full: the number of disk losses that a record survives if every
+   *     replica has it; null if not tested
    */
   public record Faults(
       Tolerance writesResume,

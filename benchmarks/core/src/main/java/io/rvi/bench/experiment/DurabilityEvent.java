@@ -10,13 +10,17 @@ public enum DurabilityEvent {
   /** The leader loses power while all replicas are caught up. */
   LEADER(2),
   /**
-   * A majority of the replicas, including the leader, acknowledges records and then loses power simultaneously. If min ISR is larger than a majority, that many replicas take part. The other replicas are down, and have left any in-sync set.
+   * A majority of the replicas, including the leader, acknowledges records and then loses power
+   * simultaneously. If min ISR is larger than a majority, that many replicas take part. The other
+   * replicas are down, and have left any in-sync set.
    */
   ACK_SET(2),
   /** All replicas are caught up, and lose power at once. */
   ALL(1),
   /**
-   * Like {@link #ACK_SET}, but only one follower of the majority loses power, and then the rest of the majority crashes. That follower restarts together with the replicas that were already down. The rest of the majority restarts later.
+   * Like {@link #ACK_SET}, but only one follower of the majority loses power, and then the rest of
+   * the majority crashes. That follower restarts together with the replicas that were already down.
+   * The rest of the majority restarts later.
    */
   ACKER_WITH_LAGGARDS(3),
   /**
@@ -31,7 +35,8 @@ public enum DurabilityEvent {
   /** All replicas crash at once, and each truncates its log to its high watermark on restart. */
   TRUNCATION(2),
   /**
-   * Like {@link #ACKER_WITH_LAGGARDS}, but the rest of the majority crashes before the follower loses power.
+   * Like {@link #ACKER_WITH_LAGGARDS}, but the rest of the majority crashes before the follower
+   * loses power.
    */
   ACKER_LAST(3);
 
@@ -57,7 +62,8 @@ public enum DurabilityEvent {
   }
 
   /**
-   * Whether a node loses power in this event. Such an event needs volumes that can discard unsynced data.
+   * Whether a node loses power in this event. Such an event needs volumes that can discard unsynced
+   * data.
    */
   public boolean takesPower() {
     return this != UNCLEAN_ELECTION && this != TRUNCATION;
@@ -86,7 +92,10 @@ public enum DurabilityEvent {
   /**
    * Returns what the cell's protocol and flush class guarantee in this event.
    *
-   * <p>Without fsync, two things protect records from a power loss: the copies on other replicas, and the ISR rule that a replica rejoins as a new one if it may have lost data. That rule does not help a backend with the trait {@link Cell.Trait#ELECTS_LAST_LEADER} once the intact replicas have crashed too.
+   * <p>Without fsync, two things protect records from a power loss: the copies on other replicas,
+   * and the ISR rule that a replica rejoins as a new one if it may have lost data. That rule does
+   * not help a backend with the trait {@link Cell.Trait#ELECTS_LAST_LEADER} once the intact
+   * replicas have crashed too.
    */
   public Promise promise(Cell cell) {
     if (this == UNCLEAN_ELECTION) {

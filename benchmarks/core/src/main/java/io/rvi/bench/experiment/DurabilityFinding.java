@@ -19,32 +19,42 @@ public record DurabilityFinding(
     long seed,
     @Nullable Trial trial,
     @Nullable String failure) {
-  /**
-   * Returns the directory of this trial's raw files, under {@code raw/}.
-   */
+  /** Returns the directory of this trial's raw files, under {@code raw/}. */
   public String directory() {
     return Step.DurabilityStep.name(cell, event);
   }
 
   /**
-   * A completed trial. A lost record is on no disk or was overwritten. An unavailable record is on some disk, but could not be read when the trial ended.
+   * A completed trial. A lost record is on no disk or was overwritten. An unavailable record is on
+   * some disk, but could not be read when the trial ended.
    *
-   * @param acknowledging the replicas that were up when the last records were acknowledged, their leader first
+   * @param acknowledging the replicas that were up when the last records were acknowledged, their
+   *     leader first
    * @param victims the nodes that lost power or, in an event without power loss, crashed
    * @param proofs the evidence that each fault took effect
    * @param acked all acknowledged records, including those after the restarts
-   * @param heldByVictims how many acknowledged records each victim's disk held before any restart; -1 if its log was unreadable
-   * @param servedWithoutRest whether appends were acknowledged before the last replicas came back; null if all came back at once
+   * @param heldByVictims how many acknowledged records each victim's disk held before any restart;
+   *     -1 if its log was unreadable
+   * @param servedWithoutRest whether appends were acknowledged before the last replicas came back;
+   *     null if all came back at once
    * @param served whether the log was read to its end when all had come back
-   * @param outageMs from the fault to the first acknowledgement, including the restarts; null if none came in time
+   * @param outageMs from the fault to the first acknowledgement, including the restarts; null if
+   *     none came in time
    * @param audit the checker's verdict
    * @param countedLost lost records as counted by comparing payloads, independently of the checker
-   * @param nodesCountLost the records that replicas reported truncating although they knew them to be committed; null without unclean elections, or if nodes have no log file of their own
-   * @param nodesCountCut all records that replicas reported truncating, which is an upper bound on the loss; null if {@code nodesCountLost} is null
+   * @param nodesCountLost the records that replicas reported truncating although they knew them to
+   *     be committed; null without unclean elections, or if nodes have no log file of their own
+   * @param nodesCountCut all records that replicas reported truncating, which is an upper bound on
+   *     the loss; null if {@code nodesCountLost} is null
    * @param remarks other observations, such as a replica that refused to start
-   * @param lostSeconds the time from sending the first lost record to acknowledging the last one, or 0 if none was lost. It is null if power was not cut, and in bundles older than rules version 5
-   * @param heldBefore the number of records that each victim reported holding shortly before it lost power. All of those records were acknowledged. The map is empty if no node lost power, and before rules version 11
-   * @param resumedMs the time until the first acknowledgement, counted from the start of the restart that let writes resume. It is null if there was none, and before rules version 11
+   * @param lostSeconds the time from sending the first lost record to acknowledging the last one,
+   *     or 0 if none was lost. It is null if power was not cut, and in bundles older than rules
+   *     version 5
+   * @param heldBefore the number of records that each victim reported holding shortly before it
+   *     lost power. All of those records were acknowledged. The map is empty if no node lost power,
+   *     and before rules version 11
+   * @param resumedMs the time until the first acknowledgement, counted from the start of the
+   *     restart that let writes resume. It is null if there was none, and before rules version 11
    */
   public record Trial(
       List<NodeId> acknowledging,

@@ -111,7 +111,8 @@ public record Figure(
   }
 
   /**
-   * Like {@link #text}, but abbreviates the marks to letters, for tables that print a {@link Mark#legend}.
+   * Like {@link #text}, but abbreviates the marks to letters, for tables that print a {@link
+   * Mark#legend}.
    */
   public String briefText() {
     return valueText() + Mark.letters(marks);

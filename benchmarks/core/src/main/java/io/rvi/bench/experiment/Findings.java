@@ -22,7 +22,8 @@ public record Findings(
     List<RateFinding> rate,
     boolean complete) {
   /**
-   * Copies the lists. If a bundle predates an experiment, the missing list of that experiment becomes empty.
+   * Copies the lists. If a bundle predates an experiment, the missing list of that experiment
+   * becomes empty.
    */
   @SuppressWarnings("ConstantValue") // A list that is missing from the JSON arrives as null.
   public Findings {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of one repetition of a baseline.
  *
- * @param floor the baseline's name, followed by {@code -delayed}, {@code -jitter} or a slowdown if one was applied. Delays and slowdowns never apply to the closed loop
+ * @param floor the baseline's name, followed by {@code -delayed}, {@code -jitter} or a slowdown if
+ *     one was applied. Delays and slowdowns never apply to the closed loop
  * @param fork repetition, from 0
  * @param closedP50Ns the median with one operation at a time
  * @param closedP99Ns the 99th percentile with one operation at a time
@@ -15,9 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param operations the number of operations timed in the closed loop
  * @param failure why the measurement failed, in which case the values are 0; otherwise null
  * @param pacedP99Ns 99th percentile of the open loop; null in older bundles
- * @param pacedOperations the number of operations timed in the open loop; null in older bundles, whose baseline had only one append in flight
- * @param slices the slices in which the baseline was interleaved with other loads; null if it ran alone
- * @param slowest the slowest times, which are used to pool a p99 over repetitions. It is null if this repetition has its own p99, if the baseline ran alone, or before rules version 15
+ * @param pacedOperations the number of operations timed in the open loop; null in older bundles,
+ *     whose baseline had only one append in flight
+ * @param slices the slices in which the baseline was interleaved with other loads; null if it ran
+ *     alone
+ * @param slowest the slowest times, which are used to pool a p99 over repetitions. It is null if
+ *     this repetition has its own p99, if the baseline ran alone, or before rules version 15
  */
 public record FloorFinding(
     String floor,

@@ -10,7 +10,9 @@ import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
 /**
- * Compares a cell's latency for sequential appends with the latency of the baseline, which runs before and after the cell. The cell and the baseline each run alone. Both are timed in the thread that waits for the result, so both times include that thread's wake-up.
+ * Compares a cell's latency for sequential appends with the latency of the baseline, which runs
+ * before and after the cell. The cell and the baseline each run alone. Both are timed in the thread
+ * that waits for the result, so both times include that thread's wake-up.
  */
 public final class FloorTrial {
 
@@ -43,24 +45,18 @@ public final class FloorTrial {
 
   /** The times of the cell and of the baseline before and after it, in nanoseconds. */
   public record Result(Histogram floorBefore, Histogram cell, Histogram floorAfter) {
-    /**
-     * Returns the cell's latency at a percentile (0 to 100).
-     */
+    /** Returns the cell's latency at a percentile (0 to 100). */
     public double cellNs(double percent) {
       return cell.getValueAtPercentile(percent);
     }
 
-    /**
-     * Returns the baseline's latency at a percentile (0 to 100), averaged over its two runs.
-     */
+    /** Returns the baseline's latency at a percentile (0 to 100), averaged over its two runs. */
     public double floorNs(double percent) {
       return (floorBefore.getValueAtPercentile(percent) + floorAfter.getValueAtPercentile(percent))
           / 2.0;
     }
 
-    /**
-     * Returns the cell's latency divided by the baseline's latency, at a percentile (0 to 100).
-     */
+    /** Returns the cell's latency divided by the baseline's latency, at a percentile (0 to 100). */
     public double ratio(double percent) {
       return cellNs(percent) / floorNs(percent);
     }

@@ -12,13 +12,12 @@ import java.util.regex.Pattern;
  * @param longestNs the longest pause; 0 for the harness, whose JVM reports only sums
  */
 public record JvmPauses(String process, long collectorNs, long stoppedNs, long longestNs) {
-  /**
-   * The name of the process that sends the load.
-   */
+  /** The name of the process that sends the load. */
   public static final String HARNESS = "harness";
 
   /**
-   * The limit on the share of the time for which a JVM may be paused. Beyond it, pauses alone can determine a p99.
+   * The limit on the share of the time for which a JVM may be paused. Beyond it, pauses alone can
+   * determine a p99.
    */
   public static final double SHARE_MAX = 0.01;
 

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param payloadBytes payload of the records that the load appended, above 0
  * @param storedBytes the growth of all replicas' files
- * @param sentBytes the TCP payload between nodes; null unless links were delayed, because only the proxies that delay links count bytes
+ * @param sentBytes the TCP payload between nodes; null unless links were delayed, because only the
+ *     proxies that delay links count bytes
  */
 public record LoadBytes(long payloadBytes, long storedBytes, @Nullable Long sentBytes) {
   /** Bytes on all disks for each byte of payload. */

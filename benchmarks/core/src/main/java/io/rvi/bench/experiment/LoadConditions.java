@@ -5,18 +5,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The conditions during a load. They show whether anything other than the log under test affected the load's figures.
+ * The conditions during a load. They show whether anything other than the log under test affected
+ * the load's figures.
  *
  * @param measuredNs the time from the start of the measured part to the end of its last operation
  * @param senderRealTime whether the sender's thread had real-time priority
  * @param senderCores the average number of cores that the sender's thread used; null if unknown
- * @param harnessCores the average number of cores that the whole sending process used, including the client's threads and any embedded nodes; null if unknown
+ * @param harnessCores the average number of cores that the whole sending process used, including
+ *     the client's threads and any embedded nodes; null if unknown
  * @param leaderMoves the growth of the partition's epoch during the load; null if unknown
  * @param jvms pauses of the harness and of each node that is a process
- * @param processors the CPU use of those processes; null unless the kernel counted it for all of them, and in older bundles
+ * @param processors the CPU use of those processes; null unless the kernel counted it for all of
+ *     them, and in older bundles
  * @param cores the CPUs available to those processes; null if not recorded
  * @param machines replaces {@code cores} where the processes ran on hosts; otherwise null
- * @param steal the CPU time that the hypervisor took from the harness's machine; null if not recorded
+ * @param steal the CPU time that the hypervisor took from the harness's machine; null if not
+ *     recorded
  */
 public record LoadConditions(
     long measuredNs,
@@ -37,8 +41,10 @@ public record LoadConditions(
    * Steal time during a load.
    *
    * @param share the stolen share of all CPU time, in the rounds that were not discarded
-   * @param repeatedRounds the rounds that were discarded because of too much steal time; always 0 from rules version 7 on
-   * @param ticks the kernel's counters for the CPUs that the harness may use; null before rules version 7
+   * @param repeatedRounds the rounds that were discarded because of too much steal time; always 0
+   *     from rules version 7 on
+   * @param ticks the kernel's counters for the CPUs that the harness may use; null before rules
+   *     version 7
    */
   public record Steal(
       double share,

@@ -71,7 +71,8 @@ public record LoadFinding(
   /**
    * The check that all replicas took part in a load and that its records were kept.
    *
-   * @param dropouts the replicas that dropped out of rounds that were not discarded, as text for display
+   * @param dropouts the replicas that dropped out of rounds that were not discarded, as text for
+   *     display
    * @param repeatedRounds for each round that was discarded, the replicas that dropped out of it
    */
   public record Audit(Records records, List<String> dropouts, List<String> repeatedRounds) {
@@ -87,7 +88,8 @@ public record LoadFinding(
    * @param lost provably missing or different
    * @param expired already deleted by retention
    * @param unread not readable in time, which is no evidence of loss
-   * @param detail text for display that describes the first loss or, if nothing was lost, why records could not be read
+   * @param detail text for display that describes the first loss or, if nothing was lost, why
+   *     records could not be read
    */
   public record Records(long intact, long lost, long expired, long unread, String detail) {}
 
@@ -310,7 +312,8 @@ public record LoadFinding(
   }
 
   /**
-   * Returns the marks of the throughput figure. Fully used CPUs are expected at saturation, so they cause no mark.
+   * Returns the marks of the throughput figure. Fully used CPUs are expected at saturation, so they
+   * cause no mark.
    */
   public List<Mark> throughputMarks() {
     return Mark.union(

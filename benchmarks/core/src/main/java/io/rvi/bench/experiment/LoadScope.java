@@ -5,13 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cells get a load test and how often, if that differs from the rest of the plan. A separate scope is useful because estimating an interval for a percentile takes more fresh clusters than counting the crashes survived does.
+ * Which cells get a load test and how often, if that differs from the rest of the plan. A separate
+ * scope is useful because estimating an interval for a percentile takes more fresh clusters than
+ * counting the crashes survived does.
  *
  * @param cells the names of the cells that get a load test
  * @param repetitions the number of fresh clusters per cell, 1 or more
  * @param oneJvm true if the cells' nodes run in the client's JVM while under load; otherwise null
  * @param highRatePerSecond the rate of a second open loop on the same clusters; null for none
- * @param haltsNodes true if crash trials may also run in the client's JVM, where they halt nodes instead of killing processes; otherwise null
+ * @param haltsNodes true if crash trials may also run in the client's JVM, where they halt nodes
+ *     instead of killing processes; otherwise null
  */
 public record LoadScope(
     List<String> cells,

@@ -5,18 +5,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one disk-loss trial. The trial writes one topic while all replicas are in sync. It writes a second topic while only the minimum number of replicas needed for an acknowledgement are up. It then stops all replicas, wipes their directories one at a time, and reads what is left after each loss.
+ * The results of one disk-loss trial. The trial writes one topic while all replicas are in sync. It
+ * writes a second topic while only the minimum number of replicas needed for an acknowledgement are
+ * up. It then stops all replicas, wipes their directories one at a time, and reads what is left
+ * after each loss.
  *
  * @param ackSet the replicas that acknowledged the second topic, leader first
  * @param cutOff the replicas that were down while the second topic was written
  * @param order the order in which the replicas' directories were wiped, the acknowledging set first
- * @param ackedFull the number of records that all replicas had at or soon after their acknowledgement
+ * @param ackedFull the number of records that all replicas had at or soon after their
+ *     acknowledgement
  * @param ackedLeast the number of records that only the minimum number of replicas acknowledged
  * @param stages what was left after each number of losses, starting with zero
  * @param proofs the evidence that each fault took effect
- * @param leftBehind the result of restarting only the replicas in {@code cutOff}; null if not tested
- * @param revived the result of restarting the survivors after as many losses as theory allows; null if not tested
- * @param replaced the result on a second, healthy cluster in which all replicas but one lost their disks and restarted empty; null if not tested
+ * @param leftBehind the result of restarting only the replicas in {@code cutOff}; null if not
+ *     tested
+ * @param revived the result of restarting the survivors after as many losses as theory allows; null
+ *     if not tested
+ * @param replaced the result on a second, healthy cluster in which all replicas but one lost their
+ *     disks and restarted empty; null if not tested
  */
 public record LossFinding(
     long seed,
@@ -82,10 +89,12 @@ public record LossFinding(
   }
 
   /**
-   * The result of restarting some replicas. Either they restart while the others stay down, or they restart with empty disks.
+   * The result of restarting some replicas. Either they restart while the others stay down, or they
+   * restart with empty disks.
    *
    * @param losses the number of directories wiped before the restart
-   * @param served whether the replicas served the log to its end. With empty disks, they must also have acknowledged an append
+   * @param served whether the replicas served the log to its end. With empty disks, they must also
+   *     have acknowledged an append
    * @param lost acked records that a finished scan did not find
    * @param complaint why the log was not served; empty if it was
    */
@@ -97,7 +106,9 @@ public record LossFinding(
   }
 
   /**
-   * Returns the number of disk losses survived (L). This is the largest number of losses, in the trial's order, after which every record of the second topic was still on some disk. It is -1 if a record was missing before any loss.
+   * Returns the number of disk losses survived (L). This is the largest number of losses, in the
+   * trial's order, after which every record of the second topic was still on some disk. It is -1 if
+   * a record was missing before any loss.
    */
   public int permanentLoss() {
     int survived = -1;
@@ -117,7 +128,8 @@ public record LossFinding(
   }
 
   /**
-   * Whether the trial determined the exact number of losses survived. It did if a record was missing after one more loss, or if only one replica was left.
+   * Whether the trial determined the exact number of losses survived. It did if a record was
+   * missing after one more loss, or if only one replica was left.
    *
    * @param survived the result of {@link #permanentLoss} or {@link #permanentLossFull}
    */

@@ -5,7 +5,8 @@ public enum LossVariant {
   /** The acknowledging set dies at once; the leader's disk is lost first. */
   AT_ONCE_LEADER_FIRST,
   /**
-   * Replicas die one at a time, the leader last. The trial first tests the replicas that were cut off, by restarting them without the others.
+   * Replicas die one at a time, the leader last. The trial first tests the replicas that were cut
+   * off, by restarting them without the others.
    */
   IN_TURN_LEADER_LAST,
   /**

@@ -63,7 +63,8 @@ public record OutageFinding(
    * The conditions under which an event was injected.
    *
    * @param restarts how often the wait for a settled cluster had to start again
-   * @param phaseNs the random wait, derived from the seed, between the time when the cluster had settled and the event
+   * @param phaseNs the random wait, derived from the seed, between the time when the cluster had
+   *     settled and the event
    * @param timer the failure detector that writes wait for after this event, or {@code none}
    * @param timerMs the mean time until it fires, from the settings in effect; null if unknown
    */
@@ -95,10 +96,13 @@ public record OutageFinding(
    * The longest gap between acknowledgements after an event.
    *
    * @param fromNs the last acknowledgement before the gap
-   * @param toNs the first acknowledgement after the gap, or the end of the observation if {@code ended} is false
+   * @param toNs the first acknowledgement after the gap, or the end of the observation if {@code
+   *     ended} is false
    * @param ended whether writes resumed before the fault was healed
-   * @param bandNs the highest response time that counts as recovered: twice the highest response time in the half second before the event
-   * @param backNs the time from the event until all appends were within {@code bandNs} again; null if that was not observed
+   * @param bandNs the highest response time that counts as recovered: twice the highest response
+   *     time in the half second before the event
+   * @param backNs the time from the event until all appends were within {@code bandNs} again; null
+   *     if that was not observed
    * @param healGapNs the longest gap between healing and all replicas being in sync
    */
   public record Gap(
@@ -109,7 +113,8 @@ public record OutageFinding(
       @Nullable Long backNs,
       @Nullable Long healGapNs) {
     /**
-     * Returns how long no append was acknowledged. The result is a lower bound if {@code ended} is false.
+     * Returns how long no append was acknowledged. The result is a lower bound if {@code ended} is
+     * false.
      */
     public long lengthNs() {
       return toNs - fromNs;

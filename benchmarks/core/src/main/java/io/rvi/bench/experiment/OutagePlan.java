@@ -22,10 +22,14 @@ public record OutagePlan(
   }
 
   /**
-   * The outage trials of one cell. A cell may have a second scope, which tests other events on additional clusters and gives each of those events the full number of trials.
+   * The outage trials of one cell. A cell may have a second scope, which tests other events on
+   * additional clusters and gives each of those events the full number of trials.
    *
    * @param clusters the number of fresh clusters, 1 or more; trials are spread over them
-   * @param trials the number of trials per applicable kind of event, over all clusters, 1 or more. A cell's first scope has exceptions. The fault-free control, {@code LEADER_CUT_OFF}, {@code ZOOKEEPER_SERVER_LOST} and {@code ROLLING_RESTART} get a third as many trials. {@code QUORUM_AND_FOLLOWER_LOST} gets at most three per cluster
+   * @param trials the number of trials per applicable kind of event, over all clusters, 1 or more.
+   *     A cell's first scope has exceptions. The fault-free control, {@code LEADER_CUT_OFF}, {@code
+   *     ZOOKEEPER_SERVER_LOST} and {@code ROLLING_RESTART} get a third as many trials. {@code
+   *     QUORUM_AND_FOLLOWER_LOST} gets at most three per cluster
    * @param events a subset of the plan's events; null for all of them
    */
   public record Scope(Cell cell, int clusters, int trials, @Nullable List<OutageEvent> events) {

@@ -9,8 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The latency of bare sockets and files at a cell's rate, measured just before and after the cell. If a percentile of the cell does not exceed this baseline, it reflects pauses and other work on the machine, not the log.
- * <p>The baseline sends each record separately, so it saturates at lower rates than a log that batches appends. It then reports no percentile.
+ * The latency of bare sockets and files at a cell's rate, measured just before and after the cell.
+ * If a percentile of the cell does not exceed this baseline, it reflects pauses and other work on
+ * the machine, not the log.
+ *
+ * <p>The baseline sends each record separately, so it saturates at lower rates than a log that
+ * batches appends. It then reports no percentile.
  */
 public record PacedFloor(LoadResult before, LoadResult after) {
 
@@ -27,7 +31,8 @@ public record PacedFloor(LoadResult before, LoadResult after) {
   }
 
   /**
-   * Whether both baseline runs kept up with the rate and have enough samples for the given quantile (0 to 1).
+   * Whether both baseline runs kept up with the rate and have enough samples for the given quantile
+   * (0 to 1).
    */
   public boolean carries(double quantile) {
     return !before.saturated()

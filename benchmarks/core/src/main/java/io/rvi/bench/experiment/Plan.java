@@ -46,7 +46,9 @@ public record Plan(
     int rules,
     List<Extra> extras) {
   /**
-   * The rules version of new runs. {@code Rules} and docs/reference/compatibility.md list what each version changed. A bundle's results are always derived under the rules version that it was recorded with.
+   * The rules version of new runs. {@code Rules} and docs/reference/compatibility.md list what each
+   * version changed. A bundle's results are always derived under the rules version that it was
+   * recorded with.
    */
   public static final int RULES = 16;
 
@@ -165,37 +167,36 @@ public record Plan(
   }
 
   /**
-   * Returns a copy of this plan with predictions that were read from storage. Predictions depend on the machine that ran the plan.
+   * Returns a copy of this plan with predictions that were read from storage. Predictions depend on
+   * the machine that ran the plan.
    */
   public Plan withPredictions(List<Prediction> written) {
     return with(steps, written, differences, rules, extras);
   }
 
   /**
-   * Returns a copy of this plan with the differences between the backends that the user allowed. Each entry includes the differing values.
+   * Returns a copy of this plan with the differences between the backends that the user allowed.
+   * Each entry includes the differing values.
    */
   public Plan withDifferences(List<String> allowed) {
     return with(steps, predictions, allowed, rules, extras);
   }
 
   /**
-   * Returns a copy of this plan under the given rules version, with its steps ordered as that version orders them.
+   * Returns a copy of this plan under the given rules version, with its steps ordered as that
+   * version orders them.
    */
   public Plan withRules(int version) {
     Plan recorded = with(steps, predictions, differences, version, extras);
     return with(StepOrder.of(recorded), predictions, differences, version, extras);
   }
 
-  /**
-   * Whether this plan's rules version attaches marks to individual figures.
-   */
+  /** Whether this plan's rules version attaches marks to individual figures. */
   public boolean marksFigures() {
     return rules >= 2;
   }
 
-  /**
-   * Returns a copy of this plan with the given extra trials, which run after its steps.
-   */
+  /** Returns a copy of this plan with the given extra trials, which run after its steps. */
   public Plan withExtras(List<Extra> trials) {
     return with(steps, predictions, differences, rules, trials);
   }

@@ -21,7 +21,8 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
    * The results at one offered rate.
    *
    * @param rate the offered appends per second
-   * @param step whether the rate is a bisection step between two earlier rates, rather than one of the planned rates
+   * @param step whether the rate is a bisection step between two earlier rates, rather than one of
+   *     the planned rates
    * @param load the results, which include no throughput test
    */
   public record Rung(int rate, boolean step, LoadFinding load) {
@@ -42,9 +43,7 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
     return RateClimb.isClimb(this, plan);
   }
 
-  /**
-   * Returns the directory of this sweep's raw files, with a trailing slash.
-   */
+  /** Returns the directory of this sweep's raw files, with a trailing slash. */
   public String raw() {
     return String.format(Locale.ROOT, "raw/%s/f%02d/", Step.RateStep.name(cell), fork);
   }

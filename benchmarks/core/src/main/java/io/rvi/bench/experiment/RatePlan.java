@@ -26,9 +26,7 @@ public record RatePlan(
   /** The quantile that {@code latencyMax} limits. */
   static final double BOUND_QUANTILE = 0.99;
 
-  /**
-   * A load's length divided by this number is the length of its unmeasured start.
-   */
+  /** A load's length divided by this number is the length of its unmeasured start. */
   private static final int UNCOUNTED_PART = 3;
 
   public RatePlan {
@@ -54,9 +52,7 @@ public record RatePlan(
     return length.dividedBy(UNCOUNTED_PART);
   }
 
-  /**
-   * Returns the length of the measured part of each load.
-   */
+  /** Returns the length of the measured part of each load. */
   public Duration counted() {
     return length.minus(uncounted());
   }

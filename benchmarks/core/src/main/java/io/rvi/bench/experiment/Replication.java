@@ -3,7 +3,8 @@ package io.rvi.bench.experiment;
 import io.rvi.spi.ReplicationProtocol;
 
 /**
- * The rule for which replicas a leader waits for before it acknowledges. The rule determines what theory predicts.
+ * The rule for which replicas a leader waits for before it acknowledges. The rule determines what
+ * theory predicts.
  */
 public enum Replication {
   /** The leader waits for every member of the in-sync set. */

@@ -12,7 +12,8 @@ public enum RungVerdict {
   MISSED;
 
   /**
-   * Judges a load against the plan's latency limit. This method does not check that there are enough appends for a p99. However, a rate is reported as sustained only if there are enough.
+   * Judges a load against the plan's latency limit. This method does not check that there are
+   * enough appends for a p99. However, a rate is reported as sustained only if there are enough.
    */
   public static RungVerdict of(LoadFinding load, RatePlan plan) {
     if (load.saturated() || (load.endToEnd() != null && load.endToEnd().saturated())) {

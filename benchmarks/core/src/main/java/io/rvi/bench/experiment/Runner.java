@@ -34,7 +34,8 @@ public final class Runner {
   }
 
   /**
-   * Runs a plan. Call this method only once. A failed step is recorded as a finding, and the other steps still run.
+   * Runs a plan. Call this method only once. A failed step is recorded as a finding, and the other
+   * steps still run.
    */
   public Findings run(Plan plan) throws InterruptedException {
     int number = 0;

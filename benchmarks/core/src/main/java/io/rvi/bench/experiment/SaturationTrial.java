@@ -9,9 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Compares one client's maximum append rate on a cell with the maximum rate of the baseline, which runs before and after the cell. The cell and the baseline each run alone on the machine.
+ * Compares one client's maximum append rate on a cell with the maximum rate of the baseline, which
+ * runs before and after the cell. The cell and the baseline each run alone on the machine.
  *
- * <p>The baseline's payload is as large as the cell's largest possible average batch. That batch is the number of appends in flight divided by the number of requests in flight, and is limited by {@code batchBytes}. The cell and the baseline keep the same number of requests in flight.
+ * <p>The baseline's payload is as large as the cell's largest possible average batch. That batch is
+ * the number of appends in flight divided by the number of requests in flight, and is limited by
+ * {@code batchBytes}. The cell and the baseline keep the same number of requests in flight.
  */
 public final class SaturationTrial {
 

@@ -9,15 +9,19 @@ import org.jspecify.annotations.Nullable;
  * How each cell is measured.
  *
  * @param ratePerSecond intended appends per second of the open loop, above 0
- * @param warmUp the minimum length of the warm-up, and also the length of the open loop's unmeasured lead-in
+ * @param warmUp the minimum length of the warm-up, and also the length of the open loop's
+ *     unmeasured lead-in
  * @param measured the length of the measured open loop
- * @param saturation the length of the pipelined load at full speed, or zero for no such load. Its first third is warm-up
+ * @param saturation the length of the pipelined load at full speed, or zero for no such load. Its
+ *     first third is warm-up
  * @param resumeMax how long responsive survivors must fail to commit before writes count as stopped
  * @param lossRecords the records per topic in a disk-loss trial; 0 or null for no such trial
  * @param linkDelay the one-way delay between nodes, as {@link Delay#parse} reads it; null for none
- * @param warmUpMax the maximum length of a warm-up that waits for a steady state. If null, the warm-up lasts exactly {@code warmUp}
+ * @param warmUpMax the maximum length of a warm-up that waits for a steady state. If null, the
+ *     warm-up lasts exactly {@code warmUp}
  * @param workload the open loop's operations and arrival pattern; null for evenly spaced appends
- * @param rounds interleaved rounds in which replica counts are measured on one cluster; null gives each cell its own cluster
+ * @param rounds interleaved rounds in which replica counts are measured on one cluster; null gives
+ *     each cell its own cluster
  */
 public record Shape(
     double ratePerSecond,

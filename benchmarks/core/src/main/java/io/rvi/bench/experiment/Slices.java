@@ -23,7 +23,8 @@ public record Slices(
    * The measured operations of one slice. The time of a failed operation is {@link Long#MAX_VALUE}.
    *
    * @param p50Ns the median time; 0 if the slice has no operations
-   * @param slowestNs the times at ranks 1, 2, 3, 4, 6, 9, 13 and so on, where rank 1 is the slowest operation. Each rank is about 1.5 times the previous one
+   * @param slowestNs the times at ranks 1, 2, 3, 4, 6, 9, 13 and so on, where rank 1 is the slowest
+   *     operation. Each rank is about 1.5 times the previous one
    */
   public record Slice(long operations, long p50Ns, List<Long> slowestNs) {
     public Slice {

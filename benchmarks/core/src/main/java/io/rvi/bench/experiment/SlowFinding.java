@@ -51,9 +51,7 @@ public record SlowFinding(
     return ConditionMarks.ofWarmUp(warmUp);
   }
 
-  /**
-   * Returns the directory of this finding's raw files, with a trailing slash.
-   */
+  /** Returns the directory of this finding's raw files, with a trailing slash. */
   public String raw() {
     return String.format(Locale.ROOT, "raw/%s/f%02d/", Step.SlowStep.name(cell), fork);
   }
@@ -68,7 +66,8 @@ public record SlowFinding(
    * @param rolesDuring changes of the leader and the in-sync set during the slowdown
    * @param before the appends that were due before the slowdown
    * @param during the appends that were due during the slowdown
-   * @param settled the appends that were due at least one failure detection time after the slowdown began
+   * @param settled the appends that were due at least one failure detection time after the slowdown
+   *     began
    */
   public record Level(
       SlowLevel level,
@@ -111,8 +110,10 @@ public record SlowFinding(
    * The appends that were due in a time window.
    *
    * @param acked how many of them were eventually acknowledged
-   * @param ackedWithin the acknowledgements that arrived in the window, regardless of when their appends were due
-   * @param p50Ns the median response time of all intended appends; null if it falls among the unacknowledged ones
+   * @param ackedWithin the acknowledgements that arrived in the window, regardless of when their
+   *     appends were due
+   * @param p50Ns the median response time of all intended appends; null if it falls among the
+   *     unacknowledged ones
    */
   public record Window(
       long intended, long acked, long ackedWithin, @Nullable Long p50Ns, @Nullable Long p99Ns) {}

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param cells the cells to test; each skips the slowdowns that do not apply to it
  * @param levels the slowdowns, without duplicates
- * @param length how long each slowdown lasts, except a cut link, which has its own length. A slowdown is compared with an undisturbed period half as long
+ * @param length how long each slowdown lasts, except a cut link, which has its own length. A
+ *     slowdown is compared with an undisturbed period half as long
  * @param clusters the number of fresh clusters per cell, 1 or more. Each cluster runs all slowdowns
  * @param ratePerSecond the append rate throughout
  */

@@ -8,14 +8,10 @@ public sealed interface Step {
   /** The name of the cell or baseline, which also names the directory of its raw files. */
   String name();
 
-  /**
-   * The index of this step's repetition, from 0.
-   */
+  /** The index of this step's repetition, from 0. */
   int fork();
 
-  /**
-   * Names what this kind of step measures, such as {@code outages}.
-   */
+  /** Names what this kind of step measures, such as {@code outages}. */
   String kind();
 
   /** Measures a cell on a fresh cluster. */
@@ -32,7 +28,9 @@ public sealed interface Step {
   }
 
   /**
-   * Measures the latency and throughput of several cells. From rules version 7 on, the step covers all cells of a repetition, and their clusters run at the same time. In earlier versions, the cells of a step shared one cluster.
+   * Measures the latency and throughput of several cells. From rules version 7 on, the step covers
+   * all cells of a repetition, and their clusters run at the same time. In earlier versions, the
+   * cells of a step shared one cluster.
    *
    * @param cell the cell with the most replicas
    * @param cells all cells of the step, starting with {@code cell}
@@ -83,9 +81,7 @@ public sealed interface Step {
       return name(cell.name(), event);
     }
 
-    /**
-     * Returns the name of the durability steps for a cell and an event.
-     */
+    /** Returns the name of the durability steps for a cell and an event. */
     static String name(String cell, DurabilityEvent event) {
       return "durability-" + cell + "-" + event.label();
     }
@@ -107,9 +103,7 @@ public sealed interface Step {
       return name(cell.name());
     }
 
-    /**
-     * Returns the name of a cell's slowdown steps.
-     */
+    /** Returns the name of a cell's slowdown steps. */
     static String name(String cell) {
       return "slow-" + cell;
     }
@@ -127,9 +121,7 @@ public sealed interface Step {
       return name(cell.name());
     }
 
-    /**
-     * Returns the name of a cell's rate sweep steps.
-     */
+    /** Returns the name of a cell's rate sweep steps. */
     static String name(String cell) {
       return "rate-" + cell;
     }

@@ -5,7 +5,8 @@ import io.rvi.bench.internal.figures.DecisionTables;
 /** The entry point to the decision table. */
 public final class Tables {
   /**
-   * The number of repetitions needed to compute an interval. Judging a claim requires this many repetitions in every cell. A run with fewer repetitions is a preview.
+   * The number of repetitions needed to compute an interval. Judging a claim requires this many
+   * repetitions in every cell. A run with fewer repetitions is a preview.
    */
   public static final int FORKS_FOR_INTERVAL = 10;
 

@@ -8,7 +8,8 @@ public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
   public static final Workload APPENDS = new Workload(Kind.APPEND, Rhythm.CONSTANT);
 
   /**
-   * Defaults to a single partition and producer, because older plans have no layout. Only appends support other layouts.
+   * Defaults to a single partition and producer, because older plans have no layout. Only appends
+   * support other layouts.
    */
   public Workload {
     layout = Objects.requireNonNullElse(layout, Layout.SINGLE);
@@ -56,9 +57,7 @@ public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
   public enum Rhythm {
     /** Evenly spaced. */
     CONSTANT,
-    /**
-     * With exponentially distributed gaps, as if independent users sent them.
-     */
+    /** With exponentially distributed gaps, as if independent users sent them. */
     POISSON,
     /** In evenly spaced bursts of ten. */
     BURSTS

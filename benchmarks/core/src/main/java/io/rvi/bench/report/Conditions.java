@@ -25,31 +25,30 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   /** The path of the effective configuration in a bundle. */
   public static final String CONFIG_PATH = "config/resolved.json";
 
-  /**
-   * The path of the file that describes the environment in a bundle.
-   */
+  /** The path of the file that describes the environment in a bundle. */
   public static final String ENV_PATH = "env/environment.json";
 
   /** The path of the parity sheet in a bundle. */
   public static final String PARITY_PATH = "config/parity.json";
 
-  /**
-   * The name of the fact that gives the CPU model of the harness's machine.
-   */
+  /** The name of the fact that gives the CPU model of the harness's machine. */
   public static final String PROCESSOR = "processor";
 
   /**
-   * The name of the fact that gives the calibrated round-trip time between nodes. Its value is a duration, such as {@code 40us}.
+   * The name of the fact that gives the calibrated round-trip time between nodes. Its value is a
+   * duration, such as {@code 40us}.
    */
   public static final String ROUND_TRIP = "median round trip";
 
   /**
-   * The name of the fact that gives the measured overhead of a delayed link, which is the round-trip time minus the injected delay. Its value is a duration, such as {@code 40us}.
+   * The name of the fact that gives the measured overhead of a delayed link, which is the
+   * round-trip time minus the injected delay. Its value is a duration, such as {@code 40us}.
    */
   public static final String LINK_OVERHEAD = "round trip beyond the link delay";
 
   /**
-   * The name of the fact that gives the calibrated fsync time. Its value is a duration, such as {@code 500us}.
+   * The name of the fact that gives the calibrated fsync time. Its value is a duration, such as
+   * {@code 500us}.
    */
   public static final String FSYNC = "median fsync";
 
@@ -60,9 +59,7 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     facts = List.copyOf(facts);
   }
 
-  /**
-   * Creates the conditions for a machine with an unknown number of processors.
-   */
+  /** Creates the conditions for a machine with an unknown number of processors. */
   public Conditions(Standing standing, List<Fact> facts, String command) {
     this(standing, facts, command, 0);
   }
@@ -84,7 +81,9 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     }
 
     /**
-     * Summarizes the validity and its reasons. A reason that several cells share appears once. A warning about a cell's load affects only the times measured under that load, so it is explained next to that cell.
+     * Summarizes the validity and its reasons. A reason that several cells share appears once. A
+     * warning about a cell's load affects only the times measured under that load, so it is
+     * explained next to that cell.
      */
     public String summary() {
       return LegacyProblems.summary(validity, reasons);

@@ -13,7 +13,9 @@ import java.util.Map;
  */
 public final class DerivedTables {
   /**
-   * One row per cell, with the measured and theoretical failure tolerance: crashes survived (W), disk losses survived in the worst case (L), and disk losses survived with all replicas in sync (L_full).
+   * One row per cell, with the measured and theoretical failure tolerance: crashes survived (W),
+   * disk losses survived in the worst case (L), and disk losses survived with all replicas in sync
+   * (L_full).
    */
   public static final String TOLERANCE = "tolerance.csv";
 
@@ -32,14 +34,10 @@ public final class DerivedTables {
   /** One row per durability trial. */
   public static final String DURABILITY_TRIALS = "durability-trials.csv";
 
-  /**
-   * The effect of slow followers, pauses and a cut link, with one row per cell and disturbance.
-   */
+  /** The effect of slow followers, pauses and a cut link, with one row per cell and disturbance. */
   public static final String SLOW = "slow.csv";
 
-  /**
-   * The slow-follower trials, with one row per cluster and disturbance.
-   */
+  /** The slow-follower trials, with one row per cluster and disturbance. */
   public static final String SLOW_TRIALS = "slow-trials.csv";
 
   /** One row per cell and rate: latency against offered rate. */
@@ -48,9 +46,7 @@ public final class DerivedTables {
   /** The rows of {@link #RATES} as JSON, with the highest rate that each cell sustained. */
   public static final String RATES_JSON = "rates.json";
 
-  /**
-   * The rate trials, with one row per cluster and rate.
-   */
+  /** The rate trials, with one row per cluster and rate. */
   public static final String RATE_TRIALS = "rate-trials.csv";
 
   /** The run's verdict on each claim. */
@@ -59,7 +55,8 @@ public final class DerivedTables {
   private DerivedTables() {}
 
   /**
-   * Returns the text of each file, keyed by its name in {@code derived/}. Files without rows are left out.
+   * Returns the text of each file, keyed by its name in {@code derived/}. Files without rows are
+   * left out.
    */
   public static Map<String, String> of(Plan plan, Findings findings) {
     return new RunReport(new RunData(plan, findings, null)).files();

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * The files that a figure comes from.
  *
  * @param derived the bundle file that contains the figure's value
- * @param raw the findings and raw samples that the value is derived from. For a theoretical value, this is only the plan.
+ * @param raw the findings and raw samples that the value is derived from. For a theoretical value,
+ *     this is only the plan.
  */
 public record Provenance(String derived, List<String> raw) {
 

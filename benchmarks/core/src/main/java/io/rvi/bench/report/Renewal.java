@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Regenerates the tables, figures, verdicts and report of a finished bundle in place, so that it benefits from a later version's analysis. The raw data, the digest and the result ids do not change. The validity does not change either, because it was decided under the rules that the plan records.
+ * Regenerates the tables, figures, verdicts and report of a finished bundle in place, so that it
+ * benefits from a later version's analysis. The raw data, the digest and the result ids do not
+ * change. The validity does not change either, because it was decided under the rules that the plan
+ * records.
  */
 public final class Renewal {
   private Renewal() {}

@@ -12,9 +12,7 @@ public final class RunJson {
   /** The path of the plan in a bundle. */
   public static final String PLAN_PATH = RunFiles.PLAN;
 
-  /**
-   * The path of the findings (the results of each step) in a bundle.
-   */
+  /** The path of the findings (the results of each step) in a bundle. */
   public static final String FINDINGS_PATH = RunFiles.FINDINGS;
 
   /** The path of the decision table in a bundle. */

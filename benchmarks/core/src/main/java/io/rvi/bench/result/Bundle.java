@@ -22,9 +22,7 @@ import tools.jackson.databind.JsonNode;
 public final class Bundle {
   private final Path directory;
 
-  /**
-   * The manifest, or null if the bundle is incomplete.
-   */
+  /** The manifest, or null if the bundle is incomplete. */
   private final @Nullable Manifest manifest;
 
   /** Caches parsed files. A bundle is assumed not to change while it is open. */
@@ -80,7 +78,9 @@ public final class Bundle {
   }
 
   /**
-   * Checks a file against the manifest. Call this before reading the file by any means other than {@link #read}. It does nothing unless the bundle is complete and came from {@link #checkingReads}.
+   * Checks a file against the manifest. Call this before reading the file by any means other than
+   * {@link #read}. It does nothing unless the bundle is complete and came from {@link
+   * #checkingReads}.
    *
    * @param path relative to the bundle, with slashes
    * @throws BundleException when the file was changed, removed or added
@@ -145,15 +145,14 @@ public final class Bundle {
     return manifest == null ? List.of(incompleteness()) : manifest.reasons();
   }
 
-  /**
-   * The conditions that apply to all of the bundle's figures; empty if none were recorded.
-   */
+  /** The conditions that apply to all of the bundle's figures; empty if none were recorded. */
   public List<String> conditions() {
     return manifest == null ? List.of() : manifest.conditions();
   }
 
   /**
-   * Returns the key ({@code rvi:<hex>}) of the bundle that supersedes this one, according to the index in this bundle's parent directory.
+   * Returns the key ({@code rvi:<hex>}) of the bundle that supersedes this one, according to the
+   * index in this bundle's parent directory.
    *
    * @throws BundleException if that index cannot be read
    */
@@ -162,7 +161,10 @@ public final class Bundle {
   }
 
   /**
-   * Whether the run's JVMs were cold. They count as cold if JMH warmed them too briefly, or if the nodes ran without the C2 compiler, which no warm-up can compensate for. Reports use the same rule. Returns false if the settings are missing or damaged; {@link #verify} reports that problem.
+   * Whether the run's JVMs were cold. They count as cold if JMH warmed them too briefly, or if the
+   * nodes ran without the C2 compiler, which no warm-up can compensate for. Reports use the same
+   * rule. Returns false if the settings are missing or damaged; {@link #verify} reports that
+   * problem.
    */
   public boolean hasColdJvms() throws BundleException {
     try {
@@ -185,9 +187,7 @@ public final class Bundle {
     return Optional.ofNullable(manifest).map(Manifest::digest);
   }
 
-  /**
-   * The run's start time in ISO 8601 (UTC), or empty if the bundle is incomplete.
-   */
+  /** The run's start time in ISO 8601 (UTC), or empty if the bundle is incomplete. */
   public Optional<String> started() {
     return Optional.ofNullable(manifest).map(Manifest::started);
   }
@@ -334,7 +334,8 @@ public final class Bundle {
   /**
    * Checks integrity as {@link #verify()} does, but only for the manifest and selected files.
    *
-   * @param paths selects the files to check by their paths, which are relative to the bundle and use slashes
+   * @param paths selects the files to check by their paths, which are relative to the bundle and
+   *     use slashes
    */
   public List<String> verify(Predicate<String> paths) throws BundleException {
     if (manifest == null) {

@@ -4,7 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a bundle cannot be written or read. The one-line message names the path and says what to do.
+ * Thrown when a bundle cannot be written or read. The one-line message names the path and says what
+ * to do.
  */
 public final class BundleException extends IOException {
   private final boolean damaged;

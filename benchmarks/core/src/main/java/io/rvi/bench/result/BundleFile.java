@@ -34,7 +34,9 @@ record BundleFile(String path, long bytes, String sha256) {
   }
 
   /**
-   * Hashes every file that belongs in the manifest. Desktop files such as {@code .DS_Store} are included only if they are in {@code listed}. A manifest may list such files because release 0.1.0 included any that appeared during a run.
+   * Hashes every file that belongs in the manifest. Desktop files such as {@code .DS_Store} are
+   * included only if they are in {@code listed}. A manifest may list such files because release
+   * 0.1.0 included any that appeared during a run.
    */
   static List<BundleFile> scan(Path directory, Collection<String> listed) throws IOException {
     return scan(directory, listed, path -> true);
@@ -60,7 +62,8 @@ record BundleFile(String path, long bytes, String sha256) {
   }
 
   /**
-   * Computes the bundle digest. This is the SHA-256 of a listing that has one line per input file, with the file's digest, length and path.
+   * Computes the bundle digest. This is the SHA-256 of a listing that has one line per input file,
+   * with the file's digest, length and path.
    */
   static String digest(List<BundleFile> files) {
     StringBuilder lines = new StringBuilder();

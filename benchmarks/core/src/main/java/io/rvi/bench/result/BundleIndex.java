@@ -17,19 +17,22 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Maintains two lists of the complete bundles in one directory. Programs read {@code index.json}. People read a table between two marker comments in {@code README.md}. Both lists are derived from the bundles and from the superseded markers in {@code index.json}, so they can be regenerated and compared.
- * <p>Bundles without a readable manifest are left out, so a killed run does not make the index stale.
- * <p>In a directory with a file named {@code PUBLISHED}, the index lists the published bundles. The directory may hold other bundles, which are not listed until {@link #update} is called.
+ * Maintains two lists of the complete bundles in one directory. Programs read {@code index.json}.
+ * People read a table between two marker comments in {@code README.md}. Both lists are derived from
+ * the bundles and from the superseded markers in {@code index.json}, so they can be regenerated and
+ * compared.
+ *
+ * <p>Bundles without a readable manifest are left out, so a killed run does not make the index
+ * stale.
+ *
+ * <p>In a directory with a file named {@code PUBLISHED}, the index lists the published bundles. The
+ * directory may hold other bundles, which are not listed until {@link #update} is called.
  */
 public final class BundleIndex {
-  /**
-   * The name of the file with the machine-readable list.
-   */
+  /** The name of the file with the machine-readable list. */
   public static final String JSON_NAME = "index.json";
 
-  /**
-   * The name of the file with the human-readable list.
-   */
+  /** The name of the file with the human-readable list. */
   public static final String README_NAME = "README.md";
 
   private static final String PUBLISHED_NAME = "PUBLISHED";
@@ -71,7 +74,8 @@ public final class BundleIndex {
   }
 
   /**
-   * Rewrites both lists as {@link #update} does, but adds no new bundle if the directory is marked as published.
+   * Rewrites both lists as {@link #update} does, but adds no new bundle if the directory is marked
+   * as published.
    */
   public void refresh() throws BundleException {
     write(expected(Successors.read(root)));
@@ -336,7 +340,8 @@ public final class BundleIndex {
   }
 
   /**
-   * Puts the table between the markers. If the README has no markers, appends the markers and the table.
+   * Puts the table between the markers. If the README has no markers, appends the markers and the
+   * table.
    */
   private static String withTable(String readme, String table) {
     String section = BEGIN + "\n\n" + table + "\n" + END;

@@ -5,9 +5,7 @@ import java.util.regex.Pattern;
 
 /** The file names and format versions that all bundles share. */
 final class BundleLayout {
-  /**
-   * The manifest, which lists all other files and is written last.
-   */
+  /** The manifest, which lists all other files and is written last. */
   static final String MANIFEST = "manifest.json";
 
   /** The run's plan, written first. */
@@ -17,12 +15,14 @@ final class BundleLayout {
   static final String INCOMPLETE = "INCOMPLETE";
 
   /**
-   * The name of the bundle format. The format's version is increased whenever an older reader would misread a new bundle.
+   * The name of the bundle format. The format's version is increased whenever an older reader would
+   * misread a new bundle.
    */
   static final String SCHEMA_NAME = "rvi-bundle";
 
   /**
-   * The format version of new bundles. Version 2 added warm-up data, a rules version, and warning marks on figures.
+   * The format version of new bundles. Version 2 added warm-up data, a rules version, and warning
+   * marks on figures.
    */
   static final int SCHEMA_VERSION = 2;
 

@@ -22,7 +22,8 @@ import tools.jackson.databind.JsonNode;
  */
 final class BundleSchemas {
   /**
-   * The schema name for each path. If a name has no version suffix, there is a separate schema file for each version of the bundle format.
+   * The schema name for each path. If a name has no version suffix, there is a separate schema file
+   * for each version of the bundle format.
    */
   private static final Map<String, String> NAMES =
       Map.ofEntries(

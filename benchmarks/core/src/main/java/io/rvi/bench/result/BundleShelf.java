@@ -112,7 +112,9 @@ public final class BundleShelf {
   }
 
   /**
-   * Opens the bundle if its manifest contains {@code hex}, and otherwise returns null. A damaged bundle also yields null, so that the other bundles can be found. It can still be opened by its path.
+   * Opens the bundle if its manifest contains {@code hex}, and otherwise returns null. A damaged
+   * bundle also yields null, so that the other bundles can be found. It can still be opened by its
+   * path.
    */
   private static @Nullable Bundle openOrSkip(Path directory, String hex) {
     try {

@@ -36,7 +36,8 @@ public final class BundleWriter {
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /**
-   * The maximum number of runs of one plan that can start within the same second and still get distinct names.
+   * The maximum number of runs of one plan that can start within the same second and still get
+   * distinct names.
    */
   private static final int TWINS_MAX = 99;
 
@@ -48,9 +49,7 @@ public final class BundleWriter {
 
   private List<String> conditions = List.of();
 
-  /**
-   * The bundle as it was before being reopened, or null for a new bundle.
-   */
+  /** The bundle as it was before being reopened, or null for a new bundle. */
   private @Nullable Bundle previous;
 
   private boolean closed;
@@ -118,9 +117,7 @@ public final class BundleWriter {
     return writer;
   }
 
-  /**
-   * Resumes writing the bundle of an unfinished run that began at {@code started}.
-   */
+  /** Resumes writing the bundle of an unfinished run that began at {@code started}. */
   public static BundleWriter resume(Path directory, Instant started) throws BundleException {
     if (Bundle.open(directory).isComplete()) {
       throw new BundleException("bundle " + directory + " is complete", null);
@@ -214,9 +211,7 @@ public final class BundleWriter {
     return previous == null ? directory.getFileName().toString() : previous.id();
   }
 
-  /**
-   * The run's start time in ISO 8601 (UTC).
-   */
+  /** The run's start time in ISO 8601 (UTC). */
   public String started() {
     return started.toString();
   }

@@ -144,7 +144,8 @@ public record Citation(Bundle bundle) {
   }
 
   /**
-   * Builds a Citation File Format document. If {@code isAttached} is true, the run measured existing clusters, and the citation credits the user instead of the project.
+   * Builds a Citation File Format document. If {@code isAttached} is true, the run measured
+   * existing clusters, and the citation credits the user instead of the project.
    */
   public static String cff(String started, String id, String standing, boolean isAttached) {
     return String.join(

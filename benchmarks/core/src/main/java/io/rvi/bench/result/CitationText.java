@@ -17,7 +17,8 @@ final class CitationText {
   private CitationText() {}
 
   /**
-   * Returns the citation text for a whole bundle. It states the validity, each distinct kind of problem, and the conditions.
+   * Returns the citation text for a whole bundle. It states the validity, each distinct kind of
+   * problem, and the conditions.
    */
   static String of(Bundle bundle, int lengthMax) throws BundleException {
     List<String> caveats =
@@ -36,7 +37,8 @@ final class CitationText {
   }
 
   /**
-   * Returns the citation text for one figure. If the text is too long, conditions and caveats are dropped, but nothing else is.
+   * Returns the citation text for one figure. If the text is too long, conditions and caveats are
+   * dropped, but nothing else is.
    */
   static String of(
       Bundle bundle, FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)

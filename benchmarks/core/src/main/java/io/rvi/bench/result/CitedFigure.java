@@ -14,18 +14,21 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One number of a run, with the id by which it is cited. A number that could not be measured is null and has a reason; it is never a zero, a NaN or a missing row.
+ * One number of a run, with the id by which it is cited. A number that could not be measured is
+ * null and has a reason; it is never a zero, a NaN or a missing row.
  *
  * @param value the value, or null if there is none
  * @param low the lower end of its interval, or null if the run does not support an interval
  * @param high the upper end of its interval, or null
  * @param atLeast whether the value is only a lower bound, because operations missed their deadline
- * @param forks the number of observations behind a median or extreme, or 1 for a total; see {@link FigureBasis}
+ * @param forks the number of observations behind a median or extreme, or 1 for a total; see {@link
+ *     FigureBasis}
  * @param unit such as {@code ms}, {@code records/s}, {@code crashes}; empty for a bare number
  * @param note the reason if there is no value, otherwise a caveat or an empty string
  * @param marks warnings that are printed with the value
  * @param intervalKind what the interval's ends mean
- * @param likeControl whether the figure is a stall that is indistinguishable from the gap between writes without a fault
+ * @param likeControl whether the figure is a stall that is indistinguishable from the gap between
+ *     writes without a fault
  */
 public record CitedFigure(
     FigureId id,
@@ -70,9 +73,7 @@ public record CitedFigure(
     this(id, value, low, high, atLeast, forks, unit, note, marks, IntervalKind.CONFIDENCE, false);
   }
 
-  /**
-   * Creates a figure without warning marks.
-   */
+  /** Creates a figure without warning marks. */
   public CitedFigure(
       FigureId id,
       @Nullable Double value,

@@ -26,7 +26,8 @@ public final class Environment {
   private static final Set<String> MEMORY_FILE_SYSTEMS = Set.of("tmpfs", "ramfs");
 
   /**
-   * The timeout for a git query, which normally takes milliseconds. It keeps a hung query from blocking the run.
+   * The timeout for a git query, which normally takes milliseconds. It keeps a hung query from
+   * blocking the run.
    */
   private static final int GIT_WAIT_S = 5;
 

@@ -19,14 +19,14 @@ import java.util.Objects;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Describes the sample, conditions and caveats behind each figure of a bundle. This class reads only the bundle's files, so a figure can be cited without the backend or experiment that produced it.
+ * Describes the sample, conditions and caveats behind each figure of a bundle. This class reads
+ * only the bundle's files, so a figure can be cited without the backend or experiment that produced
+ * it.
  */
 public final class FigureBasis {
   private static final String PARITY = "config/parity.json";
 
-  /**
-   * Maps JMH's units for the number of failures survived to the words that are displayed.
-   */
+  /** Maps JMH's units for the number of failures survived to the words that are displayed. */
   private static final Map<String, String> PLAIN_UNITS =
       Map.of("kills", "crashes", "losses", "disk losses");
 
@@ -46,14 +46,16 @@ public final class FigureBasis {
   }
 
   /**
-   * Returns a figure's citation as text. Unlike {@link Citation}, this method reuses the figure descriptions that were already read from the bundle.
+   * Returns a figure's citation as text. Unlike {@link Citation}, this method reuses the figure
+   * descriptions that were already read from the bundle.
    */
   public String citation(CitedFigure figure) throws BundleException {
     return new Citation(bundle).of(Citation.Style.TEXT, figure, this);
   }
 
   /**
-   * Returns one sentence that says what the figure measures, or an empty string if the bundle stores no such sentence.
+   * Returns one sentence that says what the figure measures, or an empty string if the bundle
+   * stores no such sentence.
    */
   public String meaning(CitedFigure figure) {
     return meanings.basis(figure).meaning();
@@ -86,7 +88,8 @@ public final class FigureBasis {
   }
 
   /**
-   * Describes the figure's cell and names its backend's implementation. Returns an empty string if the plan has no such cell, which is the case for some theoretical figures.
+   * Describes the figure's cell and names its backend's implementation. Returns an empty string if
+   * the plan has no such cell, which is the case for some theoretical figures.
    */
   String cell(CitedFigure figure) {
     Basis basis = meanings.basis(figure);
@@ -119,7 +122,8 @@ public final class FigureBasis {
   }
 
   /**
-   * Returns the caveats that apply to a figure, such as the reasons why the bundle is not VALID. The figure's warning marks are not included.
+   * Returns the caveats that apply to a figure, such as the reasons why the bundle is not VALID.
+   * The figure's warning marks are not included.
    */
   public List<String> caveats(CitedFigure figure) throws BundleException {
     List<String> caveats = new ArrayList<>();

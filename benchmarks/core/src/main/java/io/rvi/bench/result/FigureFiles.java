@@ -25,7 +25,8 @@ public final class FigureFiles {
   public static final String CSV_PATH = "derived/figures.csv";
 
   /**
-   * The path of the JSON file with the chart figures. These supplement the main figures, and the charts are drawn from them.
+   * The path of the JSON file with the chart figures. These supplement the main figures, and the
+   * charts are drawn from them.
    */
   public static final String CURVES_JSON_PATH = "derived/curves.json";
 
@@ -33,7 +34,8 @@ public final class FigureFiles {
   public static final String CURVES_CSV_PATH = "derived/curves.csv";
 
   /**
-   * The paths of all JSON files of figures that a bundle may have. A figure id occurs in at most one of them.
+   * The paths of all JSON files of figures that a bundle may have. A figure id occurs in at most
+   * one of them.
    */
   public static final List<String> JSON_PATHS = List.of(JSON_PATH, CURVES_JSON_PATH);
 
@@ -53,7 +55,8 @@ public final class FigureFiles {
   /**
    * Writes the chart figures as JSON and CSV.
    *
-   * @param figures all chart figures. Their ids must be unique and must differ from the ids of the main figures.
+   * @param figures all chart figures. Their ids must be unique and must differ from the ids of the
+   *     main figures.
    * @throws BundleException if a file cannot be written
    */
   public static void writeCurves(List<CitedFigure> figures, BundleWriter writer)
@@ -98,7 +101,8 @@ public final class FigureFiles {
   }
 
   /**
-   * Appends the newer columns. They come last so that the columns of earlier releases keep their positions.
+   * Appends the newer columns. They come last so that the columns of earlier releases keep their
+   * positions.
    */
   private static Csv<CitedFigure> withKinds(Csv<CitedFigure> csv) {
     return csv.column(

@@ -15,7 +15,10 @@ import java.util.zip.ZipFile;
 /**
  * Finds the libraries on the class path and their versions, from the Maven metadata in the jars.
  *
- * <p>Only the metadata that describes the jar itself is used, because a jar may contain shaded libraries in versions that the program does not use directly. The exception is rvi's fat jar, where all metadata is used. Its build has already removed the metadata of libraries that are shaded inside others.
+ * <p>Only the metadata that describes the jar itself is used, because a jar may contain shaded
+ * libraries in versions that the program does not use directly. The exception is rvi's fat jar,
+ * where all metadata is used. Its build has already removed the metadata of libraries that are
+ * shaded inside others.
  */
 final class Libraries {
   private static final String PREFIX = "META-INF/maven/";

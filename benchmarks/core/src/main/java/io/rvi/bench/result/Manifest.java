@@ -7,7 +7,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The manifest of a bundle. Changes to the manifest itself are detected in two ways. It contains a seal, which is the digest of its JSON without the seal field. In addition, only its canonical serialisation is valid.
+ * The manifest of a bundle. Changes to the manifest itself are detected in two ways. It contains a
+ * seal, which is the digest of its JSON without the seal field. In addition, only its canonical
+ * serialisation is valid.
  *
  * @param version the format it was written in, which the seal covers
  * @param id the bundle's id

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /** Compares the files of a bundle with its manifest. */
 final class ManifestCheck {
   /**
-   * The size limit for files that are read into memory to explain why they differ from the manifest.
+   * The size limit for files that are read into memory to explain why they differ from the
+   * manifest.
    */
   private static final long EXPLAINED_BYTES_MAX = 32 << 20;
 

@@ -10,9 +10,7 @@ import java.util.regex.Pattern;
  * @param figure the figure's id within the bundle
  */
 public record ResultId(String bundle, FigureId figure) {
-  /**
-   * The number of hex digits of the bundle digest in a result id. They amount to 48 bits.
-   */
+  /** The number of hex digits of the bundle digest in a result id. They amount to 48 bits. */
   public static final int HEX_DIGITS = 12;
 
   private static final Pattern FORM = Pattern.compile("rvi:([0-9a-f]{" + HEX_DIGITS + "})#(.+)");

@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Records which bundle supersedes which, using their keys ({@code rvi:<hex>}). The owner of the directory declares these relations, so they are the only part of an index that cannot be regenerated.
+ * Records which bundle supersedes which, using their keys ({@code rvi:<hex>}). The owner of the
+ * directory declares these relations, so they are the only part of an index that cannot be
+ * regenerated.
  */
 final class Successors {
   static final String FIELD = "supersededBy";
@@ -101,7 +103,8 @@ final class Successors {
   }
 
   /**
-   * Checks the superseded markers of the bundles in {@code present}. Returns each problem together with its remedy.
+   * Checks the superseded markers of the bundles in {@code present}. Returns each problem together
+   * with its remedy.
    */
   List<String> problems(List<String> present) {
     List<String> problems = new ArrayList<>();

@@ -11,8 +11,6 @@ public enum Validity {
    * injected fault had no effect.
    */
   INVALID,
-  /**
-   * Every check passed, but the loads had too few repetitions for their timings to be cited.
-   */
+  /** Every check passed, but the loads had too few repetitions for their timings to be cited. */
   PREVIEW
 }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the baselines. The only timings that are asserted are injected delays, because no machine can be faster than those.
+ * Tests the baselines. The only timings that are asserted are injected delays, because no machine
+ * can be faster than those.
  */
 @Tag("slow")
 final class BaselinesTest {

@@ -31,7 +31,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Deliberately broken in-memory backends. Each has a distinct name, so that a {@code Lab} can look it up.
+ * Deliberately broken in-memory backends. Each has a distinct name, so that a {@code Lab} can look
+ * it up.
  */
 public final class FlawedBackends {
   private FlawedBackends() {}
@@ -45,9 +46,7 @@ public final class FlawedBackends {
     }
   }
 
-  /**
-   * Stores every tenth append twice.
-   */
+  /** Stores every tenth append twice. */
   public static final class StoresTwice extends Flawed {
     public static final String NAME = "stores-twice";
 
@@ -56,9 +55,7 @@ public final class FlawedBackends {
     }
   }
 
-  /**
-   * Acknowledges every tenth append without storing it.
-   */
+  /** Acknowledges every tenth append without storing it. */
   public static final class StoresNothing extends Flawed {
     public static final String NAME = "stores-nothing";
 
@@ -68,7 +65,9 @@ public final class FlawedBackends {
   }
 
   /**
-   * Reports a follower as out of sync whenever the log has grown since the topic was last described. For the topic {@link #ONCE}, it does so only the first time. Like ISR, this backend has no linearizable reads.
+   * Reports a follower as out of sync whenever the log has grown since the topic was last
+   * described. For the topic {@link #ONCE}, it does so only the first time. Like ISR, this backend
+   * has no linearizable reads.
    */
   public static final class DropsAReplica extends Flawed {
     public static final String NAME = "drops-a-replica";
@@ -173,9 +172,7 @@ public final class FlawedBackends {
     }
   }
 
-  /**
-   * A backend that cannot read the data directory of a stopped node.
-   */
+  /** A backend that cannot read the data directory of a stopped node. */
   public static final class Unreadable extends Flawed {
     public static final String NAME = "unreadable";
 

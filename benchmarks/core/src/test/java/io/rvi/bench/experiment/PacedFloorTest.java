@@ -12,7 +12,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how a cell's tail latency is judged against the baselines that are measured before and after the cell.
+ * Tests how a cell's tail latency is judged against the baselines that are measured before and
+ * after the cell.
  */
 final class PacedFloorTest {
   private static final double P99 = 0.99;

@@ -11,16 +11,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Sample load findings, each of which has at most one defect.
- */
+/** Sample load findings, each of which has at most one defect. */
 public final class SampleLoads {
   private static final long MEDIAN_NS = 1_000_000;
 
   private SampleLoads() {}
 
   /**
-   * Returns a steady load with a p50 of 1 ms and a p99 of 10 ms. The arguments say how much of each percentile is due to the sender being late.
+   * Returns a steady load with a p50 of 1 ms and a p99 of 10 ms. The arguments say how much of each
+   * percentile is due to the sender being late.
    */
   public static LoadFinding late(long p50Ns, long p99Ns) {
     return load(p50Ns, p99Ns, false, null);
@@ -68,9 +67,7 @@ public final class SampleLoads {
         List.of(new WarmUpCurve.Window("open loop", 40_000, 20_000, MEDIAN_NS, 0)), steady);
   }
 
-  /**
-   * Builds a finding from the result of an open loop, without a throughput load.
-   */
+  /** Builds a finding from the result of an open loop, without a throughput load. */
   public static LoadFinding of(LoadResult load) {
     return new LoadFinding(
         load.plan().arrivals().ratePerSecond(),
@@ -89,9 +86,7 @@ public final class SampleLoads {
         null);
   }
 
-  /**
-   * Returns a copy of a finding in which the named record components are replaced.
-   */
+  /** Returns a copy of a finding in which the named record components are replaced. */
   public static LoadFinding with(LoadFinding load, Map<String, ?> changes) {
     ObjectNode tree = JsonMapper.shared().valueToTree(load);
     tree.setAll(JsonMapper.shared().<ObjectNode>valueToTree(changes));

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests citations of the committed bundles, and of bundles with unusual reasons for not being VALID.
+ * Tests citations of the committed bundles, and of bundles with unusual reasons for not being
+ * VALID.
  */
 final class CitationTest {
   private static final String STANDARD = "20261218T173512Z-b20d1058";

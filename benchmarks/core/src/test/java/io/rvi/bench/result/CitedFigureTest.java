@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests that a figure is rounded the way a reader would round its stored decimal value.
- */
+/** Tests that a figure is rounded the way a reader would round its stored decimal value. */
 final class CitedFigureTest {
   @ParameterizedTest
   @CsvSource({

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests which library versions a bundle records.
- */
+/** Tests which library versions a bundle records. */
 final class LibrariesTest {
   @TempDir private Path directory;
 

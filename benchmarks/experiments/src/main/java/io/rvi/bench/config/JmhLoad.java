@@ -46,7 +46,8 @@ final class JmhLoad {
   private final JmhIterations iterations;
 
   /**
-   * Translates the configuration. {@code explicit} maps a parameter's name to the values given for it on the command line.
+   * Translates the configuration. {@code explicit} maps a parameter's name to the values given for
+   * it on the command line.
    */
   JmhLoad(ConfigLayers layers, JmhRequest request, Function<String, Collection<String>> explicit) {
     this.layers = layers;
@@ -83,7 +84,8 @@ final class JmhLoad {
   }
 
   /**
-   * Whether all selected benchmarks belong to the given experiment. An experiment-specific key can apply only in that case, because JMH passes the same value to every benchmark.
+   * Whether all selected benchmarks belong to the given experiment. An experiment-specific key can
+   * apply only in that case, because JMH passes the same value to every benchmark.
    */
   private boolean selectsOnly(Experiment experiment) {
     return !request.benchmarks().isEmpty()
@@ -166,9 +168,7 @@ final class JmhLoad {
     return request.benchmarks().stream().anyMatch(Benchmark::isTimed);
   }
 
-  /**
-   * Divides a total duration among the iterations of the benchmarks that are timed by JMH.
-   */
+  /** Divides a total duration among the iterations of the benchmarks that are timed by JMH. */
   private @Nullable Phase divide(Setting<?> key, Duration total, ToIntFunction<Benchmark> count) {
     List<Benchmark> timed = request.benchmarks().stream().filter(Benchmark::isTimed).toList();
     int most = Math.max(1, timed.stream().mapToInt(count).max().orElseThrow());

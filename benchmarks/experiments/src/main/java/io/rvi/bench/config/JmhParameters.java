@@ -35,9 +35,7 @@ import java.util.stream.Stream;
  * that the user did not set leaves the benchmark's default alone, and an explicit {@code -p} wins.
  */
 public final class JmhParameters {
-  /**
-   * Maps JMH parameters to the corresponding keys of a workload file.
-   */
+  /** Maps JMH parameters to the corresponding keys of a workload file. */
   private static final Map<String, Setting<?>> WORKLOAD =
       Map.of(
           "partitions", WorkloadKeys.PARTITIONS,
@@ -49,7 +47,8 @@ public final class JmhParameters {
           "warmUpSeconds", RunKeys.WARMUP);
 
   /**
-   * Hints for the keys that JMH does not read. Each hint says what to use instead, or when the key applies.
+   * Hints for the keys that JMH does not read. Each hint says what to use instead, or when the key
+   * applies.
    */
   private static final Map<String, String> EQUIVALENTS =
       Map.of(
@@ -147,15 +146,14 @@ public final class JmhParameters {
   }
 
   /**
-   * Returns the configured values of each JMH parameter. In the {@code settings} parameter, settings from the command line belong after the configured ones.
+   * Returns the configured values of each JMH parameter. In the {@code settings} parameter,
+   * settings from the command line belong after the configured ones.
    */
   public Map<String, List<String>> values() {
     return Map.copyOf(values);
   }
 
-  /**
-   * Returns the configured forks and iterations, except for those that the command line sets.
-   */
+  /** Returns the configured forks and iterations, except for those that the command line sets. */
   public JmhIterations iterations() {
     return iterations;
   }
@@ -251,7 +249,9 @@ public final class JmhParameters {
   }
 
   /**
-   * Builds the values of the {@code settings} parameter. Each value contains the settings of all backends, because JMH runs every combination of parameters. A sweep of min ISR produces one value per step. A backend with fewer steps than the others repeats its last step.
+   * Builds the values of the {@code settings} parameter. Each value contains the settings of all
+   * backends, because JMH runs every combination of parameters. A sweep of min ISR produces one
+   * value per step. A backend with fewer steps than the others repeats its last step.
    */
   private void mapSettings() {
     ConfigLayers.COMMON.forEach(setting -> used.add(setting.key()));

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Gives advice when the user lists several values for a key that takes only one. The advice names a command that can compare those values.
+ * Gives advice when the user lists several values for a key that takes only one. The advice names a
+ * command that can compare those values.
  */
 final class ListAdvice {
   /** The keys of a run that JMH takes as parameters of the same name. */
@@ -39,7 +40,8 @@ final class ListAdvice {
   private ListAdvice() {}
 
   /**
-   * Returns the advice that {@code rvi run} and {@code rvi jmh} show when a key is given several values.
+   * Returns the advice that {@code rvi run} and {@code rvi jmh} show when a key is given several
+   * values.
    */
   static String of(String key, List<String> values) {
     if (key.equals(CommonSettings.FAILURE_DETECTION.key())) {

@@ -102,7 +102,8 @@ final class ReleasedFields {
   }
 
   /**
-   * Returns the replica counts and repetitions of the latency experiment. Only counts that are among {@code replicas} are kept. An empty list of counts means every count.
+   * Returns the replica counts and repetitions of the latency experiment. Only counts that are
+   * among {@code replicas} are kept. An empty list of counts means every count.
    */
   private static ExperimentChoice.Latency latency(ConfigLayers layers, List<Integer> replicas) {
     List<String> counts = layers.value(LatencyExperiment.REPLICAS);

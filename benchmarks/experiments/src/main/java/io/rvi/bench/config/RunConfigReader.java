@@ -114,7 +114,8 @@ public final class RunConfigReader {
   }
 
   /**
-   * Returns the keys that the user set, for a command that starts no cluster. Each value is validated separately, but combinations of values are not checked.
+   * Returns the keys that the user set, for a command that starts no cluster. Each value is
+   * validated separately, but combinations of values are not checked.
    *
    * @param weakest inputs with the lowest precedence, which every source overrides
    */
@@ -290,7 +291,9 @@ public final class RunConfigReader {
   }
 
   /**
-   * Returns the start of the error message for a rejected default value. A default has no source line, so the message points to the conflicting key that the user set. A key conflicts if removing it makes the default acceptable.
+   * Returns the start of the error message for a rejected default value. A default has no source
+   * line, so the message points to the conflicting key that the user set. A key conflicts if
+   * removing it makes the default acceptable.
    */
   private static String cause(
       ConfigLayers layers, RunConfig config, LogBackend backend, String refused) {

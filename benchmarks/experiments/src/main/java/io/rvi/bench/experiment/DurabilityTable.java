@@ -26,7 +26,8 @@ public record DurabilityTable(List<Row> rows) {
    * @param lostMost the largest loss in one trial
    * @param losing trials that lost a record
    * @param countedLost lost records as counted by comparing payloads
-   * @param nodesCountLost a lower bound on the lost records, from the truncations that nodes reported; null if there were no reports
+   * @param nodesCountLost a lower bound on the lost records, from the truncations that nodes
+   *     reported; null if there were no reports
    * @param nodesCountCut the corresponding upper bound
    * @param disagreeing trials in which these counts of lost records disagree
    * @param unavailable records that ended up neither readable nor known to be lost
@@ -36,7 +37,8 @@ public record DurabilityTable(List<Row> rows) {
    * @param triedWithoutRest trials that tested for writes before the last replicas came back
    * @param outageMs the median time to the first acknowledgement; null if there was none
    * @param broken trials that violated the guarantee
-   * @param losingShareMax95 if nothing was lost, the upper 95% bound on the share of trials that lose records
+   * @param losingShareMax95 if nothing was lost, the upper 95% bound on the share of trials that
+   *     lose records
    */
   public record Row(
       String cell,
@@ -63,7 +65,8 @@ public record DurabilityTable(List<Row> rows) {
       int broken,
       @Nullable Double losingShareMax95) {
     /**
-     * Whether the checker, the payload comparison and the nodes agree on the number of lost records in every trial.
+     * Whether the checker, the payload comparison and the nodes agree on the number of lost records
+     * in every trial.
      */
     public boolean countsAgree() {
       return disagreeing == 0;

@@ -10,7 +10,8 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 /**
- * Injects a series of outages into one cluster under a continuous open-loop load. Each outage is healed before the next begins.
+ * Injects a series of outages into one cluster under a continuous open-loop load. Each outage is
+ * healed before the next begins.
  *
  * @deprecated use {@code rvi run -P experiment=outage}, which also checks the history
  */

@@ -5,7 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long writes stopped after each type of event, over all trials of a cell. The intervals are computed by resampling first the clusters and then their trials. The table is derived only from the plan and the findings.
+ * How long writes stopped after each type of event, over all trials of a cell. The intervals are
+ * computed by resampling first the clusters and then their trials. The table is derived only from
+ * the plan and the findings.
  *
  * @param rows by cell, then by event type
  */
@@ -22,14 +24,21 @@ public record OutageTable(List<Row> rows) {
    * @param trials valid trials
    * @param voids trials that do not count
    * @param resumed trials in which writes resumed before the event was undone
-   * @param outage the median outage. A trial's outage is its longest gap between acknowledgements, starting from the last acknowledgement before the event. The median is a lower bound if writes did not resume in half or more of the trials.
+   * @param outage the median outage. A trial's outage is its longest gap between acknowledgements,
+   *     starting from the last acknowledgement before the event. The median is a lower bound if
+   *     writes did not resume in half or more of the trials.
    * @param longest the longest outage
    * @param detections the median outage as a multiple of the failure detection time
-   * @param longOnes the number of outages longer than three times the failure detection time, including those that did not end
+   * @param longOnes the number of outages longer than three times the failure detection time,
+   *     including those that did not end
    * @param back the median time from the event until response times had recovered
-   * @param toEpoch the median time from the event until a replica reported a later epoch. This covers detection and, in a majority protocol, the decision to stand for election.
-   * @param toLeader the median time from the report of a later epoch until a leader of a later epoch was seen
-   * @param toAck the median time from seeing that leader until the first acknowledgement. This covers the client's discovery of the leader and the first commit. It is 0 if the acknowledgement was seen first.
+   * @param toEpoch the median time from the event until a replica reported a later epoch. This
+   *     covers detection and, in a majority protocol, the decision to stand for election.
+   * @param toLeader the median time from the report of a later epoch until a leader of a later
+   *     epoch was seen
+   * @param toAck the median time from seeing that leader until the first acknowledgement. This
+   *     covers the client's discovery of the leader and the first commit. It is 0 if the
+   *     acknowledgement was seen first.
    */
   public record Row(
       String cell,

@@ -17,10 +17,12 @@ public record ProcessorTable(List<Row> rows) {
   /**
    * The CPU use of one cell.
    *
-   * @param perSecond the load's rate; a lower rate spreads the nodes' idle CPU time over fewer operations
+   * @param perSecond the load's rate; a lower rate spreads the nodes' idle CPU time over fewer
+   *     operations
    * @param nodes the CPU time of all nodes per operation
    * @param client the CPU time of the sending process per operation, including the client's threads
-   * @param waited how long threads of the nodes waited for a processor, as a multiple of the time that they ran
+   * @param waited how long threads of the nodes waited for a processor, as a multiple of the time
+   *     that they ran
    */
   public record Row(String cell, double perSecond, Figure nodes, Figure client, Figure waited) {}
 

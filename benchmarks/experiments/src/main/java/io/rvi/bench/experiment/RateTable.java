@@ -24,16 +24,20 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
   }
 
   /**
-   * The results of one rate in one cell, over all of the cell's clusters. Times are medians in milliseconds. Latency runs from an append's intended start to its acknowledgement, and covers every intended append.
+   * The results of one rate in one cell, over all of the cell's clusters. Times are medians in
+   * milliseconds. Latency runs from an append's intended start to its acknowledgement, and covers
+   * every intended append.
    *
    * @param rate the offered appends per second
    * @param step whether this rate lies between two planned rates
    * @param trials the number of clusters that were offered this rate
    * @param held the number of clusters that sustained the rate
-   * @param missed the number of clusters that did not reach the rate. Clusters that neither sustained nor missed it exceeded the latency limit.
+   * @param missed the number of clusters that did not reach the rate. Clusters that neither
+   *     sustained nor missed it exceeded the latency limit.
    * @param achieved the acknowledged appends per second
    * @param p50 the median response time; missing if a cluster missed the rate
-   * @param p99 the 99th percentile; missing if a cluster missed the rate or there are too few appends
+   * @param p99 the 99th percentile; missing if a cluster missed the rate or there are too few
+   *     appends
    * @param latenessP99 the 99th percentile of how late the sender was
    * @param outcomes the number of appends with each outcome, summed over all clusters
    * @param marks warnings about the conditions
@@ -70,9 +74,11 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
   }
 
   /**
-   * The highest rate that a cell sustained in every repetition. Each cluster either sustained this rate, or was not offered it and sustained a higher one.
+   * The highest rate that a cell sustained in every repetition. Each cluster either sustained this
+   * rate, or was not offered it and sustained a higher one.
    *
-   * @param rate the highest sustained rate. It is missing if no rate was sustained, or if the rate had too few appends for a p99. It is a lower bound if no higher rate failed.
+   * @param rate the highest sustained rate. It is missing if no rate was sustained, or if the rate
+   *     had too few appends for a p99. It is a lower bound if no higher rate failed.
    * @param next the next higher rate that was tried, which at least one cluster did not sustain
    * @param marks warnings about the conditions of any load
    */

@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The number of failures that each cell survives, as measured and in theory. The table is derived only from the plan and findings.
+ * The number of failures that each cell survives, as measured and in theory. The table is derived
+ * only from the plan and findings.
  *
  * @param rows one for each cell with crashes, in the plan's order
  */
@@ -27,11 +28,15 @@ public record ToleranceTable(List<Row> rows) {
    * @param crashTrials crash-and-restart trials, which must not lose records
    * @param lost acked records lost in crash-and-restart trials
    * @param brokenTrials crash or disk-loss trials that violated a guarantee
-   * @param brokenShareMax95 the upper 95% bound on the share of violating trials, if none was observed; otherwise null
-   * @param servedAtLimit trials in which the surviving replicas served the whole log after the predicted L disk losses
-   * @param revivedAtLimit trials that tested whether those survivors serve; the other trials only checked the disks
+   * @param brokenShareMax95 the upper 95% bound on the share of violating trials, if none was
+   *     observed; otherwise null
+   * @param servedAtLimit trials in which the surviving replicas served the whole log after the
+   *     predicted L disk losses
+   * @param revivedAtLimit trials that tested whether those survivors serve; the other trials only
+   *     checked the disks
    * @param lostAtLimit records missing from the log that those survivors served
-   * @param servedLeftBehind trials in which the replicas that had been cut off served without the replicas that acknowledged the records. This must never happen.
+   * @param servedLeftBehind trials in which the replicas that had been cut off served without the
+   *     replicas that acknowledged the records. This must never happen.
    * @param triedLeftBehind trials that tested whether the cut-off replicas serve
    */
   public record Row(

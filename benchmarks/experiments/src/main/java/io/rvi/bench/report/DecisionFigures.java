@@ -15,9 +15,7 @@ import java.util.List;
 public final class DecisionFigures {
   private DecisionFigures() {}
 
-  /**
-   * Returns the figures of the table, row by row.
-   */
+  /** Returns the figures of the table, row by row. */
   public static List<CitedFigure> of(DecisionTable table) {
     return of(table, new OutageTable(List.of()));
   }

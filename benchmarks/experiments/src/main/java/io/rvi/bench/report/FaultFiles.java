@@ -12,22 +12,17 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The paths and formats of the files that describe a run's fault trials. Each trial's record and history are raw data. The verdicts, the table and the CSV file are derived from them.
+ * The paths and formats of the files that describe a run's fault trials. Each trial's record and
+ * history are raw data. The verdicts, the table and the CSV file are derived from them.
  */
 public final class FaultFiles {
-  /**
-   * The path of the file that lists the planned trials. It is written before the run starts.
-   */
+  /** The path of the file that lists the planned trials. It is written before the run starts. */
   public static final String PLAN_PATH = "config/faults.json";
 
-  /**
-   * The path of the JSON file that lists every trial with its verdict.
-   */
+  /** The path of the JSON file that lists every trial with its verdict. */
   public static final String JSON_PATH = RunFiles.FAULT_TRIALS;
 
-  /**
-   * The path of the CSV file that has one row per injected fault.
-   */
+  /** The path of the CSV file that has one row per injected fault. */
   public static final String CSV_PATH = "derived/faults.csv";
 
   private static final String RECORD = "faults.json";

@@ -28,7 +28,11 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Recomputes a bundle's results and compares them with the stored ones. Percentiles are recomputed from the recorded operations. The decision table and the figures are recomputed from the plan and the findings. It is not a failure if this version derives a figure or column that the bundle lacks. The report is not compared, because another version of rvi may have worded it differently. Use {@link ReportFiles} to regenerate the report.
+ * Recomputes a bundle's results and compares them with the stored ones. Percentiles are recomputed
+ * from the recorded operations. The decision table and the figures are recomputed from the plan and
+ * the findings. It is not a failure if this version derives a figure or column that the bundle
+ * lacks. The report is not compared, because another version of rvi may have worded it differently.
+ * Use {@link ReportFiles} to regenerate the report.
  */
 public final class Rederivation {
   /** The path of the Markdown report in a bundle. */
@@ -51,7 +55,8 @@ public final class Rederivation {
   }
 
   /**
-   * Returns one message per difference. Each message names the file that differs. The list is empty if the bundle has no findings.
+   * Returns one message per difference. Each message names the file that differs. The list is empty
+   * if the bundle has no findings.
    *
    * @throws BundleException if a file cannot be read
    */
@@ -131,7 +136,8 @@ public final class Rederivation {
   }
 
   /**
-   * The parts of a figure's {@code Basis} that are compared. The descriptive text is excluded, because a later version may reword it.
+   * The parts of a figure's {@code Basis} that are compared. The descriptive text is excluded,
+   * because a later version may reword it.
    */
   private record Facts(Optional<Sample> sample, Basis.Subject subject) {
     static Facts of(Basis basis) {
@@ -166,7 +172,9 @@ public final class Rederivation {
   }
 
   /**
-   * Whether recomputing the claims reproduces every stored verdict. Claims that are stored as not run are skipped, because the version that wrote the bundle may have had fewer experiments, or may have worded the reason differently.
+   * Whether recomputing the claims reproduces every stored verdict. Claims that are stored as not
+   * run are skipped, because the version that wrote the bundle may have had fewer experiments, or
+   * may have worded the reason differently.
    *
    * @param held the bundle's claims, as JSON
    * @param derived the recomputed claims, as JSON

@@ -25,19 +25,13 @@ import java.util.stream.Stream;
  * environment and derived data, so the same bundle gives the same bytes in every locale.
  */
 public final class ReportFiles {
-  /**
-   * The file name of the HTML report.
-   */
+  /** The file name of the HTML report. */
   public static final String HTML = ReportDocument.HTML;
 
-  /**
-   * The file name of the Markdown report.
-   */
+  /** The file name of the Markdown report. */
   public static final String MARKDOWN = ReportDocument.MARKDOWN;
 
-  /**
-   * The file name of the draft decision record.
-   */
+  /** The file name of the draft decision record. */
   public static final String DECISION_RECORD = ReportDocument.DECISION_RECORD;
 
   private ReportFiles() {}

@@ -12,7 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the password of a user-supplied backend is passed to that backend and appears nowhere else.
+ * Tests that the password of a user-supplied backend is passed to that backend and appears nowhere
+ * else.
  */
 final class BackendSecretTest {
   @Test

@@ -13,9 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests that a key without a backend prefix applies to every backend that has the key.
- */
+/** Tests that a key without a backend prefix applies to every backend that has the key. */
 final class SharedKeysTest {
   private static final String BYTES = "log.retention.bytes";
 

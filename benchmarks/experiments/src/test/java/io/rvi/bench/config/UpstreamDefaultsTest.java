@@ -77,7 +77,8 @@ final class UpstreamDefaultsTest {
   }
 
   /**
-   * Collects the default value of each Ratis key. Ratis declares each key as a pair of constants, X_KEY and X_DEFAULT, in nested interfaces.
+   * Collects the default value of each Ratis key. Ratis declares each key as a pair of constants,
+   * X_KEY and X_DEFAULT, in nested interfaces.
    */
   private static void collect(Class<?> keys, Map<String, String> defaults)
       throws ReflectiveOperationException {
@@ -98,7 +99,8 @@ final class UpstreamDefaultsTest {
   }
 
   /**
-   * The expected values come from ProducerConfig, ReplicationConfigs, ZkConfigs, ServerLogConfigs and LogConfig in Kafka 3.9.0.
+   * The expected values come from ProducerConfig, ReplicationConfigs, ZkConfigs, ServerLogConfigs
+   * and LogConfig in Kafka 3.9.0.
    */
   @ParameterizedTest
   @CsvSource({

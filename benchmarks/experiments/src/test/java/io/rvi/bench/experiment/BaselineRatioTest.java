@@ -14,15 +14,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the ratio of the median append latency to the median baseline latency.
- */
+/** Tests the ratio of the median append latency to the median baseline latency. */
 final class BaselineRatioTest {
   private static final Cell CELL =
       new Cell("raft", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), false);
 
   /**
-   * Returns the ratio for cell medians of 2.0 to 2.9 ms and baseline medians of 1.0 to 1.09 ms, with one pair of medians per fork.
+   * Returns the ratio for cell medians of 2.0 to 2.9 ms and baseline medians of 1.0 to 1.09 ms,
+   * with one pair of medians per fork.
    */
   private static Figure ratio(int forks) {
     OutcomeCounts none = new OutcomeCounts(Map.of());

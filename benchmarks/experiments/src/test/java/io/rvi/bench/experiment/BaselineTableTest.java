@@ -28,7 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests which baseline a latency is compared with, and how the baseline and the overhead are shown and cited.
+ * Tests which baseline a latency is compared with, and how the baseline and the overhead are shown
+ * and cited.
  */
 final class BaselineTableTest {
   private static final Cell ISR = SlowFindings.cell("isr", 3);

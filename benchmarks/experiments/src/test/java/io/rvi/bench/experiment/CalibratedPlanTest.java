@@ -45,7 +45,8 @@ final class CalibratedPlanTest {
   }
 
   /**
-   * With two followers, ISR waits for the slower one, whereas a majority protocol waits for the faster one.
+   * With two followers, ISR waits for the slower one, whereas a majority protocol waits for the
+   * faster one.
    */
   @Test
   void shouldExpectTheDelayOfLinksBothWays() {

@@ -22,9 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests that each claim is confirmed or refuted according to the findings.
- */
+/** Tests that each claim is confirmed or refuted according to the findings. */
 class ClaimsTest {
   private static final Shape SHAPE =
       new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);
@@ -126,9 +124,7 @@ class ClaimsTest {
     return new OutageFinding(cell.name(), 0, 1, 600, trials, audit, COUNTS, null);
   }
 
-  /**
-   * Returns a copy of the finding in which writes did not resume before the fault was healed.
-   */
+  /** Returns a copy of the finding in which writes did not resume before the fault was healed. */
   private static OutageFinding unended(OutageFinding one) {
     List<OutageFinding.Trial> trials = new ArrayList<>();
     for (OutageFinding.Trial trial : one.trials()) {
@@ -147,9 +143,7 @@ class ClaimsTest {
         one.cell(), 0, 1, one.detectionMs(), trials, one.audit(), one.counts(), null);
   }
 
-  /**
-   * Returns a copy of the first finding with the trials of the second finding added.
-   */
+  /** Returns a copy of the first finding with the trials of the second finding added. */
   private static OutageFinding with(OutageFinding one, OutageFinding other) {
     return new OutageFinding(
         one.cell(),

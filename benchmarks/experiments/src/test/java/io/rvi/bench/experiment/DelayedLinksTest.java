@@ -20,9 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests a cell whose nodes run as separate processes and communicate over delayed links.
- */
+/** Tests a cell whose nodes run as separate processes and communicate over delayed links. */
 @Tag("clusters")
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class DelayedLinksTest {

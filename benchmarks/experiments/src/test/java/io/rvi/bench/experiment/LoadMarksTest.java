@@ -18,7 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests that each warning mark is set only when its limit is exceeded, and only on the figures that it affects.
+ * Tests that each warning mark is set only when its limit is exceeded, and only on the figures that
+ * it affects.
  */
 final class LoadMarksTest {
   @ParameterizedTest

@@ -39,7 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests that disk losses and outages take effect and match theory, using real processes of both backends.
+ * Tests that disk losses and outages take effect and match theory, using real processes of both
+ * backends.
  */
 @Tag("clusters")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)

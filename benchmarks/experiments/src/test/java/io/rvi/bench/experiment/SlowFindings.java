@@ -17,16 +17,12 @@ public final class SlowFindings {
   private static final long ONE_MS_NS = 1_000_000;
   private static final long ONE_S_NS = 1_000 * ONE_MS_NS;
 
-  /**
-   * The median latency before any follower is slowed, in milliseconds.
-   */
+  /** The median latency before any follower is slowed, in milliseconds. */
   private static final long BEFORE_MS = 2;
 
   private SlowFindings() {}
 
-  /**
-   * Returns a slowdown that delays the given number of followers.
-   */
+  /** Returns a slowdown that delays the given number of followers. */
   public static SlowLevel delay(long millis, int followers) {
     return new SlowLevel(SlowLevel.Kind.DELAY, millis, followers);
   }
@@ -37,7 +33,8 @@ public final class SlowFindings {
   }
 
   /**
-   * Returns a plan with both backends at three and five replicas. Each cell has three clusters, and each cluster runs all of the given slowdowns.
+   * Returns a plan with both backends at three and five replicas. Each cell has three clusters, and
+   * each cluster runs all of the given slowdowns.
    */
   public static Plan plan(List<SlowLevel> levels) {
     Duration second = Duration.ofSeconds(1);
@@ -53,7 +50,8 @@ public final class SlowFindings {
   }
 
   /**
-   * Returns the finding of one cluster on which the slowdown raised the median latency by {@code addedMs}.
+   * Returns the finding of one cluster on which the slowdown raised the median latency by {@code
+   * addedMs}.
    */
   public static SlowFinding one(
       Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
@@ -76,7 +74,8 @@ public final class SlowFindings {
   }
 
   /**
-   * Returns the findings of three clusters on which the slowdown raised the median latency by {@code addedMs}.
+   * Returns the findings of three clusters on which the slowdown raised the median latency by
+   * {@code addedMs}.
    */
   public static List<SlowFinding> three(
       Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
@@ -84,15 +83,14 @@ public final class SlowFindings {
   }
 
   /**
-   * Returns the findings of three clusters on which a 10 s slowdown raised the median latency by {@code addedMs}, without an eviction.
+   * Returns the findings of three clusters on which a 10 s slowdown raised the median latency by
+   * {@code addedMs}, without an eviction.
    */
   public static List<SlowFinding> three(Cell cell, SlowLevel level, long addedMs) {
     return three(cell, level, addedMs, QUIET, 10);
   }
 
-  /**
-   * Combines the findings of these clusters into the findings of one run.
-   */
+  /** Combines the findings of these clusters into the findings of one run. */
   @SafeVarargs
   public static Findings findings(List<SlowFinding>... found) {
     List<SlowFinding> all = new ArrayList<>();

@@ -21,11 +21,19 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 
 /**
- * Measures how often identical real clusters are judged different, and how often a cluster that is 20% slower is judged slower. Each repetition uses a fresh cluster of three processes, connected by links with a constant delay. A plain repetition uses the given delay. In a slowed repetition, the round trip is longer by 20% of the p50 that the first few plain repetitions measured. Both kinds run in a seeded random order.
+ * Measures how often identical real clusters are judged different, and how often a cluster that is
+ * 20% slower is judged slower. Each repetition uses a fresh cluster of three processes, connected
+ * by links with a constant delay. A plain repetition uses the given delay. In a slowed repetition,
+ * the round trip is longer by 20% of the p50 that the first few plain repetitions measured. Both
+ * kinds run in a seeded random order.
  *
- * <p>Pairs of sets are then sampled from all repetitions and compared. Each set has ten repetitions, as in the preset {@code standard}. The two sets of a pair share no repetition, but different pairs may overlap.
+ * <p>Pairs of sets are then sampled from all repetitions and compared. Each set has ten
+ * repetitions, as in the preset {@code standard}. The two sets of a pair share no repetition, but
+ * different pairs may overlap.
  *
- * <p>The arguments are {@code BACKEND LINK_DELAY PLAIN SLOWED SEED DIRECTORY}. For example, {@code isr 500us 20 10 1 /tmp/slowed} takes about four minutes. The exit code is 1 unless {@link Result#holds} returns true.
+ * <p>The arguments are {@code BACKEND LINK_DELAY PLAIN SLOWED SEED DIRECTORY}. For example, {@code
+ * isr 500us 20 10 1 /tmp/slowed} takes about four minutes. The exit code is 1 unless {@link
+ * Result#holds} returns true.
  */
 public final class SlowedClusters {
   private static final int FORKS = Tables.FORKS_FOR_INTERVAL;
@@ -154,7 +162,8 @@ public final class SlowedClusters {
   }
 
   /**
-   * Counts the verdicts for randomly sampled pairs of sets. The two sets of a pair share no repetition.
+   * Counts the verdicts for randomly sampled pairs of sets. The two sets of a pair share no
+   * repetition.
    */
   private static Map<Verdict, Integer> verdicts(
       int pairs, List<Double> one, List<Double> other, Random random) {

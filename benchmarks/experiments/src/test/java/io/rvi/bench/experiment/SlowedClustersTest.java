@@ -10,9 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that latency comparisons of real clusters give the correct verdicts.
- */
+/** Tests that latency comparisons of real clusters give the correct verdicts. */
 final class SlowedClustersTest {
   private static final long DELAY_US = 500;
 

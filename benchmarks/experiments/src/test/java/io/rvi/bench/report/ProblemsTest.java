@@ -137,7 +137,8 @@ final class ProblemsTest {
   }
 
   /**
-   * Returns a new bundle with the figures of the stored bundle, and with the given problem as its only problem.
+   * Returns a new bundle with the figures of the stored bundle, and with the given problem as its
+   * only problem.
    */
   private Bundle with(Problem problem) throws IOException {
     BundleWriter writer =

@@ -145,7 +145,8 @@ final class RawCheckTest {
   }
 
   /**
-   * Predictions must be read back unchanged, because some depend on the machine and claims are judged against them.
+   * Predictions must be read back unchanged, because some depend on the machine and claims are
+   * judged against them.
    */
   @Test
   void shouldReadPredictionsAsTheyWereWritten() {

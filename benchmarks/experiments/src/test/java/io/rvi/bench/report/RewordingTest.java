@@ -29,20 +29,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Replaces all descriptive text in a bundle of the current format, and checks that verification and warnings do not change.
+ * Replaces all descriptive text in a bundle of the current format, and checks that verification and
+ * warnings do not change.
  */
 final class RewordingTest {
-  /**
-   * A stored preview bundle that has rows with warning marks and claims with verdicts.
-   */
+  /** A stored preview bundle that has rows with warning marks and claims with verdicts. */
   private static final Path STORED = Checkout.RESULTS.resolve("20261220T125532Z-5922653b");
 
   private static final Set<String> SENTENCES =
       Set.of("note", "notes", "remark", "expected", "claim", "meaning");
 
-  /**
-   * Fields whose text affects no decision, but is still checked when a bundle is verified.
-   */
+  /** Fields whose text affects no decision, but is still checked when a bundle is verified. */
   private static final Set<String> EVIDENCE = Set.of("stamp", "marks", "seen");
 
   /**

@@ -6,9 +6,7 @@ import io.rvi.bench.experiment.DecisionTable;
 import org.junit.jupiter.api.Test;
 
 final class RunJsonTest {
-  /**
-   * A table that an older version wrote must remain readable.
-   */
+  /** A table that an older version wrote must remain readable. */
   @Test
   void shouldReadATableThatDoesNotSayItsTrials() {
     String today = RunJson.write(Samples.table(Samples.row("isr", 3, 2, 2)));

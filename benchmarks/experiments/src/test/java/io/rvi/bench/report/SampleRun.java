@@ -35,7 +35,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Generates a complete bundle from a seed, with data for every chart and enough forks for intervals. Nothing in the bundle was measured, but its derived data is consistent with its raw files.
+ * Generates a complete bundle from a seed, with data for every chart and enough forks for
+ * intervals. Nothing in the bundle was measured, but its derived data is consistent with its raw
+ * files.
  */
 public final class SampleRun {
   private static final int WARM_UP_S = 1;
@@ -248,7 +250,8 @@ public final class SampleRun {
   }
 
   /**
-   * Returns rate searches that go up to the first rate that the backend cannot keep up with, and then take one bisection step.
+   * Returns rate searches that go up to the first rate that the backend cannot keep up with, and
+   * then take one bisection step.
    */
   private ArrayNode climbs(BundleWriter writer) throws IOException {
     ArrayNode climbs = Json.object().putArray("rate");
@@ -274,7 +277,8 @@ public final class SampleRun {
   }
 
   /**
-   * An open-loop load that starts after {@link #WARM_UP_S} seconds of warm-up. {@code name} is used in the names of its files.
+   * An open-loop load that starts after {@link #WARM_UP_S} seconds of warm-up. {@code name} is used
+   * in the names of its files.
    */
   private record Load(String name, int rate, int measuredS, double medianMs) {
     boolean isOfCell() {

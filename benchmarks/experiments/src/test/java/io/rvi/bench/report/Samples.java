@@ -124,9 +124,7 @@ final class Samples {
             .toArray(Row[]::new));
   }
 
-  /**
-   * Returns the values in the summary rows with this name, without their intervals.
-   */
+  /** Returns the values in the summary rows with this name, without their intervals. */
   static List<String> values(Element page, String name) {
     return page.expectFirst(".summary").select("tbody tr").stream()
         .filter(row -> row.child(0).text().startsWith(name))

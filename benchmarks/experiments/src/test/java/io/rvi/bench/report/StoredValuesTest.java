@@ -23,9 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the verification of a derived file that was edited and whose hash was updated to match.
- */
+/** Tests the verification of a derived file that was edited and whose hash was updated to match. */
 final class StoredValuesTest {
   @TempDir Path temp;
 

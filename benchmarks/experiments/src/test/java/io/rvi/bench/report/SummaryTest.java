@@ -22,9 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that the summary and the charts show the figures together with all of their caveats.
- */
+/** Tests that the summary and the charts show the figures together with all of their caveats. */
 final class SummaryTest {
   private static final String ISR = "isr-n3-none-1024/";
   private static final String RAFT = "raft-n3-none-1024/";
@@ -281,7 +279,8 @@ final class SummaryTest {
   }
 
   /**
-   * Returns the report data of a valid run with the given row and a raft row. The given figures replace the figures that have the same ids.
+   * Returns the report data of a valid run with the given row and a raft row. The given figures
+   * replace the figures that have the same ids.
    */
   private static ReportData data(Row isr, CitedFigure... others) {
     DecisionTable table = Samples.table(isr, Samples.row("raft", 3, 1, 1));

@@ -109,7 +109,8 @@ final class TraceTest {
   }
 
   /**
-   * Asserts that the n-th number in the text is the rounded value of the figure with the n-th id. A figure without a value must be shown as a dash or "n/a".
+   * Asserts that the n-th number in the text is the rounded value of the figure with the n-th id. A
+   * figure without a value must be shown as a dash or "n/a".
    */
   private static void assertShows(String text, String... ids) {
     Matcher numbers = NUMBER.matcher(text);

@@ -34,12 +34,14 @@ final class Appends {
     private final LongColumn endedNs = new LongColumn();
 
     /**
-     * For each append, its {@link Appends#offset} plus one, so that 0 means that the offset is unknown.
+     * For each append, its {@link Appends#offset} plus one, so that 0 means that the offset is
+     * unknown.
      */
     private final LongColumn offsetPlusOne = new LongColumn();
 
     /**
-     * The packed metadata of each append. Bit 0 is set if the append exists, bits 1-2 hold the outcome, bits 4-5 the flags, and bits 32-63 the hash.
+     * The packed metadata of each append. Bit 0 is set if the append exists, bits 1-2 hold the
+     * outcome, bits 4-5 the flags, and bits 32-63 the hash.
      */
     private final LongColumn meta = new LongColumn();
   }
@@ -128,7 +130,8 @@ final class Appends {
   }
 
   /**
-   * Returns the append's acknowledged offset or, if it has none, the offset at which it was first observed. Returns -1 if neither is known.
+   * Returns the append's acknowledged offset or, if it has none, the offset at which it was first
+   * observed. Returns -1 if neither is known.
    */
   long offset(long id) {
     return columns(id).offsetPlusOne.get(sequence(id)) - 1;

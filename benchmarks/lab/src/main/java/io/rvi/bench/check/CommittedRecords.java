@@ -21,7 +21,9 @@ final class CommittedRecords {
   private final int[] observer;
 
   /**
-   * For each offset, the earliest time at which it was known to be committed. {@link #settle} lowers each time to the minimum over that offset and all later ones, which leaves the array sorted.
+   * For each offset, the earliest time at which it was known to be committed. {@link #settle}
+   * lowers each time to the minimum over that offset and all later ones, which leaves the array
+   * sorted.
    */
   private final long[] knownNs;
 
@@ -104,7 +106,8 @@ final class CommittedRecords {
   }
 
   /**
-   * Checks and stores a record that is known to be committed at its observed offset. The record must have passed {@code isGenuine}.
+   * Checks and stores a record that is known to be committed at its observed offset. The record
+   * must have passed {@code isGenuine}.
    */
   void committed(Observed record, int by) {
     long id = Appends.id(record.producer(), record.sequence());

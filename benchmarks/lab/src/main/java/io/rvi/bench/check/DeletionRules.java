@@ -9,9 +9,7 @@ import java.util.List;
  * policy.
  */
 final class DeletionRules {
-  /**
-   * An upper bound on the header bytes that a backend stores for a batch with a single record.
-   */
+  /** An upper bound on the header bytes that a backend stores for a batch with a single record. */
   private static final int FRAMING_BYTES = 256;
 
   /**
@@ -64,7 +62,11 @@ final class DeletionRules {
   }
 
   /**
-   * Returns an upper bound on the size of the log after the deleted prefix. The bound includes the remaining records. It also includes every append that was still in flight when the newest deleted record was sent, because a replica may have stored that append afterwards. Appends that were reported as not committed are excluded, because both backends report this only if no replica has stored the append.
+   * Returns an upper bound on the size of the log after the deleted prefix. The bound includes the
+   * remaining records. It also includes every append that was still in flight when the newest
+   * deleted record was sent, because a replica may have stored that append afterwards. Appends that
+   * were reported as not committed are excluded, because both backends report this only if no
+   * replica has stored the append.
    */
   private double laterBytes(Deleted deleted, int start, long newestSentNs) {
     double[] bytes = new double[1];

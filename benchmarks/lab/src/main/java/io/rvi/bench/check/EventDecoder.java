@@ -30,7 +30,8 @@ final class EventDecoder {
   private final boolean isFirstVersion;
 
   /**
-   * Caches record hashes. They are slow to compute, and the same hash is needed for a record's append and for each read and scan that returns the record.
+   * Caches record hashes. They are slow to compute, and the same hash is needed for a record's
+   * append and for each read and scan that returns the record.
    */
   private final @Nullable Payload[] hashed = new Payload[1 << 15];
 

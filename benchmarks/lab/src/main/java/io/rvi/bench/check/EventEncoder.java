@@ -40,12 +40,14 @@ final class EventEncoder {
   static final int COARSE = 0x20;
 
   /**
-   * The tag of a size marker, which gives the size of the records that follow. A size marker is not an event.
+   * The tag of a size marker, which gives the size of the records that follow. A size marker is not
+   * an event.
    */
   static final int PAYLOAD_BYTES = 9;
 
   /**
-   * The largest record size for which hashes are omitted. For a larger record, recomputing the hash costs more than storing it.
+   * The largest record size for which hashes are omitted. For a larger record, recomputing the hash
+   * costs more than storing it.
    */
   static final int PAYLOAD_BYTES_MAX = 4 << 10;
 

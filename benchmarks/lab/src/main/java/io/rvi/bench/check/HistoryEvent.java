@@ -90,7 +90,9 @@ public sealed interface HistoryEvent {
    *
    * @param scan the scan's number in this history, from 0
    * @param source the name of the reader or, for an offline scan, of the replica
-   * @param highWatermark the offset below which records are known to be committed. For a live scan, this is the offset up to which it reads. For an offline scan, it is the high watermark that the replica had stored
+   * @param highWatermark the offset below which records are known to be committed. For a live scan,
+   *     this is the offset up to which it reads. For an offline scan, it is the high watermark that
+   *     the replica had stored
    */
   record ScanBegun(int scan, ScanKind kind, String source, long highWatermark, long startedNs)
       implements HistoryEvent {}
@@ -103,12 +105,14 @@ public sealed interface HistoryEvent {
   }
 
   /**
-   * A scan found that the records at its position have been deleted, and skipped to the start of the log.
+   * A scan found that the records at its position have been deleted, and skipped to the start of
+   * the log.
    *
    * @param startOffset the offset of the first record that has not been deleted
    * @param seenNs the time at which the scan noticed the deletion
    * @param policy the retention policy, which defines what the log had to keep
-   * @param recordBytes the record size of each producer, indexed by producer id; the last size also applies to all higher ids
+   * @param recordBytes the record size of each producer, indexed by producer id; the last size also
+   *     applies to all higher ids
    */
   record Deleted(
       int scan, long startOffset, long seenNs, RetentionPolicy policy, List<Integer> recordBytes)

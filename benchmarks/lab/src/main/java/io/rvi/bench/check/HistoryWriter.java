@@ -25,7 +25,8 @@ public final class HistoryWriter implements AutoCloseable {
   static final byte[] MAGIC = "rvi-history-3\n".getBytes(StandardCharsets.US_ASCII);
 
   /**
-   * The magic bytes of format version 2, which differs from the current version only in that it has no {@link HistoryEvent.Deleted} event.
+   * The magic bytes of format version 2, which differs from the current version only in that it has
+   * no {@link HistoryEvent.Deleted} event.
    */
   static final byte[] MAGIC_SECOND = "rvi-history-2\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -33,7 +34,8 @@ public final class HistoryWriter implements AutoCloseable {
   static final byte[] MAGIC_FIRST = "rvi-history-1\n".getBytes(StandardCharsets.US_ASCII);
 
   /**
-   * The capacity of the queue. It holds about one second of events under heavy load, which absorbs a short disk stall and takes a few MiB at most.
+   * The capacity of the queue. It holds about one second of events under heavy load, which absorbs
+   * a short disk stall and takes a few MiB at most.
    */
   private static final int QUEUE_MAX = 1 << 16;
 
@@ -51,7 +53,8 @@ public final class HistoryWriter implements AutoCloseable {
   private volatile @Nullable IOException failure;
 
   /**
-   * A queue entry, which holds either an event or the size of the records that follow. An entry with neither marks the end of the history.
+   * A queue entry, which holds either an event or the size of the records that follow. An entry
+   * with neither marks the end of the history.
    */
   private record Slot(@Nullable HistoryEvent event, int payloadBytes) {
     boolean isEnd() {

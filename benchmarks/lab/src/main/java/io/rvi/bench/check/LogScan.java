@@ -37,7 +37,8 @@ public final class LogScan {
   private int scans;
 
   /**
-   * Creates a scanner for a log whose retention is unknown. Use only one scanner per history, because the scanner assigns the scan numbers.
+   * Creates a scanner for a log whose retention is unknown. Use only one scanner per history,
+   * because the scanner assigns the scan numbers.
    *
    * @param clockNs the history's clock
    */
@@ -46,9 +47,11 @@ public final class LogScan {
   }
 
   /**
-   * Creates a scanner that skips deleted records, and lets the checker decide whether their deletion was allowed.
+   * Creates a scanner that skips deleted records, and lets the checker decide whether their
+   * deletion was allowed.
    *
-   * @param retention the log's retention policy, or empty if it is unknown. Without a policy, a scan that encounters deleted records is recorded as incomplete
+   * @param retention the log's retention policy, or empty if it is unknown. Without a policy, a
+   *     scan that encounters deleted records is recorded as incomplete
    * @param recordBytes see {@link Deleted#recordBytes}
    */
   public LogScan(

@@ -53,7 +53,8 @@ public record Payload(int producer, long sequence, int hash) {
   }
 
   /**
-   * Parses a record's header. Returns empty if the record was not produced by {@link #encode} or is corrupt.
+   * Parses a record's header. Returns empty if the record was not produced by {@link #encode} or is
+   * corrupt.
    */
   public static Optional<Payload> decode(byte[] payload) {
     if (payload.length < BYTES_MIN) {

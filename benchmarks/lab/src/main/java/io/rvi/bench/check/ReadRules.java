@@ -8,7 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks that each read is internally consistent, agrees with the same reader's earlier reads, and agrees with what was known to be committed.
+ * Checks that each read is internally consistent, agrees with the same reader's earlier reads, and
+ * agrees with what was known to be committed.
  */
 final class ReadRules {
   private final Appends appends;

@@ -10,7 +10,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A producer that records its appends in the history. Use one instance per client and log, from a single thread, because sequence numbers follow the call order. The log may contain the records of in-flight appends, so close the producer before the history to record those appends too.
+ * A producer that records its appends in the history. Use one instance per client and log, from a
+ * single thread, because sequence numbers follow the call order. The log may contain the records of
+ * in-flight appends, so close the producer before the history to record those appends too.
  */
 public final class RecordedProducer implements AutoCloseable {
   private final ReplicatedLog log;
@@ -52,7 +54,8 @@ public final class RecordedProducer implements AutoCloseable {
    * Appends the next record.
    *
    * @param intendedNs the scheduled send time on the history's clock
-   * @return a future with the result of {@link ReplicatedLog#append}, which completes only after the result has been recorded
+   * @return a future with the result of {@link ReplicatedLog#append}, which completes only after
+   *     the result has been recorded
    */
   public CompletableFuture<Appended> append(long intendedNs) {
     long sequence = nextSequence++;

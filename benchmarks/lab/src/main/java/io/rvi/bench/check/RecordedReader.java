@@ -50,7 +50,8 @@ public final class RecordedReader {
   }
 
   /**
-   * Reads like {@link #read}, and returns the offset at which to continue. If retention has deleted the requested records, returns the start offset of the log.
+   * Reads like {@link #read}, and returns the offset at which to continue. If retention has deleted
+   * the requested records, returns the start offset of the log.
    */
   public CompletableFuture<Long> follow(long fromOffset, int maxBytes, Consistency consistency) {
     return read(fromOffset, maxBytes, consistency)

@@ -9,11 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Defines which records of a partition a replica must keep. The replica may delete a record once either the size limit or the age limit is exceeded.
+ * Defines which records of a partition a replica must keep. The replica may delete a record once
+ * either the size limit or the age limit is exceeded.
  *
  * @param bytes the value of {@value #BYTES_KEY}, or 0 for no limit
  * @param ageMs the value of {@value #AGE_KEY}, or 0 for no limit
- * @param ageMsMin the age up to which a record is exempt from the size limit, because its producer may still retry it
+ * @param ageMsMin the age up to which a record is exempt from the size limit, because its producer
+ *     may still retry it
  */
 public record RetentionPolicy(long bytes, long ageMs, long ageMsMin) {
   /** The policy of a log without limits. */
@@ -26,12 +28,14 @@ public record RetentionPolicy(long bytes, long ageMs, long ageMsMin) {
   public static final String AGE_KEY = "log.retention.ms";
 
   /**
-   * The allowance for clock skew. Nodes compute the age of a record from wall clocks, which may differ between hosts.
+   * The allowance for clock skew. Nodes compute the age of a record from wall clocks, which may
+   * differ between hosts.
    */
   private static final long CLOCK_SKEW_MS = 1_000;
 
   /**
-   * Returns the policy that a backend's settings define, or empty if the backend has neither retention setting.
+   * Returns the policy that a backend's settings define, or empty if the backend has neither
+   * retention setting.
    */
   public static Optional<RetentionPolicy> of(LogBackend backend, Map<String, String> settings) {
     Optional<Long> bytes = value(backend, settings, BYTES_KEY, Number.class).map(Number::longValue);

@@ -18,8 +18,13 @@ import java.util.Set;
 
 /**
  * Checks scans of the whole log, and uses them to decide which acknowledged records are lost.
- * <p>A record above a stopped replica's stored high watermark proves nothing about what was committed, because a deposed leader keeps uncommitted records until it hears from the new leader. Such a record only shows that a copy exists on some disk.
- * <p>A missing record does not count as lost if the retention policy allowed its deletion, unless another record is known to have taken its offset.
+ *
+ * <p>A record above a stopped replica's stored high watermark proves nothing about what was
+ * committed, because a deposed leader keeps uncommitted records until it hears from the new leader.
+ * Such a record only shows that a copy exists on some disk.
+ *
+ * <p>A missing record does not count as lost if the retention policy allowed its deletion, unless
+ * another record is known to have taken its offset.
  */
 final class ScanRules {
   private final Begun about;
@@ -38,12 +43,14 @@ final class ScanRules {
   private long unavailable;
 
   /**
-   * The end offset of the longest prefix that a live scan found deleted and that the retention policy allowed to be deleted.
+   * The end offset of the longest prefix that a live scan found deleted and that the retention
+   * policy allowed to be deleted.
    */
   private long liveStart;
 
   /**
-   * The end offset of the longest prefix that any scan, live or offline, found deleted and that the retention policy allowed to be deleted.
+   * The end offset of the longest prefix that any scan, live or offline, found deleted and that the
+   * retention policy allowed to be deleted.
    */
   private long anyStart;
 

@@ -7,9 +7,14 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Checks the deleted offsets at which no record was ever observed. Each such offset must be matched with a separate append whose outcome is unknown and whose record was not observed elsewhere. If there is no match, the log stored a retried append twice, or stored a record that it had refused.
+ * Checks the deleted offsets at which no record was ever observed. Each such offset must be matched
+ * with a separate append whose outcome is unknown and whose record was not observed elsewhere. If
+ * there is no match, the log stored a retried append twice, or stored a record that it had refused.
  *
- * <p>Comparing the numbers of offsets and appends is not enough. A history with many faults has many appends with an unknown outcome that were never stored, and these could hide any duplicate. An append is therefore matched only with an offset at which {@link OrderRules} would have accepted it.
+ * <p>Comparing the numbers of offsets and appends is not enough. A history with many faults has
+ * many appends with an unknown outcome that were never stored, and these could hide any duplicate.
+ * An append is therefore matched only with an offset at which {@link OrderRules} would have
+ * accepted it.
  */
 final class UnseenOffsets {
   private final Appends appends;
@@ -17,13 +22,12 @@ final class UnseenOffsets {
   private final List<Range> candidates = new ArrayList<>();
 
   /**
-   * The append id at which {@code consider} last stopped searching for the producer's next append with a known offset.
+   * The append id at which {@code consider} last stopped searching for the producer's next append
+   * with a known offset.
    */
   private long successor = -1;
 
-  /**
-   * The range of offsets at which an append may have been stored; {@code to} is exclusive.
-   */
+  /** The range of offsets at which an append may have been stored; {@code to} is exclusive. */
   private record Range(long from, long to) {}
 
   private UnseenOffsets(Appends appends, CommittedRecords placements) {
@@ -60,7 +64,8 @@ final class UnseenOffsets {
   }
 
   /**
-   * Matches each unobserved offset with the eligible candidate whose range ends first. This greedy choice matches as many offsets as possible.
+   * Matches each unobserved offset with the eligible candidate whose range ends first. This greedy
+   * choice matches as many offsets as possible.
    */
   private void match(long start, Violations found) {
     candidates.sort(Comparator.comparingLong(Range::from));

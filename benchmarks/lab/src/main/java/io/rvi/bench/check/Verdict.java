@@ -5,13 +5,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result of checking a history. It distinguishes <em>lost</em> records, which no longer exist or were overwritten, from <em>unavailable</em> records, which could not be read but may come back.
+ * The result of checking a history. It distinguishes <em>lost</em> records, which no longer exist
+ * or were overwritten, from <em>unavailable</em> records, which could not be read but may come
+ * back.
  *
  * @param log the topic and partition
  * @param counts the number of operations of each kind in the history
  * @param violations the number of violations of each kind that occurred
  * @param examples the first few violations of each kind
- * @param unavailable the number of acknowledged records that cannot be shown to be either readable or lost. If no live scan finished, a record is counted here when it is on some replica's disk, or when not every disk could be read
+ * @param unavailable the number of acknowledged records that cannot be shown to be either readable
+ *     or lost. If no live scan finished, a record is counted here when it is on some replica's
+ *     disk, or when not every disk could be read
  * @param remarks caveats on this verdict, such as a truncated history or a failed scan
  */
 public record Verdict(

@@ -15,11 +15,14 @@ public record Violation(Kind kind, String text) {
     /** Replicas or readers disagree about which record is at an offset. */
     DIVERGED,
     /**
-     * The log has a gap. This is reported if a record is missing at an offset that retention had to keep, if a deleted offset cannot be matched with any append, or if an offset is too high for the number of appends.
+     * The log has a gap. This is reported if a record is missing at an offset that retention had to
+     * keep, if a deleted offset cannot be matched with any append, or if an offset is too high for
+     * the number of appends.
      */
     HOLE,
     /**
-     * A record is out of order. It precedes an earlier record of the same producer, or it was sent after another record was known to be committed and yet precedes that record.
+     * A record is out of order. It precedes an earlier record of the same producer, or it was sent
+     * after another record was known to be committed and yet precedes that record.
      */
     REORDERED,
     /** A record is committed although its append was reported as not committed. */

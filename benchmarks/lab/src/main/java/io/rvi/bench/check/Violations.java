@@ -9,7 +9,8 @@ import java.util.function.Supplier;
 /** Counts all violations and keeps the descriptions of the first few of each kind. */
 final class Violations {
   /**
-   * The maximum number of examples of each kind. A broken log can have millions of violations, but a few are enough to show the pattern.
+   * The maximum number of examples of each kind. A broken log can have millions of violations, but
+   * a few are enough to show the pattern.
    */
   private static final int EXAMPLES_MAX = 10;
 

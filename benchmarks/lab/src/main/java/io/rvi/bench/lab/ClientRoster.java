@@ -37,9 +37,7 @@ final class ClientRoster implements AutoCloseable {
     throw new IllegalStateException("cluster " + cluster + " is closed");
   }
 
-  /**
-   * Returns the shared observer client, and creates it on the first call.
-   */
+  /** Returns the shared observer client, and creates it on the first call. */
   synchronized LogClient observer(Maker maker) throws StartException {
     if (closed) {
       throw new IllegalStateException("cluster " + cluster + " is closed");

@@ -57,7 +57,8 @@ public final class Cluster implements AutoCloseable {
   private final Placement placement;
 
   /**
-   * The cluster whose JVMs also run this cluster's nodes, or null if the nodes do not share another cluster's JVMs.
+   * The cluster whose JVMs also run this cluster's nodes, or null if the nodes do not share another
+   * cluster's JVMs.
    */
   private final @Nullable Cluster host;
 
@@ -234,7 +235,8 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Describes a topic through the {@link #observer}. Returns empty if no response arrives within a few seconds.
+   * Describes a topic through the {@link #observer}. Returns empty if no response arrives within a
+   * few seconds.
    */
   public Optional<TopicDescription> describe(String topic) {
     try {
@@ -257,7 +259,8 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Returns a node's status. A node that does not respond within a few seconds is reported as failed.
+   * Returns a node's status. A node that does not respond within a few seconds is reported as
+   * failed.
    */
   public NodeStatus status(NodeId node) {
     return slot(node).status();
@@ -308,7 +311,8 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Returns the file that collects a node's output across restarts. An embedded node has no such file.
+   * Returns the file that collects a node's output across restarts. An embedded node has no such
+   * file.
    */
   public Path logFile(NodeId node) {
     return host == null ? place(node).directory().resolve(node + ".log") : host.logFile(node);
@@ -324,9 +328,7 @@ public final class Cluster implements AutoCloseable {
     return spec.topology() == Topology.EMBEDDED ? List.of() : ProcessLauncher.flags(spec.jvm());
   }
 
-  /**
-   * Returns the address on which a node listens. Connecting to it bypasses the proxies.
-   */
+  /** Returns the address on which a node listens. Connecting to it bypasses the proxies. */
   Endpoint listenEndpoint(NodeId node) {
     slot(node);
     return Objects.requireNonNull(endpoints.get(node));
@@ -337,9 +339,7 @@ public final class Cluster implements AutoCloseable {
     return spec.topology().isRemote() ? OptionalLong.empty() : slot(node).pid();
   }
 
-  /**
-   * Returns the link proxies, or empty unless the wiring is {@link Wiring#PROXIED}.
-   */
+  /** Returns the link proxies, or empty unless the wiring is {@link Wiring#PROXIED}. */
   public Optional<Links> links() {
     return Optional.ofNullable(wires.links());
   }
@@ -356,7 +356,8 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Returns the files and command lines that were generated for a {@link ServerBackend}, keyed by server and file name.
+   * Returns the files and command lines that were generated for a {@link ServerBackend}, keyed by
+   * server and file name.
    */
   public Map<String, String> configuration() {
     return external == null ? Map.of() : external.configuration();

@@ -64,7 +64,8 @@ final class ClusterNetwork implements AutoCloseable {
   }
 
   /**
-   * Translates the nodes' listen addresses into the addresses that the given party must connect to. A node connects to itself without a proxy.
+   * Translates the nodes' listen addresses into the addresses that the given party must connect to.
+   * A node connects to itself without a proxy.
    */
   Map<NodeId, Endpoint> view(Party dialer, Map<NodeId, Endpoint> endpoints) throws StartException {
     Map<NodeId, Endpoint> view = new TreeMap<>();

@@ -23,7 +23,8 @@ public record ClusterSpec(
     Wiring wiring,
     Volumes volumes) {
   /**
-   * The maximum number of nodes. With more nodes on one host, a benchmark would measure the host rather than the protocol.
+   * The maximum number of nodes. With more nodes on one host, a benchmark would measure the host
+   * rather than the protocol.
    */
   public static final int NODES_MAX = 9;
 

@@ -20,7 +20,8 @@ public final class CompilationWatch {
   }
 
   /**
-   * Returns the compilation time since the previous call, for the JVM that spent the most time compiling.
+   * Returns the compilation time since the previous call, for the JVM that spent the most time
+   * compiling.
    *
    * @throws LabException if a node does not respond
    */

@@ -4,7 +4,8 @@ import io.rvi.bench.lab.link.CutStyle;
 import java.util.List;
 
 /**
- * The connections in a cluster that can be cut. {@link Links} and {@link Namespaces} are the two implementations.
+ * The connections in a cluster that can be cut. {@link Links} and {@link Namespaces} are the two
+ * implementations.
  */
 public interface Connections {
   /** All parties that have a connection. */

@@ -20,9 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.IntStream;
 
-/**
- * Manages the ports, links and generated files of a cluster that runs a {@link ServerBackend}.
- */
+/** Manages the ports, links and generated files of a cluster that runs a {@link ServerBackend}. */
 final class ExternalServers {
   private final ServerBackend backend;
   private final ClusterSpec spec;
@@ -53,7 +51,8 @@ final class ExternalServers {
   }
 
   /**
-   * Lists the servers that have the given role. The number of coordinators is taken from the configured number of ZooKeeper servers.
+   * Lists the servers that have the given role. The number of coordinators is taken from the
+   * configured number of ZooKeeper servers.
    */
   List<ServerId> servers(ServerId.Role role) {
     int coordinators = backend.hasCoordinators() ? spec.services().zooKeeperServers() : 0;

@@ -12,9 +12,7 @@ public final class ExternalZooKeeper {
 
   private final String servers;
 
-  /**
-   * The path under which all clusters keep their znodes. It includes the chroot.
-   */
+  /** The path under which all clusters keep their znodes. It includes the chroot. */
   private final String base;
 
   /** Splits the connect string without connecting. */
@@ -26,10 +24,12 @@ public final class ExternalZooKeeper {
   }
 
   /**
-   * Checks that the ensemble is usable, by opening a session and creating an ephemeral znode where a run would first write.
+   * Checks that the ensemble is usable, by opening a session and creating an ephemeral znode where
+   * a run would first write.
    *
    * @param sessionTimeout the session timeout that the nodes will request, if it is known
-   * @throws StartException if the session or the znode cannot be created, or the ensemble grants a different timeout
+   * @throws StartException if the session or the znode cannot be created, or the ensemble grants a
+   *     different timeout
    */
   public void check(Optional<Duration> sessionTimeout) throws StartException {
     // A short session could expire while this JVM loads the client, so use a long one first.
@@ -72,7 +72,8 @@ public final class ExternalZooKeeper {
   }
 
   /**
-   * Creates the chroot if it is missing. The chroot is never deleted, because other runs may share it.
+   * Creates the chroot if it is missing. The chroot is never deleted, because other runs may share
+   * it.
    */
   void prepare() throws StartException {
     try (ZooKeeperProbe probe = ZooKeeperProbe.connect(servers)) {

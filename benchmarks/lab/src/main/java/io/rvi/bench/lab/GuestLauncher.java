@@ -13,7 +13,9 @@ import io.rvi.spi.server.ServerLaunch;
 import java.nio.file.Path;
 
 /**
- * Starts each node inside a JVM of another cluster, namely the JVM that runs the node with the same id. Services still get their own processes. The two nodes share one {@link Server}, so stopping, killing or pausing either node affects both.
+ * Starts each node inside a JVM of another cluster, namely the JVM that runs the node with the same
+ * id. Services still get their own processes. The two nodes share one {@link Server}, so stopping,
+ * killing or pausing either node affects both.
  */
 record GuestLauncher(Cluster host, Launcher own) implements Launcher {
   @Override

@@ -8,8 +8,11 @@ public final class Heaps {
   private Heaps() {}
 
   /**
-   * Runs a garbage collection in every node and waits for it, so that a load does not pay for the garbage of the previous one.
-   * <p>Embedded nodes share this JVM's heap. A full collection of that heap can take longer than their failure detection time and cause leader changes, so it must run before the measurement.
+   * Runs a garbage collection in every node and waits for it, so that a load does not pay for the
+   * garbage of the previous one.
+   *
+   * <p>Embedded nodes share this JVM's heap. A full collection of that heap can take longer than
+   * their failure detection time and cause leader changes, so it must run before the measurement.
    *
    * @throws LabException if a node does not respond
    */

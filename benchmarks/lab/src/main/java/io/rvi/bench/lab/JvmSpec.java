@@ -27,7 +27,9 @@ public record JvmSpec(int heapMiB, List<String> flags) {
   }
 
   /**
-   * Returns a copy that disables the C2 compiler, because C2 takes CPU time from other nodes after a JVM starts. This suits nodes that restart often, and loads that end before C2 would finish compiling.
+   * Returns a copy that disables the C2 compiler, because C2 takes CPU time from other nodes after
+   * a JVM starts. This suits nodes that restart often, and loads that end before C2 would finish
+   * compiling.
    */
   public JvmSpec withoutOptimizingCompiler() {
     if (flags.contains(FIRST_COMPILER_ONLY)) {
@@ -49,7 +51,8 @@ public record JvmSpec(int heapMiB, List<String> flags) {
   }
 
   /**
-   * Returns the factor by which the JIT's compilation thresholds are scaled, or 1 if they are the JVM's defaults.
+   * Returns the factor by which the JIT's compilation thresholds are scaled, or 1 if they are the
+   * JVM's defaults.
    */
   public double thresholdScaling() {
     return flags.stream()

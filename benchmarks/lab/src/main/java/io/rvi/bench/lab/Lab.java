@@ -33,13 +33,12 @@ public final class Lab implements AutoCloseable {
   private final Thread hook = new Thread(this::closeQuietly, "lab-shutdown");
   private final List<Cluster> clusters = new ArrayList<>();
 
-  /**
-   * The lock that is held during the cleanup.
-   */
+  /** The lock that is held during the cleanup. */
   private final Object closing = new Object();
 
   /**
-   * The run directory. It is created only while the lab is open, so that the shutdown hook cannot miss it.
+   * The run directory. It is created only while the lab is open, so that the shutdown hook cannot
+   * miss it.
    */
   private @Nullable RunDirectory run;
 
@@ -57,7 +56,8 @@ public final class Lab implements AutoCloseable {
   /**
    * Opens a lab, after removing anything that killed runs left behind in the same base directory.
    *
-   * @param base the parent of the run directories, created if absent; it should be on the file system whose fsync is to be measured
+   * @param base the parent of the run directories, created if absent; it should be on the file
+   *     system whose fsync is to be measured
    * @throws StartException if the base directory is not writable
    */
   public static Lab open(Path base) throws StartException {
@@ -141,9 +141,7 @@ public final class Lab implements AutoCloseable {
     onStart = listener;
   }
 
-  /**
-   * Returns every backend on the class path or in {@code backendPath}, sorted by name.
-   */
+  /** Returns every backend on the class path or in {@code backendPath}, sorted by name. */
   public static List<LogBackend> backends() {
     return BackendPath.backends();
   }
@@ -173,16 +171,19 @@ public final class Lab implements AutoCloseable {
    * Starts a cluster and returns when every node is ready.
    *
    * @throws StartException if the cluster cannot start, in which case nothing is left running
-   * @throws SettingException if the backend is unknown or a setting is invalid; this is checked before anything starts, and the message names the backend or setting
+   * @throws SettingException if the backend is unknown or a setting is invalid; this is checked
+   *     before anything starts, and the message names the backend or setting
    */
   public Cluster start(ClusterSpec spec) throws StartException {
     return start(spec, null);
   }
 
   /**
-   * Starts a cluster whose nodes run in another cluster's JVMs, so that one warm-up serves both. Both clusters are affected if either is closed, or if a fault hits a shared process.
+   * Starts a cluster whose nodes run in another cluster's JVMs, so that one warm-up serves both.
+   * Both clusters are affected if either is closed, or if a fault hits a shared process.
    *
-   * @param host a cluster with the same backend and node count, whose nodes run in rvi's server processes on this machine
+   * @param host a cluster with the same backend and node count, whose nodes run in rvi's server
+   *     processes on this machine
    */
   public Cluster startBeside(Cluster host, ClusterSpec spec) throws StartException {
     if (host.isExternal()

@@ -37,7 +37,8 @@ interface Launcher extends AutoCloseable {
   Server node(LogBackend backend, NodeSpec spec) throws StartException;
 
   /**
-   * Starts a ZooKeeper server and returns when its port is open. A member of an ensemble may not have joined a quorum by then.
+   * Starts a ZooKeeper server and returns when its port is open. A member of an ensemble may not
+   * have joined a quorum by then.
    *
    * @throws StartException if the server cannot start, in which case nothing is left running
    */

@@ -21,9 +21,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The proxies of a cluster with the wiring {@link Wiring#PROXIED}. There is one link for each dialer (the party that opens the connection) and target.
+ * The proxies of a cluster with the wiring {@link Wiring#PROXIED}. There is one link for each
+ * dialer (the party that opens the connection) and target.
  *
- * <p>Two parties can have two links, because each may dial the other. The traffic <em>from</em> A <em>to</em> B uses both links: the forward direction of the link that A dials, and the backward direction of the link that B dials.
+ * <p>Two parties can have two links, because each may dial the other. The traffic <em>from</em> A
+ * <em>to</em> B uses both links: the forward direction of the link that A dials, and the backward
+ * direction of the link that B dials.
  */
 public final class Links implements Connections, AutoCloseable {
   /** The party that represents every client after {@link #shareClientLinks}. */
@@ -41,7 +44,8 @@ public final class Links implements Connections, AutoCloseable {
   }
 
   /**
-   * Makes all clients share the same links. This is needed when a node announces the same address to every client.
+   * Makes all clients share the same links. This is needed when a node announces the same address
+   * to every client.
    */
   synchronized void shareClientLinks() {
     clientsShare = true;
@@ -60,7 +64,8 @@ public final class Links implements Connections, AutoCloseable {
   }
 
   /**
-   * Returns the proxy address that a dialer must use to reach a target that listens on {@code real}. The first call creates the proxy.
+   * Returns the proxy address that a dialer must use to reach a target that listens on {@code
+   * real}. The first call creates the proxy.
    */
   synchronized Endpoint route(Party dialer, Party target, Endpoint real) throws StartException {
     Route route = new Route(owner(dialer), target, real);
@@ -100,7 +105,8 @@ public final class Links implements Connections, AutoCloseable {
   }
 
   /**
-   * Returns the link that the dialer uses to reach the target, or empty if no such link runs on this host.
+   * Returns the link that the dialer uses to reach the target, or empty if no such link runs on
+   * this host.
    */
   public synchronized Optional<Link> link(Party dialer, Party target) {
     return dialed(dialer, target).findFirst().flatMap(LocalRelays::link);

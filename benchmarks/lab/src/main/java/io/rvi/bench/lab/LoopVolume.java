@@ -20,18 +20,18 @@ import java.util.Optional;
  */
 public final class LoopVolume {
   /**
-   * The ioctl EXT4_IOC_SHUTDOWN, which stops the file system at once. It has the same number as XFS_IOC_GOINGDOWN.
+   * The ioctl EXT4_IOC_SHUTDOWN, which stops the file system at once. It has the same number as
+   * XFS_IOC_GOINGDOWN.
    */
   private static final long IOCTL_SHUTDOWN = 0x8004587DL;
 
   /**
-   * The shutdown flag that prevents all further writes to the device, including the journal, as in a power loss.
+   * The shutdown flag that prevents all further writes to the device, including the journal, as in
+   * a power loss.
    */
   private static final int NO_FLUSH = 2;
 
-  /**
-   * A size that equals, or is a multiple of, the block size of a small ext4 file system.
-   */
+  /** A size that equals, or is a multiple of, the block size of a small ext4 file system. */
   private static final int BLOCK_BYTES = 4_096;
 
   private static final String FILLER = "filler";
@@ -71,7 +71,8 @@ public final class LoopVolume {
   }
 
   /**
-   * Tests whether this host allows loop mounts by mounting a small volume in the directory. Returns the reason if it does not.
+   * Tests whether this host allows loop mounts by mounting a small volume in the directory. Returns
+   * the reason if it does not.
    */
   public static Optional<String> unavailable(Path directory) {
     if (!Linux.isAvailable()) {
@@ -123,7 +124,8 @@ public final class LoopVolume {
   }
 
   /**
-   * Whether the volume is frozen. This is detected by trying to freeze it, which fails if it is already frozen.
+   * Whether the volume is frozen. This is detected by trying to freeze it, which fails if it is
+   * already frozen.
    */
   public boolean isFrozen() {
     try {

@@ -24,13 +24,20 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * The network of a cluster with the wiring {@link Wiring#NAMESPACES}. Each server has its own network namespace, and a bridge in the lab's namespace connects them without proxies. A cut is a blackhole rule at the receiver, which the lab verifies by sending its own datagrams.
+ * The network of a cluster with the wiring {@link Wiring#NAMESPACES}. Each server has its own
+ * network namespace, and a bridge in the lab's namespace connects them without proxies. A cut is a
+ * blackhole rule at the receiver, which the lab verifies by sending its own datagrams.
+ *
  * <p>Clients and the lab's observer are on the bridge, so cuts do not affect them.
- * <p>The names of all namespaces and devices begin with a token derived from the run's directory, so that the leftovers of a killed run can be identified. This class needs Linux, root, iproute2 and nsenter.
+ *
+ * <p>The names of all namespaces and devices begin with a token derived from the run's directory,
+ * so that the leftovers of a killed run can be identified. This class needs Linux, root, iproute2
+ * and nsenter.
  */
 public final class Namespaces implements Connections, AutoCloseable {
   /**
-   * The first octet of the address range that RFC 2544 reserves for benchmarking. The range is divided into 512 networks of 254 hosts.
+   * The first octet of the address range that RFC 2544 reserves for benchmarking. The range is
+   * divided into 512 networks of 254 hosts.
    */
   private static final String NETWORKS = "198.";
 
@@ -44,7 +51,8 @@ public final class Namespaces implements Connections, AutoCloseable {
   private static final int PROBE_PORT = 6_999;
 
   /**
-   * The number of datagrams in one probe. A local bridge does not lose this many by chance, so losing all of them proves that the link is cut.
+   * The number of datagrams in one probe. A local bridge does not lose this many by chance, so
+   * losing all of them proves that the link is cut.
    */
   private static final int PROBES = 3;
 
@@ -96,7 +104,8 @@ public final class Namespaces implements Connections, AutoCloseable {
   }
 
   /**
-   * Allocates an endpoint in a server's namespace. The first call for a server creates its namespace.
+   * Allocates an endpoint in a server's namespace. The first call for a server creates its
+   * namespace.
    */
   synchronized Endpoint take(Party party) throws StartException {
     try {

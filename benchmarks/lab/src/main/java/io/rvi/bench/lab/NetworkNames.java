@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * Names a run's namespaces, bridges and veth devices. Each name begins with a token derived from the run's directory, so cleanup can find them by name. Cleanup therefore needs no stored list, which a killed harness might not have written.
+ * Names a run's namespaces, bridges and veth devices. Each name begins with a token derived from
+ * the run's directory, so cleanup can find them by name. Cleanup therefore needs no stored list,
+ * which a killed harness might not have written.
  */
 final class NetworkNames {
   /** Where iproute2 keeps named namespaces. */
@@ -24,7 +26,8 @@ final class NetworkNames {
   private static final Path DEVICES = Path.of("/sys/class/net");
 
   /**
-   * The number of digits in a token. The token, the cluster name and the server name must together fit into a device name of 15 characters.
+   * The number of digits in a token. The token, the cluster name and the server name must together
+   * fit into a device name of 15 characters.
    */
   private static final int TOKEN_DIGITS = 5;
 
@@ -32,9 +35,7 @@ final class NetworkNames {
 
   private NetworkNames() {}
 
-  /**
-   * Returns the token with which all namespace and device names of a run begin.
-   */
+  /** Returns the token with which all namespace and device names of a run begin. */
   static String token(Path run) {
     CRC32 hash = new CRC32();
     hash.update(run.toString().getBytes(StandardCharsets.UTF_8));

@@ -17,7 +17,8 @@ import java.util.TreeMap;
 /** A cluster's directories: one on each host, with a subdirectory for each server. */
 final class NodeDirectories implements AutoCloseable {
   /**
-   * The size of a loop volume, which is enough for minutes of load. The image is sparse, so only written data takes space.
+   * The size of a loop volume, which is enough for minutes of load. The image is sparse, so only
+   * written data takes space.
    */
   private static final int VOLUME_MIB = 1_024;
 

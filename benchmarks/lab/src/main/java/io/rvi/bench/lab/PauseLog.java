@@ -8,7 +8,8 @@ public final class PauseLog {
   private PauseLog() {}
 
   /**
-   * Returns the path of the log, which covers the time since the node last started. An embedded node has no such file.
+   * Returns the path of the log, which covers the time since the node last started. An embedded
+   * node has no such file.
    */
   public static Path of(Cluster cluster, NodeId node) {
     return cluster.logFile(node).resolveSibling(node + ProcessLauncher.GC_LOG_SUFFIX);

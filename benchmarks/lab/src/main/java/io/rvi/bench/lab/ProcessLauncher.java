@@ -45,13 +45,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProcessLauncher implements Launcher, HostLauncher {
   /**
-   * The JVM options of a ZooKeeper server. A small JVM is enough, because ZooKeeper holds only a few kilobytes of state.
+   * The JVM options of a ZooKeeper server. A small JVM is enough, because ZooKeeper holds only a
+   * few kilobytes of state.
    */
   private static final JvmSpec ZOOKEEPER_JVM =
       new JvmSpec(96, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
 
   /**
-   * The JVM options of a coordinator. Coordinators take no part in an append, so their JIT compilers should not compete with the nodes for CPU time.
+   * The JVM options of a coordinator. Coordinators take no part in an append, so their JIT
+   * compilers should not compete with the nodes for CPU time.
    */
   private static final JvmSpec COORDINATOR_JVM = new JvmSpec(256, ZOOKEEPER_JVM.flags());
 
@@ -90,7 +92,8 @@ final class ProcessLauncher implements Launcher, HostLauncher {
   }
 
   /**
-   * Returns a launcher whose servers all die with this JVM, even if they are paused. It is meant for hosts where there may be no later run to clean up.
+   * Returns a launcher whose servers all die with this JVM, even if they are paused. It is meant
+   * for hosts where there may be no later run to clean up.
    */
   static ProcessLauncher guarded(Path directory, JvmSpec jvm) {
     ProcessLauncher launcher =
@@ -172,9 +175,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
     return ChildJvm.builder(line);
   }
 
-  /**
-   * Returns a class path directory that contains only {@link JvmProbe}.
-   */
+  /** Returns a class path directory that contains only {@link JvmProbe}. */
   private synchronized Path probeClassPath() throws StartException {
     refuseWhenClosed("the JVM probe");
     String resource = JvmProbe.class.getName().replace('.', '/') + ".class";

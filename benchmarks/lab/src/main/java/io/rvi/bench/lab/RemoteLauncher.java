@@ -90,7 +90,8 @@ final class RemoteLauncher implements Launcher {
   }
 
   /**
-   * Closes the launcher on every host. This throws if the connection to any host was lost, so that the trial fails.
+   * Closes the launcher on every host. This throws if the connection to any host was lost, so that
+   * the trial fails.
    */
   @Override
   public void close() {

@@ -25,7 +25,12 @@ import tools.jackson.core.JacksonException;
 
 /**
  * Runs one backend node or ZooKeeper server as a process.
- * <p>It reads its spec from a JSON file, and prints one JSON line when it is ready or has failed to start ({@code {"event":"ready",...}} or {@code {"event":"error","kind":..., "text":...}}). It then answers each request on its standard input, such as {@code status}, with one line. It shuts down gracefully when that input ends, so it never outlives its parent, even if the parent is killed.
+ *
+ * <p>It reads its spec from a JSON file, and prints one JSON line when it is ready or has failed to
+ * start ({@code {"event":"ready",...}} or {@code {"event":"error","kind":..., "text":...}}). It
+ * then answers each request on its standard input, such as {@code status}, with one line. It shuts
+ * down gracefully when that input ends, so it never outlives its parent, even if the parent is
+ * killed.
  */
 public final class ServerProcess {
   /** Exit code after a graceful shutdown. */
@@ -152,7 +157,8 @@ public final class ServerProcess {
   }
 
   /**
-   * Answers requests until the input ends. A request can replace the server, so this returns the server that is current at the end.
+   * Answers requests until the input ends. A request can replace the server, so this returns the
+   * server that is current at the end.
    */
   private Running answerUntilInputEnds(Running first) {
     Running server = first;

@@ -12,7 +12,8 @@ import java.util.Optional;
  */
 public record ServiceSpec(int zooKeeperServers, int tickMs, Optional<String> external) {
   /**
-   * The default, which is one ZooKeeper server that the lab starts. Its tick is short enough for sub-second sessions to expire on time.
+   * The default, which is one ZooKeeper server that the lab starts. Its tick is short enough for
+   * sub-second sessions to expire on time.
    */
   public static final ServiceSpec DEFAULT = new ServiceSpec(1, 100, Optional.empty());
 

@@ -90,7 +90,8 @@ public final class ThreadTimes {
   }
 
   /**
-   * Returns the time that the threads have spent running and waiting since an earlier snapshot of this process. Threads that have ended in between are not counted.
+   * Returns the time that the threads have spent running and waiting since an earlier snapshot of
+   * this process. Threads that have ended in between are not counted.
    */
   public Spent since(ThreadTimes before) {
     long ran = 0;
@@ -104,7 +105,8 @@ public final class ThreadTimes {
   }
 
   /**
-   * The total time that threads spent running, and the total time that they spent waiting for a CPU.
+   * The total time that threads spent running, and the total time that they spent waiting for a
+   * CPU.
    */
   public record Spent(long ranNs, long waitedNs) {
     private static final Spent NOTHING = new Spent(0, 0);

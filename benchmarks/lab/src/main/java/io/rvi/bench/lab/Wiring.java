@@ -5,7 +5,9 @@ public enum Wiring {
   /** All connections are direct, so link faults are not possible. */
   DIRECT,
   /**
-   * Every node-to-node, node-to-ZooKeeper and client-to-node link has its own TCP proxy. The proxies run in this JVM or, with remote hosts, on the target's host. Links can be delayed, throttled and cut.
+   * Every node-to-node, node-to-ZooKeeper and client-to-node link has its own TCP proxy. The
+   * proxies run in this JVM or, with remote hosts, on the target's host. Links can be delayed,
+   * throttled and cut.
    */
   PROXIED,
   /**

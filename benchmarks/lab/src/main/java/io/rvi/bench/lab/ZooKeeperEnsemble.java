@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ZooKeeper servers of a cluster, and the znodes that the cluster keeps in them.
- * <p>The znodes are under {@code /rvi/CLUSTER}. {@code nodes/N} is the ephemeral registration of node N, and {@code controller} names the controller in a line {@code node=N}.
+ *
+ * <p>The znodes are under {@code /rvi/CLUSTER}. {@code nodes/N} is the ephemeral registration of
+ * node N, and {@code controller} names the controller in a line {@code node=N}.
  */
 public final class ZooKeeperEnsemble {
   static final String BASE = "/rvi";
@@ -44,7 +46,8 @@ public final class ZooKeeperEnsemble {
   /**
    * Prepares a new or external ensemble for the named cluster, without starting it.
    *
-   * @param settings the cluster's settings, from whose failure detection time the ensemble's {@code syncLimit} is derived
+   * @param settings the cluster's settings, from whose failure detection time the ensemble's {@code
+   *     syncLimit} is derived
    * @param links the proxies to notify when a server stops or starts, or null if there are none
    */
   static ZooKeeperEnsemble create(
@@ -98,9 +101,7 @@ public final class ZooKeeperEnsemble {
     ZooKeeperProbe.connect(connect()).close();
   }
 
-  /**
-   * Returns the ids of the running servers. The ensemble's leader comes first, if there is one.
-   */
+  /** Returns the ids of the running servers. The ensemble's leader comes first, if there is one. */
   public List<Integer> leaderFirst() {
     List<Integer> running = new ArrayList<>();
     for (ZooKeeperSpec server : servers) {
@@ -198,7 +199,8 @@ public final class ZooKeeperEnsemble {
   }
 
   /**
-   * Returns the ids of the sessions that own the znodes {@code controller} and {@code nodes/N}, keyed by those paths.
+   * Returns the ids of the sessions that own the znodes {@code controller} and {@code nodes/N},
+   * keyed by those paths.
    */
   public Map<String, Long> sessions() throws StartException {
     try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
@@ -211,7 +213,8 @@ public final class ZooKeeperEnsemble {
   }
 
   /**
-   * Waits until every server grants sessions. This is needed because {@link #start(int)} returns before the server has rejoined the ensemble.
+   * Waits until every server grants sessions. This is needed because {@link #start(int)} returns
+   * before the server has rejoined the ensemble.
    */
   public void awaitServers() throws StartException {
     for (ZooKeeperSpec server : servers) {

@@ -35,9 +35,7 @@ final class ZooKeeperProbe implements AutoCloseable {
   static final int SESSION_MS = 10_000;
   private static final int CLOSE_WAIT_MS = 2_000;
 
-  /**
-   * How long to wait for a session. An ensemble grants a session only if it has a quorum.
-   */
+  /** How long to wait for a session. An ensemble grants a session only if it has a quorum. */
   private static final long CONNECT_WAIT_MS = 30_000;
 
   private final String connect;

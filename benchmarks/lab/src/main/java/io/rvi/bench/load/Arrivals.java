@@ -10,9 +10,7 @@ public sealed interface Arrivals {
   /** The mean rate, per second. */
   double ratePerSecond();
 
-  /**
-   * Starts a new schedule. Equal {@code Arrivals} instances produce identical schedules.
-   */
+  /** Starts a new schedule. Equal {@code Arrivals} instances produce identical schedules. */
   Schedule schedule();
 
   /** A sequence of start times. */

@@ -6,18 +6,22 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This machine's times for the basic steps of any replicated log, measured just before a run. It serialises to JSON.
+ * This machine's times for the basic steps of any replicated log, measured just before a run. It
+ * serialises to JSON.
  *
  * @param fsync the time to append a record to a file in the nodes' data directory and fsync it
  * @param loopback a record's round trip between two threads over TCP on loopback, without delay
  * @param hiccup how late an otherwise idle thread wakes from a sleep of 1 ms
  * @param timerGrainNs the smallest step in which the clock was seen to advance
- * @param noise the latency that the harness itself adds, measured with an open loop on the in-memory backend in this JVM; null if that backend is not available
+ * @param noise the latency that the harness itself adds, measured with an open loop on the
+ *     in-memory backend in this JVM; null if that backend is not available
  */
 public record Calibration(
     Sample fsync, Sample loopback, Sample hiccup, long timerGrainNs, @Nullable Noise noise) {
   /**
-   * The quantiles that are stored. Several lie above the p99, because the p99 of a wait for several replicas depends on the far tail of each replica's distribution. Interpolating between the p99 and the maximum would be inaccurate there.
+   * The quantiles that are stored. Several lie above the p99, because the p99 of a wait for several
+   * replicas depends on the far tail of each replica's distribution. Interpolating between the p99
+   * and the maximum would be inaccurate there.
    */
   private static final List<Double> SHARES =
       List.of(0.0, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.995, 0.999, 0.9999, 1.0);
@@ -68,7 +72,8 @@ public record Calibration(
   }
 
   /**
-   * The response times that the harness itself causes in an open loop, and how late its sender starts operations.
+   * The response times that the harness itself causes in an open loop, and how late its sender
+   * starts operations.
    */
   public record Noise(double ratePerSecond, double p50Us, double p99Us, double latenessP99Us) {}
 

@@ -20,9 +20,7 @@ public final class Calibrator {
   private static final long HICCUP_SLEEP_NS = 1_000_000;
   private static final int TIMER_STEPS = 1_000;
 
-  /**
-   * The maximum number of samples. More samples would not improve the estimate.
-   */
+  /** The maximum number of samples. More samples would not improve the estimate. */
   private static final int SAMPLES_MAX = 20_000;
 
   private static final int SOCKET_WAIT_MS = 2_000;
@@ -44,7 +42,8 @@ public final class Calibrator {
   }
 
   /**
-   * Creates a calibrator that measures the fsync times that a server would see on the given simulated disk.
+   * Creates a calibrator that measures the fsync times that a server would see on the given
+   * simulated disk.
    */
   public Calibrator(Path directory, int recordBytes, Duration each, SimulatedDisk disk) {
     this.disk = disk;

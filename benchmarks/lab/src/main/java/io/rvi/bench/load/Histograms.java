@@ -10,7 +10,9 @@ final class Histograms {
   private Histograms() {}
 
   /**
-   * Returns an empty histogram with a resolution of 1 ns. It has no upper limit, so that a long outage cannot cause an error. Setting the lowest discernible value to 1 us would save memory, but would round values to multiples of about half a microsecond.
+   * Returns an empty histogram with a resolution of 1 ns. It has no upper limit, so that a long
+   * outage cannot cause an error. Setting the lowest discernible value to 1 us would save memory,
+   * but would round values to multiples of about half a microsecond.
    */
   static Histogram empty() {
     Histogram histogram = new Histogram(DIGITS);

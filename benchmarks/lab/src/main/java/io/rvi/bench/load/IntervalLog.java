@@ -30,13 +30,12 @@ public final class IntervalLog {
   private static final long NS_PER_MS = 1_000_000L;
   private static final long FINE_INTERVAL_NS = 100_000_000L;
 
-  /**
-   * How long before an event the log switches to short (100 ms) intervals.
-   */
+  /** How long before an event the log switches to short (100 ms) intervals. */
   private static final long FINE_BEFORE_NS = 100_000_000L;
 
   /**
-   * How long after an event the log keeps using short intervals. For longer outages, the operations file has the details.
+   * How long after an event the log keeps using short intervals. For longer outages, the operations
+   * file has the details.
    */
   private static final long FINE_AFTER_NS = 1_500_000_000L;
 
@@ -48,9 +47,11 @@ public final class IntervalLog {
   /**
    * Creates a writer.
    *
-   * @param prefix the tag prefix, such as {@code write}; letters, digits, dots, underscores and hyphens only
+   * @param prefix the tag prefix, such as {@code write}; letters, digits, dots, underscores and
+   *     hyphens only
    * @param startEpochMs the wall-clock time at which the load started
-   * @param eventsNs the times of events, measured from the start of the load; the intervals around each event last 100 ms
+   * @param eventsNs the times of events, measured from the start of the load; the intervals around
+   *     each event last 100 ms
    */
   public IntervalLog(
       OperationLog operations, String prefix, long startEpochMs, List<Long> eventsNs) {
@@ -139,7 +140,8 @@ public final class IntervalLog {
   }
 
   /**
-   * Returns the interval boundaries in ascending order. There are at least two: the first is 0, and the last is after the last completion.
+   * Returns the interval boundaries in ascending order. There are at least two: the first is 0, and
+   * the last is after the last completion.
    */
   private long[] boundsNs() {
     long lastNs = 0;

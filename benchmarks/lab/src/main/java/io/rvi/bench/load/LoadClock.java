@@ -10,7 +10,8 @@ public interface LoadClock {
   /**
    * Waits until a time on this clock, and returns at once if it has passed.
    *
-   * @implSpec Must not return early. Must sleep for nearly all of the wait, because a spinning sender takes a core away from the system under test.
+   * @implSpec Must not return early. Must sleep for nearly all of the wait, because a spinning
+   *     sender takes a core away from the system under test.
    */
   void parkUntil(long timeNs) throws InterruptedException;
 
@@ -23,7 +24,8 @@ public interface LoadClock {
   }
 
   /**
-   * Makes the calling thread's wake-ups as precise as possible, until the returned object is closed.
+   * Makes the calling thread's wake-ups as precise as possible, until the returned object is
+   * closed.
    */
   default Promptness prompt() {
     return () -> {};

@@ -15,22 +15,29 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   public static final double SATURATED_BELOW = 0.95;
 
   /**
-   * A percentile is flagged if more than this fraction of its value is caused by the sender starting operations late.
+   * A percentile is flagged if more than this fraction of its value is caused by the sender
+   * starting operations late.
    */
   public static final double LATE_ABOVE = 0.10;
 
   /**
-   * The limit on drift. A load is split into thirds, and the median response time of each third is computed. If the three medians form a trend, the load is steady only if the first and the last differ by at most this factor.
+   * The limit on drift. A load is split into thirds, and the median response time of each third is
+   * computed. If the three medians form a trend, the load is steady only if the first and the last
+   * differ by at most this factor.
    */
   public static final double STEADY_WITHIN = 1.25;
 
   /**
-   * The limit on scatter. Even without a trend, a load is not steady if the median response times of its three thirds differ by more than this factor. The limit is generous because medians on a shared machine vary even after the warm-up.
+   * The limit on scatter. Even without a trend, a load is not steady if the median response times
+   * of its three thirds differ by more than this factor. The limit is generous because medians on a
+   * shared machine vary even after the warm-up.
    */
   private static final double SCATTER_WITHIN = 2;
 
   /**
-   * The tolerance for recognizing a trend. The three medians still form a trend if the middle one lies outside the range of the other two by up to this factor. A drop that is followed by a plateau therefore counts as a trend too.
+   * The tolerance for recognizing a trend. The three medians still form a trend if the middle one
+   * lies outside the range of the other two by up to this factor. A drop that is followed by a
+   * plateau therefore counts as a trend too.
    */
   private static final double TREND_SLACK = 1.1;
 
@@ -52,14 +59,16 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   }
 
   /**
-   * Returns the response times, measured from the intended start, of the operations with the given outcome.
+   * Returns the response times, measured from the intended start, of the operations with the given
+   * outcome.
    */
   public Histogram response(Outcome outcome) {
     return histogram(outcome, operations::responseNs);
   }
 
   /**
-   * Returns the service times, measured from the actual send, of the operations with the given outcome.
+   * Returns the service times, measured from the actual send, of the operations with the given
+   * outcome.
    */
   public Histogram service(Outcome outcome) {
     return histogram(outcome, operations::serviceNs);
@@ -88,7 +97,8 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   }
 
   /**
-   * Returns the times of all committed operations, slowest first, together with the number of operations that failed.
+   * Returns the times of all committed operations, slowest first, together with the number of
+   * operations that failed.
    */
   public SlowestTimes slowest() {
     return SlowestTimes.of(
@@ -110,7 +120,8 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   }
 
   /**
-   * Whether the load missed its target rate or overflowed. In either case, its latencies reflect a growing queue.
+   * Whether the load missed its target rate or overflowed. In either case, its latencies reflect a
+   * growing queue.
    */
   public boolean saturated() {
     double due = intended() * 1e9 / plan.measured().toNanos();
@@ -124,7 +135,8 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   }
 
   /**
-   * Returns a percentile of the sender's lateness, by nearest rank. It includes the operations that were due but could not be sent.
+   * Returns a percentile of the sender's lateness, by nearest rank. It includes the operations that
+   * were due but could not be sent.
    *
    * @param quantile above 0, below 1
    * @return the lateness in nanoseconds, or 0 if there were no operations
@@ -149,9 +161,13 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   }
 
   /**
-   * Whether response times are free of drift. The times are split into thirds, and the median of each third is computed. If the three medians form a monotonic trend, they may differ by at most the factor {@link #STEADY_WITHIN}. Otherwise, they may differ by at most a factor of two. The result is false if the median of any third is a failed operation.
+   * Whether response times are free of drift. The times are split into thirds, and the median of
+   * each third is computed. If the three medians form a monotonic trend, they may differ by at most
+   * the factor {@link #STEADY_WITHIN}. Otherwise, they may differ by at most a factor of two. The
+   * result is false if the median of any third is a failed operation.
    *
-   * @param responsesNs the response times in order of intended start, with {@link Long#MAX_VALUE} for a failed operation
+   * @param responsesNs the response times in order of intended start, with {@link Long#MAX_VALUE}
+   *     for a failed operation
    */
   public static boolean isSteady(long[] responsesNs) {
     if (responsesNs.length < 3) {

@@ -63,7 +63,8 @@ public final class OpenLoop {
   }
 
   /**
-   * Runs the load until it ends or {@link #stop} is called. It then waits for the last operations, but gives up after their deadline has passed.
+   * Runs the load until it ends or {@link #stop} is called. It then waits for the last operations,
+   * but gives up after their deadline has passed.
    *
    * @throws InterruptedException if interrupted; operations in flight continue
    */
@@ -152,7 +153,9 @@ public final class OpenLoop {
   }
 
   /**
-   * Returns a copy of the finished load's operations with alternative end times, such as the times at which a consumer received each record. An operation without an alternative end time keeps its outcome if it failed, and otherwise counts as timed out.
+   * Returns a copy of the finished load's operations with alternative end times, such as the times
+   * at which a consumer received each record. An operation without an alternative end time keeps
+   * its outcome if it failed, and otherwise counts as timed out.
    *
    * @param endNs maps an operation's index to its alternative end time on the load's clock
    */

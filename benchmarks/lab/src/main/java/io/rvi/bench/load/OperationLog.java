@@ -4,8 +4,11 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Records when each operation of a load was due, when it was sent, and when and how it ended. Times are nanoseconds since the start of the load. Indexes run from 0 to below {@link #size}.
- * <p>The sender thread writes an entry's start. Its end is written by a single thread, which can be any thread. Concurrent readers never see a partly written end.
+ * Records when each operation of a load was due, when it was sent, and when and how it ended. Times
+ * are nanoseconds since the start of the load. Indexes run from 0 to below {@link #size}.
+ *
+ * <p>The sender thread writes an entry's start. Its end is written by a single thread, which can be
+ * any thread. Concurrent readers never see a partly written end.
  */
 public final class OperationLog {
   private static final long NOT_ENDED = Long.MIN_VALUE;
@@ -55,7 +58,8 @@ public final class OperationLog {
   }
 
   /**
-   * Returns the time at which an operation was sent. For an operation that was not sent because too many were in flight, this is the time at which it would have been sent.
+   * Returns the time at which an operation was sent. For an operation that was not sent because too
+   * many were in flight, this is the time at which it would have been sent.
    */
   public long sentNs(int index) {
     return sentNs[index];
@@ -66,23 +70,20 @@ public final class OperationLog {
     return endedNs.getAcquire(index);
   }
 
-  /**
-   * Returns how an operation ended, or {@link Outcome#TIMED_OUT} if it has not ended yet.
-   */
+  /** Returns how an operation ended, or {@link Outcome#TIMED_OUT} if it has not ended yet. */
   public Outcome outcome(int index) {
     return endedNs.getAcquire(index) == NOT_ENDED ? Outcome.TIMED_OUT : outcome[index];
   }
 
   /**
-   * Returns the response time of an ended operation, which runs from its intended start to its end. This is how long a user would have waited.
+   * Returns the response time of an ended operation, which runs from its intended start to its end.
+   * This is how long a user would have waited.
    */
   public long responseNs(int index) {
     return endedNs(index) - intendedNs[index];
   }
 
-  /**
-   * Returns the service time of an ended operation, which runs from the actual send to its end.
-   */
+  /** Returns the service time of an ended operation, which runs from the actual send to its end. */
   public long serviceNs(int index) {
     return endedNs(index) - sentNs[index];
   }

@@ -16,7 +16,10 @@ public final class OperationsFile {
   private OperationsFile() {}
 
   /**
-   * Writes the file, replacing any existing one. Each row has three times in nanoseconds. The first is the gap since the previous intended start, or since the start of the load. The second is the sender's lateness. The third is the response time, which is empty if the operation never ended. The times are relative because absolute times would nearly double the file's size.
+   * Writes the file, replacing any existing one. Each row has three times in nanoseconds. The first
+   * is the gap since the previous intended start, or since the start of the load. The second is the
+   * sender's lateness. The third is the response time, which is empty if the operation never ended.
+   * The times are relative because absolute times would nearly double the file's size.
    */
   public static void write(OperationLog operations, Path file) throws IOException {
     write(operations, index -> false, file);

@@ -4,11 +4,15 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The longest gap between consecutive acknowledgements in an open loop. The search for that gap starts at the last acknowledgement before an event. The resolution is the interval between operations. The maximum latency cannot be used to measure an outage, because the client's deadline caps it and operations may fail fast.
+ * The longest gap between consecutive acknowledgements in an open loop. The search for that gap
+ * starts at the last acknowledgement before an event. The resolution is the interval between
+ * operations. The maximum latency cannot be used to measure an outage, because the client's
+ * deadline caps it and operations may fail fast.
  *
  * @param eventNs the time of the event, since the start of the load
  * @param fromNs the time of the acknowledgement before the gap
- * @param toNs the time of the acknowledgement after the gap, or the end of the observation if writes did not resume
+ * @param toNs the time of the acknowledgement after the gap, or the end of the observation if
+ *     writes did not resume
  * @param ended whether writes resumed during the observation
  */
 public record Outage(long eventNs, long fromNs, long toNs, boolean ended) {
@@ -34,9 +38,7 @@ public record Outage(long eventNs, long fromNs, long toNs, boolean ended) {
     return Optional.of(worst);
   }
 
-  /**
-   * Returns the length of the outage. If {@code ended} is false, this is only a lower bound.
-   */
+  /** Returns the length of the outage. If {@code ended} is false, this is only a lower bound. */
   public long lengthNs() {
     return toNs - fromNs;
   }

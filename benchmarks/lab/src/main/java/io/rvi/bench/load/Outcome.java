@@ -24,7 +24,8 @@ public enum Outcome {
   OVERFLOWED;
 
   /**
-   * Returns the outcome of a future that completed with the given error. A null error means success.
+   * Returns the outcome of a future that completed with the given error. A null error means
+   * success.
    */
   public static Outcome of(@Nullable Throwable error) {
     Throwable cause =

@@ -9,10 +9,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param quantile above 0 and below 1, such as 0.99 for p99
  * @param valueNs the response time, or the deadline if {@code atLeast} is true
- * @param atLeast whether the percentile falls among operations that failed, timed out or were not sent; the value is then only a lower bound, so that a shorter deadline cannot make the result look better
- * @param carried whether there are enough operations for this percentile according to {@link SampleSize}; if not, it must be shown as not measured
+ * @param atLeast whether the percentile falls among operations that failed, timed out or were not
+ *     sent; the value is then only a lower bound, so that a shorter deadline cannot make the result
+ *     look better
+ * @param carried whether there are enough operations for this percentile according to {@link
+ *     SampleSize}; if not, it must be shown as not measured
  * @param samples the number of operations
- * @param serviceNs the same percentile after subtracting from each operation the time by which it was sent late; null if {@code atLeast} is true or if this was not recorded
+ * @param serviceNs the same percentile after subtracting from each operation the time by which it
+ *     was sent late; null if {@code atLeast} is true or if this was not recorded
  */
 public record Percentile(
     double quantile,

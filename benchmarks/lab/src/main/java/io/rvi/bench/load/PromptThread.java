@@ -26,7 +26,8 @@ final class PromptThread implements LoadClock.Promptness {
   private static final int SCHED_OTHER = 0;
 
   /**
-   * The flag that prevents new threads from inheriting the real-time priority. A client may start such threads during an append.
+   * The flag that prevents new threads from inheriting the real-time priority. A client may start
+   * such threads during an append.
    */
   private static final int SCHED_RESET_ON_FORK = 0x40000000;
 
@@ -41,9 +42,7 @@ final class PromptThread implements LoadClock.Promptness {
     this.realTime = realTime;
   }
 
-  /**
-   * Applies the settings to the calling thread, until that thread closes the returned object.
-   */
+  /** Applies the settings to the calling thread, until that thread closes the returned object. */
   static PromptThread enter() {
     return new PromptThread(slack(LEAST_SLACK), schedule(SCHED_FIFO | SCHED_RESET_ON_FORK, LOWEST));
   }

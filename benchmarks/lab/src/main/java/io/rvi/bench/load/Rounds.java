@@ -12,12 +12,15 @@ import java.util.stream.IntStream;
  */
 public record Rounds(List<LoadResult> results) {
   /**
-   * The maximum length of a round that counts as short. It is also the limit on the total length of the rounds that the saturation check ignores. The value is 5% of 12 s, because a single 12 s load is allowed to miss its rate by 5%.
+   * The maximum length of a round that counts as short. It is also the limit on the total length of
+   * the rounds that the saturation check ignores. The value is 5% of 12 s, because a single 12 s
+   * load is allowed to miss its rate by 5%.
    */
   private static final Duration SHORT_ROUND = Duration.ofMillis(600);
 
   /**
-   * If there are many short rounds, the saturation check ignores the slowest ones, up to 1/n of all rounds, where n is this value. With exactly four short rounds, it still ignores one.
+   * If there are many short rounds, the saturation check ignores the slowest ones, up to 1/n of all
+   * rounds, where n is this value. With exactly four short rounds, it still ignores one.
    */
   private static final int IGNORED_PART = 5;
 
@@ -26,7 +29,9 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Joins the operations of all rounds on one time axis. The unmeasured warm-up parts (lead-ins) of all rounds come first, followed by the measured parts. Each operation keeps its lateness, response time and outcome. A single round is returned unchanged.
+   * Joins the operations of all rounds on one time axis. The unmeasured warm-up parts (lead-ins) of
+   * all rounds come first, followed by the measured parts. Each operation keeps its lateness,
+   * response time and outcome. A single round is returned unchanged.
    *
    * @param whole the plan that was divided into these rounds
    */
@@ -62,14 +67,16 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Returns the mean throughput of the rounds. Computing it from the joined operations would overstate it, because one round's backlog would appear to complete during the next round.
+   * Returns the mean throughput of the rounds. Computing it from the joined operations would
+   * overstate it, because one round's backlog would appear to complete during the next round.
    */
   public double achievedPerSecond() {
     return results.stream().mapToDouble(LoadResult::achievedPerSecond).average().orElseThrow();
   }
 
   /**
-   * Whether any operation overflowed, or the rounds together missed the target rate by more than their short length can explain.
+   * Whether any operation overflowed, or the rounds together missed the target rate by more than
+   * their short length can explain.
    */
   public boolean saturated() {
     OpenLoopPlan plan = results.get(0).plan();
@@ -95,7 +102,10 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Returns the fraction of the rate that may be missed through jitter. Over slow links, the number of operations in flight differs by chance between the start and the end of a round, which can look like a missed rate. The allowance is the fastest response time divided by the measured length of a round. The fastest time is used because it includes no queueing.
+   * Returns the fraction of the rate that may be missed through jitter. Over slow links, the number
+   * of operations in flight differs by chance between the start and the end of a round, which can
+   * look like a missed rate. The allowance is the fastest response time divided by the measured
+   * length of a round. The fastest time is used because it includes no queueing.
    */
   private double jitterShare() {
     if (!keptUp()) {
@@ -121,7 +131,8 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Whether the round's last operation was no slower than the slowest committed operation of the round's warm-up.
+   * Whether the round's last operation was no slower than the slowest committed operation of the
+   * round's warm-up.
    */
   private static boolean endedWithoutBacklog(LoadResult round) {
     OperationLog log = round.operations();
@@ -131,7 +142,9 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Returns the fraction of a round's measured part that is spent filling the pipeline. A round starts with nothing in flight. If its warm-up is shorter than one response time, nothing completes at the start of the measured part, even though no queue is growing.
+   * Returns the fraction of a round's measured part that is spent filling the pipeline. A round
+   * starts with nothing in flight. If its warm-up is shorter than one response time, nothing
+   * completes at the start of the measured part, even though no queue is growing.
    */
   private static double fillingShare(LoadResult round) {
     OperationLog log = round.operations();

@@ -64,7 +64,8 @@ public final class RunningLoad implements AutoCloseable {
   }
 
   /**
-   * Interrupts the sender thread. Operations in flight are not canceled, so the log's client has to finish them.
+   * Interrupts the sender thread. Operations in flight are not canceled, so the log's client has to
+   * finish them.
    */
   @Override
   public void close() {

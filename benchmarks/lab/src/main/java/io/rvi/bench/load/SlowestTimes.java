@@ -26,7 +26,8 @@ public record SlowestTimes(
   }
 
   /**
-   * Creates an instance from the times of all committed operations of a load. Both arrays must be in ascending order.
+   * Creates an instance from the times of all committed operations of a load. Both arrays must be
+   * in ascending order.
    */
   public static SlowestTimes of(long operations, long[] responseNs, long[] serviceNs) {
     return new SlowestTimes(
@@ -38,7 +39,8 @@ public record SlowestTimes(
   }
 
   /**
-   * Returns only the slowest times, which are the ones that a finding stores. Result bundles are verified against this same rule.
+   * Returns only the slowest times, which are the ones that a finding stores. Result bundles are
+   * verified against this same rule.
    */
   public SlowestTimes stored() {
     int kept = (int) Math.min(responseNs.size(), operations / KEPT_PART + 2);

@@ -18,7 +18,9 @@ final class SystemClock implements LoadClock {
   private static final long GRAIN_NS = 100;
 
   /**
-   * The maximum time to spin at the end of a wait. A thread on an idle virtual CPU wakes about 0.1 ms late, which would count as response time. Each wait therefore ends by spinning, but only for a small fraction of the wait.
+   * The maximum time to spin at the end of a wait. A thread on an idle virtual CPU wakes about 0.1
+   * ms late, which would count as response time. Each wait therefore ends by spinning, but only for
+   * a small fraction of the wait.
    */
   private static final long SPIN_MAX_NS = 200_000;
 

@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer that follows a log in its own thread, and reports when it has read each record. It polls, because a read cannot wait for new records. It reads again immediately after a read that returned records, and pauses for {@link #PAUSE_NS} after an empty read.
+ * A consumer that follows a log in its own thread, and reports when it has read each record. It
+ * polls, because a read cannot wait for new records. It reads again immediately after a read that
+ * returned records, and pauses for {@link #PAUSE_NS} after an empty read.
  */
 public final class Tail implements AutoCloseable {
   /** The pause after an empty read. Without it, the consumer alone would keep a core busy. */
@@ -46,7 +48,9 @@ public final class Tail implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes once the record at the offset has been read. The future fails with {@link ErrorCode#OFFSET_OUT_OF_RANGE} if the consumer found that the record was deleted. It never completes if the consumer is closed first.
+   * Returns a future that completes once the record at the offset has been read. The future fails
+   * with {@link ErrorCode#OFFSET_OUT_OF_RANGE} if the consumer found that the record was deleted.
+   * It never completes if the consumer is closed first.
    */
   public CompletableFuture<Void> read(long offset) {
     if (offset < next) {

@@ -23,7 +23,8 @@ public interface AckWait {
   double cdf(double f);
 
   /**
-   * Inverts {@link #cdf}. Returns the probability u for which the u-quantile of a single node's response time equals the p-quantile of the wait.
+   * Inverts {@link #cdf}. Returns the probability u for which the u-quantile of a single node's
+   * response time equals the p-quantile of the wait.
    *
    * @param p 0 to 1
    */

@@ -1,7 +1,9 @@
 package io.rvi.bench.model;
 
 /**
- * The cost of tolerating f crashes when each protocol uses the fewest replicas that it needs. Always show this cost with the caveat that ISR with f + 1 replicas requires {@code min.insync.replicas} 1, so after a crash a record may be acknowledged with only one copy.
+ * The cost of tolerating f crashes when each protocol uses the fewest replicas that it needs.
+ * Always show this cost with the caveat that ISR with f + 1 replicas requires {@code
+ * min.insync.replicas} 1, so after a crash a record may be acknowledged with only one copy.
  *
  * @param replicas the number of replicas that store each record
  * @param egressCopies the number of copies of each record that the leader sends

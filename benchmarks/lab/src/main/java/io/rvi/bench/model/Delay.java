@@ -8,9 +8,11 @@ import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.distribution.RealDistribution;
 
 /**
- * The distribution of one node's response time, defined by its quantile function. Times use the unit of the inputs.
+ * The distribution of one node's response time, defined by its quantile function. Times use the
+ * unit of the inputs.
  *
- * <p>The tail beyond the highest given quantile can change which design looks faster. For example, the p99 of waiting for four followers is about the p99.75 of a single link.
+ * <p>The tail beyond the highest given quantile can change which design looks faster. For example,
+ * the p99 of waiting for four followers is about the p99.75 of a single link.
  */
 public interface Delay {
   /**
@@ -61,7 +63,8 @@ public interface Delay {
   }
 
   /**
-   * Returns a distribution that interpolates linearly between measured quantiles. Beyond the last quantile, it uses the last time.
+   * Returns a distribution that interpolates linearly between measured quantiles. Beyond the last
+   * quantile, it uses the last time.
    *
    * @param shares the cumulative probabilities, ascending from 0 to at most 1
    * @param times the time at each cumulative probability

@@ -10,7 +10,9 @@ public record Detection(double minMs, double meanMs, double maxMs) {
   private static final double P99 = 0.99;
 
   /**
-   * Models the expiry of a ZooKeeper session. A client pings at intervals of one third of its timeout, and the server rounds the expiry time up to a whole tick (ExpiryQueue in ZooKeeper 3.9).
+   * Models the expiry of a ZooKeeper session. A client pings at intervals of one third of its
+   * timeout, and the server rounds the expiry time up to a whole tick (ExpiryQueue in ZooKeeper
+   * 3.9).
    *
    * @param timeoutMs the requested session timeout, which is clamped to between 2 and 20 ticks
    * @param tickMs the server's {@code tickTime}
@@ -77,7 +79,8 @@ public record Detection(double minMs, double meanMs, double maxMs) {
    */
   public record RatisLoop(double minMs, double maxMs, int replicas, double heartbeatMs) {
     /**
-     * The number of sleeps that are simulated before the crash, which is enough to randomize a follower's phase.
+     * The number of sleeps that are simulated before the crash, which is enough to randomize a
+     * follower's phase.
      */
     private static final int SLEEPS_BEFORE = 10;
 

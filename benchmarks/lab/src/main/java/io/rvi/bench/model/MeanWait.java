@@ -5,14 +5,10 @@ package io.rvi.bench.model;
  * steps get finer towards 1, where the quantile function of an unbounded distribution diverges.
  */
 final class MeanWait {
-  /**
-   * The number of integration steps. With this many, the error is below 1e-6 of the mean.
-   */
+  /** The number of integration steps. With this many, the error is below 1e-6 of the mean. */
   private static final int STEPS = 40_000;
 
-  /**
-   * The integration stops at a tail probability of exp(-DEPTH), which is about 1e-13.
-   */
+  /** The integration stops at a tail probability of exp(-DEPTH), which is about 1e-13. */
   private static final double DEPTH = 30;
 
   private MeanWait() {}

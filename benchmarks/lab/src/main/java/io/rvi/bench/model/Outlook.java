@@ -9,8 +9,13 @@ import io.rvi.bench.model.internal.Forecast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The theoretical prediction for one protocol and replica count under a {@link Scenario}. It is plain data that serializes directly to JSON. Nodes are identical, and fail independently except for common-cause failures. The model ignores any overhead that an implementation adds.
- * <p>Two figures are pessimistic bounds, not forecasts. ISR's {@link #availability} assumes that writes always need ZooKeeper, and {@link Records#yearlyLossAtAck} assumes that every record stays on the fewest replicas allowed. {@code rvi predict} prints them next to its forecasts.
+ * The theoretical prediction for one protocol and replica count under a {@link Scenario}. It is
+ * plain data that serializes directly to JSON. Nodes are identical, and fail independently except
+ * for common-cause failures. The model ignores any overhead that an implementation adds.
+ *
+ * <p>Two figures are pessimistic bounds, not forecasts. ISR's {@link #availability} assumes that
+ * writes always need ZooKeeper, and {@link Records#yearlyLossAtAck} assumes that every record stays
+ * on the fewest replicas allowed. {@code rvi predict} prints them next to its forecasts.
  *
  * @param replicas n
  * @param minInSync m, or null for a majority quorum
@@ -76,7 +81,8 @@ public record Outlook(
    *
    * @param stored bytes stored per byte appended
    * @param sent bytes that the leader sends per byte appended
-   * @param furtherNodes the number of ZooKeeper servers needed in addition to the replicas; all logs share them
+   * @param furtherNodes the number of ZooKeeper servers needed in addition to the replicas; all
+   *     logs share them
    */
   public record Bill(int stored, int sent, int furtherNodes) {}
 
@@ -147,7 +153,8 @@ public record Outlook(
   }
 
   /**
-   * Returns the probability of losing all copies within a year, either through independent disk losses or through one common-cause failure.
+   * Returns the probability of losing all copies within a year, either through independent disk
+   * losses or through one common-cause failure.
    */
   private static double yearlyLoss(Failures failures, int copies) {
     double lossRate = 1 / failures.diskMttf();

@@ -9,21 +9,16 @@ import java.util.Optional;
  * @param minInSync {@code min.insync.replicas}, 1 or more; if empty, a majority of the replicas
  */
 public record Scenario(Optional<Integer> minInSync, Load load, Delays delays, Failures failures) {
-  /**
-   * Determines when a replica's copy of a record counts towards a commit.
-   */
+  /** Determines when a replica's copy of a record counts towards a commit. */
   public enum Persistence {
-    /**
-     * The copy counts as soon as it is in memory.
-     */
+    /** The copy counts as soon as it is in memory. */
     NONE,
     /**
-     * The copy counts after a group commit, in which one fsync covers all records that arrived since the previous fsync.
+     * The copy counts after a group commit, in which one fsync covers all records that arrived
+     * since the previous fsync.
      */
     GROUP,
-    /**
-     * The copy counts after a separate fsync for each record.
-     */
+    /** The copy counts after a separate fsync for each record. */
     EACH
   }
 

@@ -4,8 +4,10 @@ package io.rvi.bench.model;
  * How many failures a replicated log tolerates. These three numbers are often conflated.
  *
  * @param writesResume W: the number of crashes after which appends resume without intervention
- * @param permanentLoss L: the number of permanent node losses that a record survives if it was acknowledged with the fewest copies allowed
- * @param permanentLossFull L_full: the number of permanent node losses that a record survives once every replica has it
+ * @param permanentLoss L: the number of permanent node losses that a record survives if it was
+ *     acknowledged with the fewest copies allowed
+ * @param permanentLossFull L_full: the number of permanent node losses that a record survives once
+ *     every replica has it
  */
 public record Tolerance(int writesResume, int permanentLoss, int permanentLossFull) {
   /**

@@ -12,9 +12,7 @@ import java.util.function.ToDoubleFunction;
  * result reproducible.
  */
 public final class Bootstrap {
-  /**
-   * The number of resamples. With this many, the interval's ends vary by about 1% of its width.
-   */
+  /** The number of resamples. With this many, the interval's ends vary by about 1% of its width. */
   public static final int RESAMPLES = 10_000;
 
   private static final double TAIL = 0.025;
@@ -163,7 +161,8 @@ public final class Bootstrap {
   }
 
   /**
-   * Returns the mean of one resample. It must keep using compensated summation, because any other method would change the intervals in stored results.
+   * Returns the mean of one resample. It must keep using compensated summation, because any other
+   * method would change the intervals in stored results.
    */
   private static double resampledMean(double[] values, SplittableRandom random) {
     requireForks(values);
@@ -181,7 +180,8 @@ public final class Bootstrap {
   }
 
   /**
-   * Computes the medians of resamples. It counts how often each rank is drawn, which avoids sorting each resample.
+   * Computes the medians of resamples. It counts how often each rank is drawn, which avoids sorting
+   * each resample.
    */
   private static final class Medians {
     private final double[] sorted;

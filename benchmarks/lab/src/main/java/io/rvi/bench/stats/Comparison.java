@@ -3,11 +3,13 @@ package io.rvi.bench.stats;
 import java.util.Arrays;
 
 /**
- * Compares two sets of forks by the ratio of their medians. The verdict uses an equivalence band, which is declared before the run. A difference within the band is considered too small to matter.
+ * Compares two sets of forks by the ratio of their medians. The verdict uses an equivalence band,
+ * which is declared before the run. A difference within the band is considered too small to matter.
  *
  * @param ratio the numerator's median over the denominator's, with its 95% confidence interval
  * @param band the half-width of the band around 1, such as 0.1 for plus or minus 10%
- * @param a12 the probability that a numerator fork exceeds a denominator fork, with ties counted as half (Vargha and Delaney)
+ * @param a12 the probability that a numerator fork exceeds a denominator fork, with ties counted as
+ *     half (Vargha and Delaney)
  */
 public record Comparison(Interval ratio, double band, double a12) {
   /** The band that is used unless another is declared. */

@@ -30,7 +30,8 @@ public enum Mark {
   /** Links were delayed on request. This is a test condition, not a defect. */
   LINKS_DELAYED('d'),
   /**
-   * The compared backends were allowed to use different values for a setting that they have in common.
+   * The compared backends were allowed to use different values for a setting that they have in
+   * common.
    */
   DEGRADED_PAIR('g'),
   /** All nodes shared the client's JVM. */
@@ -48,7 +49,8 @@ public enum Mark {
   /** Acknowledged records could not be read back in time, so a loss cannot be ruled out. */
   NOT_READ_BACK('v'),
   /**
-   * A tail percentile is determined by only one or two short periods of the load, so it describes an isolated incident.
+   * A tail percentile is determined by only one or two short periods of the load, so it describes
+   * an isolated incident.
    */
   FEW_SLICES('w'),
   /**
@@ -85,7 +87,10 @@ public enum Mark {
   }
 
   /**
-   * Returns the marks of a median over repetitions, which are the marks that at least half of the repetitions have. Rarer marks are dropped, because a minority of marked repetitions cannot move the median outside the range of the unmarked ones. {@link #REPLICA_DROPPED} and {@link #NOT_READ_BACK} cast doubt on the measurement itself, so they apply if any repetition has them.
+   * Returns the marks of a median over repetitions, which are the marks that at least half of the
+   * repetitions have. Rarer marks are dropped, because a minority of marked repetitions cannot move
+   * the median outside the range of the unmarked ones. {@link #REPLICA_DROPPED} and {@link
+   * #NOT_READ_BACK} cast doubt on the measurement itself, so they apply if any repetition has them.
    */
   public static List<Mark> ofMedian(List<List<Mark>> repetitions) {
     return repetitions.stream()
@@ -102,7 +107,8 @@ public enum Mark {
   }
 
   /**
-   * Returns the text to print after a value: a space and the labels of the marks in brackets. Returns an empty string if there are no marks.
+   * Returns the text to print after a value: a space and the labels of the marks in brackets.
+   * Returns an empty string if there are no marks.
    */
   public static String suffix(Collection<Mark> marks) {
     return marks.isEmpty()
@@ -119,9 +125,7 @@ public enum Mark {
             .collect(Collectors.joining("", " [", "]"));
   }
 
-  /**
-   * Returns one line that explains the letters of these marks, or empty if there are no marks.
-   */
+  /** Returns one line that explains the letters of these marks, or empty if there are no marks. */
   public static Optional<String> legend(Stream<Mark> marks) {
     return marks
         .distinct()

@@ -3,7 +3,9 @@ package io.rvi.bench.stats;
 import org.apache.commons.math3.distribution.BinomialDistribution;
 
 /**
- * The ranks that bound a percentile of independent samples with at least 95% confidence. Operations within one fork are not independent, so for them the interval is only a lower bound on the uncertainty.
+ * The ranks that bound a percentile of independent samples with at least 95% confidence. Operations
+ * within one fork are not independent, so for them the interval is only a lower bound on the
+ * uncertainty.
  *
  * @param low the 1-based rank of the order statistic at the lower end
  * @param high the 1-based rank of the order statistic at the upper end, which is exclusive

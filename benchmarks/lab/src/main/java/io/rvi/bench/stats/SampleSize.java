@@ -5,7 +5,8 @@ public final class SampleSize {
   private static final double ERROR = 0.05;
 
   /**
-   * The safety factor that is applied to {@link #minimum}. The minimum alone ensures only about one sample beyond the percentile.
+   * The safety factor that is applied to {@link #minimum}. The minimum alone ensures only about one
+   * sample beyond the percentile.
    */
   private static final int MARGIN = 10;
 
@@ -25,7 +26,8 @@ public final class SampleSize {
   }
 
   /**
-   * Whether there are enough samples to report a percentile. This requires ten times the {@link #minimum}.
+   * Whether there are enough samples to report a percentile. This requires ten times the {@link
+   * #minimum}.
    *
    * @param quantile above 0, below 1
    * @param samples 0 or more

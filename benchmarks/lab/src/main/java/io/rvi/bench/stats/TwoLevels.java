@@ -42,7 +42,8 @@ public record TwoLevels(
   }
 
   /**
-   * Returns T2 squared, which is the part of the variance between forks that the variance between iterations does not explain. The result is at least 0.
+   * Returns T2 squared, which is the part of the variance between forks that the variance between
+   * iterations does not explain. The result is at least 0.
    */
   public double betweenForks() {
     return Math.max(0, ofForkMeans - withinForks / iterations);

@@ -1,7 +1,8 @@
 package io.rvi.bench.stats;
 
 /**
- * Computes an upper bound on the probability of an event that was never observed. That probability is not necessarily zero.
+ * Computes an upper bound on the probability of an event that was never observed. That probability
+ * is not necessarily zero.
  */
 public final class ZeroEvents {
   private static final double ERROR = 0.05;

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the checker on long histories. The test uses a million appends. {@link #main} accepts any number of appends and prints the time of each phase. Use it to verify the claim that checking 10 million appends takes 60 s and 1 GiB.
+ * Runs the checker on long histories. The test uses a million appends. {@link #main} accepts any
+ * number of appends and prints the time of each phase. Use it to verify the claim that checking 10
+ * million appends takes 60 s and 1 GiB.
  */
 final class CheckerScaleTest {
   private static final int PRODUCERS = 8;
@@ -44,9 +46,7 @@ final class CheckerScaleTest {
     assertThat(verdict.counts().committed()).isEqualTo(1_000_000);
   }
 
-  /**
-   * Writes and checks a history. The arguments are the file to write and the number of appends.
-   */
+  /** Writes and checks a history. The arguments are the file to write and the number of appends. */
   public static void main(String[] args) throws IOException {
     Path file = Path.of(args[0]);
     int appends = Integer.parseInt(args[1]);
@@ -68,7 +68,8 @@ final class CheckerScaleTest {
   }
 
   /**
-   * Writes a history with overlapping appends, a linearizable read after every 50 appends, a live scan and an offline scan.
+   * Writes a history with overlapping appends, a linearizable read after every 50 appends, a live
+   * scan and an offline scan.
    */
   private static void write(Path file, int appends) throws IOException {
     try (HistoryWriter writer = new HistoryWriter(file, new Begun("topic-0", List.of("n1")))) {

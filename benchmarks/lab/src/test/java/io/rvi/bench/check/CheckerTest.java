@@ -22,7 +22,8 @@ final class CheckerTest {
   @TempDir Path directory = Path.of("");
 
   /**
-   * Returns a test case with a history, its expected violation, and the strings that the violation's message must contain.
+   * Returns a test case with a history, its expected violation, and the strings that the
+   * violation's message must contain.
    */
   private static Arguments broken(String what, Kind kind, Story story, String... named) {
     return Arguments.of(what, kind, story, List.of(named));
@@ -284,9 +285,7 @@ final class CheckerTest {
     assertThat(verdict.lines()).anyMatch(line -> line.startsWith(kind + ": "));
   }
 
-  /**
-   * Returns a test case with a history that has no violations.
-   */
+  /** Returns a test case with a history that has no violations. */
   private static Arguments sound(String what, Story story) {
     return Arguments.of(what, story);
   }

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the checker on histories of logs whose retention has deleted records. Each record may take 2,000 bytes on disk.
+ * Tests the checker on histories of logs whose retention has deleted records. Each record may take
+ * 2,000 bytes on disk.
  */
 final class DeletionRulesTest {
   private static final long MINUTE_NS = 60_000_000_000L;
@@ -31,7 +32,8 @@ final class DeletionRulesTest {
   @TempDir Path directory = Path.of("");
 
   /**
-   * Returns a history of four records, which are four, three, two and one minutes old when the history ends.
+   * Returns a history of four records, which are four, three, two and one minutes old when the
+   * history ends.
    */
   private static Story four() {
     Story story = new Story();
@@ -96,7 +98,9 @@ final class DeletionRulesTest {
   }
 
   /**
-   * Returns a history in which the deleted offsets 1 and 2 were never observed. It includes two refused appends, because the checker would otherwise reject the offsets as too high for the number of appends.
+   * Returns a history in which the deleted offsets 1 and 2 were never observed. It includes two
+   * refused appends, because the checker would otherwise reject the offsets as too high for the
+   * number of appends.
    */
   private static Story withUnseenOffsets() {
     return new Story()

@@ -55,7 +55,8 @@ final class HistoryTest {
   }
 
   /**
-   * The padding of records must never change, because stored histories omit the hashes that can be recomputed from it.
+   * The padding of records must never change, because stored histories omit the hashes that can be
+   * recomputed from it.
    */
   @ParameterizedTest
   @ValueSource(ints = {21, 24, 100, 1024})

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks the JIT compiler flags of the nodes' JVMs.
- */
+/** Checks the JIT compiler flags of the nodes' JVMs. */
 final class JvmSpecTest {
   @Test
   void shouldScaleThresholdsOnlyIfAskedAndOnlyWithC2() {

@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests measurement rounds on a virtual clock. By default, a round has 100 unmeasured lead-in operations followed by 100 measured ones.
+ * Tests measurement rounds on a virtual clock. By default, a round has 100 unmeasured lead-in
+ * operations followed by 100 measured ones.
  */
 final class RoundsTest {
   private static final long MS = 1_000_000;

@@ -15,9 +15,7 @@ class ModelTest {
   private static final Percentage ROUNDING = Percentage.withPercentage(0.01);
   private static final Delay EXPONENTIAL = Delay.exponential(1);
 
-  /**
-   * The fdatasync time of a cloud disk in microseconds, taken from published fio percentiles.
-   */
+  /** The fdatasync time of a cloud disk in microseconds, taken from published fio percentiles. */
   private static final Delay FSYNC =
       Delay.ofQuantiles(
           new double[] {

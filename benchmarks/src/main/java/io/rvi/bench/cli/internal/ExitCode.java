@@ -22,17 +22,13 @@ public final class ExitCode {
   /** A safety guarantee was violated, for example by the loss of an acknowledged record. */
   public static final int SAFETY = 4;
 
-  /**
-   * A measured value is outside the range that theory predicts.
-   */
+  /** A measured value is outside the range that theory predicts. */
   public static final int OUTSIDE_BAND = 5;
 
   /** The machine, a directory or a service is not fit for a run. */
   public static final int MACHINE = 6;
 
-  /**
-   * The run is invalid, so its figures must not be used.
-   */
+  /** The run is invalid, so its figures must not be used. */
   public static final int RUN_INVALID = 7;
 
   /** A bundle failed verification. */
@@ -41,16 +37,12 @@ public final class ExitCode {
   /** Interrupted by the user: 128 plus the number of SIGINT. */
   public static final int INTERRUPTED = 130;
 
-  /**
-   * The exit codes that a finished run can have, from least to most severe.
-   */
+  /** The exit codes that a finished run can have, from least to most severe. */
   private static final List<Integer> OF_RUNS = List.of(FINE, OUTSIDE_BAND, RUN_INVALID, SAFETY);
 
   private ExitCode() {}
 
-  /**
-   * Returns the exit code for a run's most severe problem.
-   */
+  /** Returns the exit code for a run's most severe problem. */
   public static int of(RunVerdict verdict) {
     return switch (verdict.failure().orElse(Severity.DEGRADED)) {
       case UNSAFE -> SAFETY;
@@ -61,7 +53,8 @@ public final class ExitCode {
   }
 
   /**
-   * Returns the most severe exit code of several runs, so that an invalid run cannot hide a safety violation.
+   * Returns the most severe exit code of several runs, so that an invalid run cannot hide a safety
+   * violation.
    *
    * @param codes the exit codes; must not be empty
    */

@@ -44,7 +44,8 @@ public record Terminal(
   }
 
   /**
-   * Reports any failure to write standard output, because {@link PrintStream} hides such failures. Returns the final exit code. A command that has already failed keeps its exit code.
+   * Reports any failure to write standard output, because {@link PrintStream} hides such failures.
+   * Returns the final exit code. A command that has already failed keeps its exit code.
    */
   public int finish(int exitCode) {
     if (!out.checkError() || isPipe()) {

@@ -24,9 +24,7 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
  * is too long.
  */
 public abstract class ShortNamedProfiler implements InternalProfiler, ExternalProfiler {
-  /**
-   * The maximum length of a directory name on Linux and macOS, in bytes.
-   */
+  /** The maximum length of a directory name on Linux and macOS, in bytes. */
   private static final int NAME_BYTES_MAX = 255;
 
   /** The parameters that a shortened name keeps. All other parameters are replaced by a digest. */

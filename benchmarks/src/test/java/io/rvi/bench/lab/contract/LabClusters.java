@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Creates lab clusters for the contract tests. Each cluster gets a separate lab, which is closed together with the cluster.
+ * Creates lab clusters for the contract tests. Each cluster gets a separate lab, which is closed
+ * together with the cluster.
  */
 final class LabClusters implements ContractClusters {
   /**
-   * The backend instance of the latest cluster, once a cluster has started. An in-memory directory can be read only by the instance that wrote it.
+   * The backend instance of the latest cluster, once a cluster has started. An in-memory directory
+   * can be read only by the instance that wrote it.
    */
   private volatile LogBackend backend;
 

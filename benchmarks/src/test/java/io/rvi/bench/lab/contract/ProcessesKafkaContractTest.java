@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the log contract tests against backend {@code kafka}.
- */
+/** Runs the log contract tests against backend {@code kafka}. */
 @Tag("clusters")
 final class ProcessesKafkaContractTest extends LogContract {
   @TempDir static Path base;

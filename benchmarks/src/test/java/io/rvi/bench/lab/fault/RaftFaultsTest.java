@@ -17,9 +17,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/**
- * Injects every fault into backend {@code raft}.
- */
+/** Injects every fault into backend {@code raft}. */
 final class RaftFaultsTest extends BackendFaults {
   /** How long a node receives nothing. This is many times a follower's election timeout. */
   private static final Duration DEAF_FOR = Duration.ofSeconds(10);
@@ -29,7 +27,8 @@ final class RaftFaultsTest extends BackendFaults {
   }
 
   /**
-   * Checks that the client looks for a newer leader when its leader is cut off, even if its first append has only just completed.
+   * Checks that the client looks for a newer leader when its leader is cut off, even if its first
+   * append has only just completed.
    */
   @Test
   void shouldNotWaitForAnAnswerOfALeaderThatIsCutOff() throws Exception {
@@ -64,7 +63,8 @@ final class RaftFaultsTest extends BackendFaults {
   }
 
   /**
-   * Checks that a node that receives nothing does not raise the term of the other nodes, although it keeps starting elections.
+   * Checks that a node that receives nothing does not raise the term of the other nodes, although
+   * it keeps starting elections.
    */
   private void checkThatLeaderAndTermStay(boolean isHeard) throws Exception {
     // given

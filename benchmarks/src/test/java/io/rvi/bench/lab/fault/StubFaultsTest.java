@@ -25,9 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Checks that every fault takes effect on stub nodes, heals, and leaves nothing behind.
- */
+/** Checks that every fault takes effect on stub nodes, heals, and leaves nothing behind. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class StubFaultsTest {

@@ -12,9 +12,12 @@ import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A comparison of two bundles. It pairs the figures that have the same id, and lists the conditions that differ. A ratio of latencies has an interval and a verdict if both cells have enough repetitions.
+ * A comparison of two bundles. It pairs the figures that have the same id, and lists the conditions
+ * that differ. A ratio of latencies has an interval and a verdict if both cells have enough
+ * repetitions.
  *
- * @param differences the conditions that differ, one line each. If there are any, a ratio may reflect them too
+ * @param differences the conditions that differ, one line each. If there are any, a ratio may
+ *     reflect them too
  * @param rows every figure that at least one of the bundles has
  */
 public record BundleComparison(List<String> differences, List<Row> rows) {

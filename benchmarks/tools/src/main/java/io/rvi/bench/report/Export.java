@@ -37,15 +37,15 @@ public final class Export {
      */
     OMB,
     /**
-     * HdrHistogram's percentile distribution, in milliseconds. Each load of each repetition gets one file.
+     * HdrHistogram's percentile distribution, in milliseconds. Each load of each repetition gets
+     * one file.
      */
     HGRM,
-    /**
-     * All figures in a single CSV file.
-     */
+    /** All figures in a single CSV file. */
     CSV,
     /**
-     * {@link #OMB} without the {@code *99999pct} fields, which the OpenMessaging Benchmark's Java reader rejects.
+     * {@link #OMB} without the {@code *99999pct} fields, which the OpenMessaging Benchmark's Java
+     * reader rejects.
      */
     OMB_STRICT
   }
@@ -62,8 +62,10 @@ public final class Export {
   /**
    * Exports a bundle.
    *
-   * @param bundle the bundle to export. If it is incomplete or invalid, every file says so in a suffix to the bundle's name.
-   * @return the text of each file, keyed by file name; empty if the bundle has no data for this format
+   * @param bundle the bundle to export. If it is incomplete or invalid, every file says so in a
+   *     suffix to the bundle's name.
+   * @return the text of each file, keyed by file name; empty if the bundle has no data for this
+   *     format
    * @throws BundleException if a raw file cannot be read
    */
   public static Map<String, String> of(Bundle bundle, Format format) throws BundleException {
@@ -91,7 +93,9 @@ public final class Export {
   }
 
   /**
-   * Returns the source name, with a suffix if the bundle is invalid or incomplete. An exported file needs its own warning, because the file outlives the terminal output. The warning goes in the source name, which is the only text that all formats share.
+   * Returns the source name, with a suffix if the bundle is invalid or incomplete. An exported file
+   * needs its own warning, because the file outlives the terminal output. The warning goes in the
+   * source name, which is the only text that all formats share.
    */
   private static String label(Bundle bundle) {
     if (bundle.validity() != Validity.INVALID) {
@@ -152,7 +156,8 @@ public final class Export {
   }
 
   /**
-   * Returns the cell that a step's directory belongs to. The directory's name is the cell's name, optionally prefixed with the experiment's name.
+   * Returns the cell that a step's directory belongs to. The directory's name is the cell's name,
+   * optionally prefixed with the experiment's name.
    */
   private static Cell cell(Plan plan, String directory) throws IOException {
     return CellFilter.cells(plan)
@@ -196,7 +201,8 @@ public final class Export {
   }
 
   /**
-   * Returns the percentile distribution of the response times after the warm-up. It cannot be built from the interval log, because the end of the warm-up does not fall on an interval boundary.
+   * Returns the percentile distribution of the response times after the warm-up. It cannot be built
+   * from the interval log, because the end of the warm-up does not fall on an interval boundary.
    */
   private static String distribution(Path operations, long warmUpNs) throws IOException {
     Histogram sum = new Histogram(3);

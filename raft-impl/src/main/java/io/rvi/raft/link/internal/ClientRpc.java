@@ -14,7 +14,8 @@ public interface ClientRpc {
   CompletableFuture<RaftClientReply> send(RaftClientRequest request);
 
   /**
-   * Sends a request that lists the node's groups or changes a group's voters, and waits a bounded time for the reply.
+   * Sends a request that lists the node's groups or changes a group's voters, and waits a bounded
+   * time for the reply.
    */
   RaftClientReply administer(RaftClientRequest request) throws IOException;
 
@@ -23,9 +24,7 @@ public interface ClientRpc {
    */
   void prepare();
 
-  /**
-   * Makes requests complete on the network thread. Their callbacks must then not block.
-   */
+  /** Makes requests complete on the network thread. Their callbacks must then not block. */
   void completeDirectly();
 
   /** Fails every request in flight. Does not wait for the node. */

@@ -29,7 +29,9 @@ import org.apache.ratis.util.JavaUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections to nodes, on the transport that the settings require. If the settings require none, the dialer uses the transport that each node speaks, so that a client of an older cluster needs no new setting. Thread-safe.
+ * Opens connections to nodes, on the transport that the settings require. If the settings require
+ * none, the dialer uses the transport that each node speaks, so that a client of an older cluster
+ * needs no new setting. Thread-safe.
  */
 public final class Dialer {
   /**
@@ -48,16 +50,15 @@ public final class Dialer {
    * Creates a dialer without opening any connection.
    *
    * @param properties the Ratis configuration of a client
-   * @param network supplies each connection with a reference to the network thread. The connection releases the reference when it closes.
+   * @param network supplies each connection with a reference to the network thread. The connection
+   *     releases the reference when it closes.
    */
   public Dialer(RaftProperties properties, Supplier<NetworkThread> network) {
     this.properties = properties;
     this.network = network;
   }
 
-  /**
-   * Returns a transport to a node. The transport connects when its first request is sent.
-   */
+  /** Returns a transport to a node. The transport connects when its first request is sent. */
   public ClientRpc open(RaftPeer node, Endpoint endpoint, ClientId client) {
     Transport required = Transport.requiredBy(properties).orElse(null);
     if (required == Transport.GRPC || grpcNodes.contains(endpoint)) {
@@ -89,7 +90,9 @@ public final class Dialer {
   }
 
   /**
-   * Returns the transport that the given nodes use, or empty if none of them answers. This method blocks. If the answers differ, the result is gRPC, because a node that answers over TCP may have been wiped and may therefore have forgotten the cluster's transport.
+   * Returns the transport that the given nodes use, or empty if none of them answers. This method
+   * blocks. If the answers differ, the result is gRPC, because a node that answers over TCP may
+   * have been wiped and may therefore have forgotten the cluster's transport.
    */
   public static Optional<Transport> detect(Collection<Endpoint> nodes) {
     NetworkThread network = NetworkThread.shared();

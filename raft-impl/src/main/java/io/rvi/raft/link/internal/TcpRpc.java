@@ -30,7 +30,8 @@ final class TcpRpc implements ClientRpc {
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /**
-   * The executor that completes the requests, in order. By default it uses a thread pool, because the callbacks of callers may block.
+   * The executor that completes the requests, in order. By default it uses a thread pool, because
+   * the callbacks of callers may block.
    */
   private volatile Executor completions;
 

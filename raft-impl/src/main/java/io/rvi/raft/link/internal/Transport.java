@@ -14,13 +14,12 @@ public enum Transport {
   GRPC;
 
   /**
-   * The key of the setting that selects a transport. The Ratis property that holds the selected transport has the same key.
+   * The key of the setting that selects a transport. The Ratis property that holds the selected
+   * transport has the same key.
    */
   public static final String KEY = "raft.transport";
 
-  /**
-   * Returns this transport's name as it is written in the setting.
-   */
+  /** Returns this transport's name as it is written in the setting. */
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

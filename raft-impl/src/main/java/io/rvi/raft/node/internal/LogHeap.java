@@ -10,13 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops a node's logs from filling the heap. Every retained log entry has an index entry on the heap.
+ * Stops a node's logs from filling the heap. Every retained log entry has an index entry on the
+ * heap.
  *
- * <p>This class counts entries instead of asking the garbage collector, whose figures include garbage. The limit is therefore the same in every run and after a restart. Thread-safe.
+ * <p>This class counts entries instead of asking the garbage collector, whose figures include
+ * garbage. The limit is therefore the same in every run and after a restart. Thread-safe.
  */
 public final class LogHeap {
   /**
-   * The heap bytes that one log entry takes in Ratis's index and the state machine's index together. This is the highest value measured.
+   * The heap bytes that one log entry takes in Ratis's index and the state machine's index
+   * together. This is the highest value measured.
    */
   public static final int BYTES_PER_ENTRY = 440;
 
@@ -26,12 +29,15 @@ public final class LogHeap {
   private static final long RESERVED_BYTES = 16 << 20;
 
   /**
-   * The ratio of a follower's limit to a leader's limit. If a follower and its leader have the same heap size, the follower must accept every entry that the leader has logged, or reads would stop.
+   * The ratio of a follower's limit to a leader's limit. If a follower and its leader have the same
+   * heap size, the follower must accept every entry that the leader has logged, or reads would
+   * stop.
    */
   private static final double FOLLOWER_MARGIN = 1.1;
 
   /**
-   * The number of log entries on all nodes in this JVM. They are counted together because embedded nodes share one heap.
+   * The number of log entries on all nodes in this JVM. They are counted together because embedded
+   * nodes share one heap.
    */
   private static final AtomicLong ENTRIES_IN_JVM = new AtomicLong();
 
@@ -84,7 +90,8 @@ public final class LogHeap {
   }
 
   /**
-   * Returns why the node refuses records from a leader, or empty if it accepts them. A follower needs this check because the leader may have a larger heap or fewer replicas than this node.
+   * Returns why the node refuses records from a leader, or empty if it accepts them. A follower
+   * needs this check because the leader may have a larger heap or fewer replicas than this node.
    */
   public Optional<String> refusalAsFollower() {
     return ENTRIES_IN_JVM.get() >= entriesMax * FOLLOWER_MARGIN

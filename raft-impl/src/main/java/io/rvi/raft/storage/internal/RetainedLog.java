@@ -10,7 +10,9 @@ import java.util.Optional;
 
 /**
  * The files that make up a group's log: the snapshot, if any, and the segments after it.
- * <p>A snapshot is stored before any segment is deleted, and the snapshot always ends on a segment boundary. The log is therefore the same even if a crash interrupts the deletions.
+ *
+ * <p>A snapshot is stored before any segment is deleted, and the snapshot always ends on a segment
+ * boundary. The log is therefore the same even if a crash interrupts the deletions.
  *
  * @param segments in index order; gaps and overlaps are not checked here
  * @param obsolete the segments that the snapshot replaces, but that still exist

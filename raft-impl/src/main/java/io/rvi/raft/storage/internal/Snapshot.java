@@ -17,13 +17,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a partition just before the first entry that its log retains. It holds no records.
- * <p>It describes the <i>start</i> of the log, not its end. A replica that installs it therefore copies every record that its leader still has, and a restart replays the retained entries.
- * <p>The format is big-endian: the version (1 byte), the fields in the order below, and a CRC-32C of all that. Each list and the configuration's protobuf are preceded by their size (4 bytes).
+ *
+ * <p>It describes the <i>start</i> of the log, not its end. A replica that installs it therefore
+ * copies every record that its leader still has, and a restart replays the retained entries.
+ *
+ * <p>The format is big-endian: the version (1 byte), the fields in the order below, and a CRC-32C
+ * of all that. Each list and the configuration's protobuf are preceded by their size (4 bytes).
  *
  * @param last the last deleted entry, which is committed
  * @param startOffset the offset of the first record after that entry
  * @param configuration the newest deleted entry that names the voters
- * @param termStarts the first entry of each term, for the most recent terms in the deleted part of the log, in ascending order. A replica uses them to tell whether its committed entries are part of a leader's history.
+ * @param termStarts the first entry of each term, for the most recent terms in the deleted part of
+ *     the log, in ascending order. A replica uses them to tell whether its committed entries are
+ *     part of a leader's history.
  * @param producers the producer table, least recently active first
  */
 public record Snapshot(
@@ -63,9 +69,7 @@ public record Snapshot(
     return null;
   }
 
-  /**
-   * Serializes the snapshot. The same bytes are written to its file and sent to followers.
-   */
+  /** Serializes the snapshot. The same bytes are written to its file and sent to followers. */
   public byte[] encode() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {

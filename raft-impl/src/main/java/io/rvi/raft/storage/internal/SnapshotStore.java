@@ -17,9 +17,12 @@ import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the single snapshot of an open replica. There is no snapshot until a prefix of the replica's log is deleted.
+ * Stores the single snapshot of an open replica. There is no snapshot until a prefix of the
+ * replica's log is deleted.
  *
- * <p>The snapshot file is in the same directory as the segments, and is replaced atomically. Ratis's snapshot directory is not used, because Ratis replaces it with two renames and no fsync, so a crash could leave a purged log with no snapshot. Thread-safe.
+ * <p>The snapshot file is in the same directory as the segments, and is replaced atomically.
+ * Ratis's snapshot directory is not used, because Ratis replaces it with two renames and no fsync,
+ * so a crash could leave a purged log with no snapshot. Thread-safe.
  */
 public final class SnapshotStore implements StateMachineStorage {
   private volatile @Nullable Snapshot latest;
@@ -114,7 +117,8 @@ public final class SnapshotStore implements StateMachineStorage {
   }
 
   /**
-   * Closes the store. Waits for any write in progress and refuses later writes, which could otherwise end up in a new replica's directory.
+   * Closes the store. Waits for any write in progress and refuses later writes, which could
+   * otherwise end up in a new replica's directory.
    */
   public synchronized void close() {
     file = null;

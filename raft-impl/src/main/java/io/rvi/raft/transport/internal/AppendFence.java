@@ -20,13 +20,22 @@ import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders the appends and votes that reach one replica, and delays each acknowledgement until the entries are flushed.
+ * Orders the appends and votes that reach one replica, and delays each acknowledgement until the
+ * entries are flushed.
  *
- * <p>Ratis 3.3.0 checks the leader's term under its lock but appends outside it, so a delayed append can truncate what a later leader committed. This class ensures that <b>no message raises the term while an append is in flight</b>. Ratis itself suspends the election timer for that time.
+ * <p>Ratis 3.3.0 checks the leader's term under its lock but appends outside it, so a delayed
+ * append can truncate what a later leader committed. This class ensures that <b>no message raises
+ * the term while an append is in flight</b>. Ratis itself suspends the election timer for that
+ * time.
  *
- * <p>Ratis also reports success before the flush, both for writes that follow a truncation and for entries that it already has in memory. This class <b>reports success only once the flush index covers the entries</b>. The flush index is too high while a truncation is queued. That is harmless for a batch of new entries, which completes only after the truncation. A batch that overlaps the log is made to wait for the earlier appends.
+ * <p>Ratis also reports success before the flush, both for writes that follow a truncation and for
+ * entries that it already has in memory. This class <b>reports success only once the flush index
+ * covers the entries</b>. The flush index is too high while a truncation is queued. That is
+ * harmless for a batch of new entries, which completes only after the truncation. A batch that
+ * overlaps the log is made to wait for the earlier appends.
  *
- * <p>In steady state nothing waits. A wait that exceeds the request timeout fails the request, and its sender retries. Thread-safe.
+ * <p>In steady state nothing waits. A wait that exceeds the request timeout fails the request, and
+ * its sender retries. Thread-safe.
  */
 final class AppendFence {
   private static final Executor NEXT_POLL =
@@ -35,9 +44,7 @@ final class AppendFence {
   private final ReentrantLock delivery = new ReentrantLock();
   private final long timeoutNanos;
 
-  /**
-   * Completes once every delivered append has succeeded or failed. Written under the lock.
-   */
+  /** Completes once every delivered append has succeeded or failed. Written under the lock. */
   private volatile CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
 
   AppendFence(long timeoutNanos) {
@@ -128,7 +135,9 @@ final class AppendFence {
   }
 
   /**
-   * Limits the request's commit index to the last entry that the request proves to match the leader's log. If a request has no previous entry, Ratis would commit one entry beyond that point. If the extra entry came from a deposed leader, the replica could never replace it.
+   * Limits the request's commit index to the last entry that the request proves to match the
+   * leader's log. If a request has no previous entry, Ratis would commit one entry beyond that
+   * point. If the extra entry came from a deposed leader, the replica could never replace it.
    */
   private static AppendEntriesRequestProto withVerifiedCommit(
       RaftLog log, AppendEntriesRequestProto request) {
@@ -139,7 +148,9 @@ final class AppendFence {
   }
 
   /**
-   * Adds the match index to a heartbeat's reply if the entries are flushed, which repeats their acknowledgement. Ratis acknowledges entries only in the reply to their batch. If that reply were lost in an idle group, a voter change would wait forever.
+   * Adds the match index to a heartbeat's reply if the entries are flushed, which repeats their
+   * acknowledgement. Ratis acknowledges entries only in the reply to their batch. If that reply
+   * were lost in an idle group, a voter change would wait forever.
    */
   private AppendEntriesReplyProto withMatchIndex(
       RaftLog log, AppendEntriesRequestProto heartbeat, AppendEntriesReplyProto reply) {

@@ -50,9 +50,13 @@ public final class AppenderLifecycle {
   }
 
   /**
-   * Stops the appender by calling {@code end}. If the appender was running and its follower is still a voter, the leader steps down.
+   * Stops the appender by calling {@code end}. If the appender was running and its follower is
+   * still a voter, the leader steps down.
    *
-   * <p>When Ratis gives up on a new voter, it also drops every appender that it has restarted. The followers of those appenders then receive nothing until the next election. Restarting the appender again does not help, because Ratis would then be unable to add a voter while this follower is down.
+   * <p>When Ratis gives up on a new voter, it also drops every appender that it has restarted. The
+   * followers of those appenders then receive nothing until the next election. Restarting the
+   * appender again does not help, because Ratis would then be unable to add a voter while this
+   * follower is down.
    */
   public <T> T stop(Supplier<T> end) {
     boolean stillNeeded = appender.isRunning() && followerIsVoter();
@@ -69,9 +73,13 @@ public final class AppenderLifecycle {
   }
 
   /**
-   * Reports that the appender could not read or send. Returns true if the leader steps down as a result.
+   * Reports that the appender could not read or send. Returns true if the leader steps down as a
+   * result.
    *
-   * <p>If a joining node's appender fails, Ratis removes the appender, finds no lagging follower left, and makes the node a voter although it lacks the log. Such an appender must therefore not throw, so that its follower still counts as lagging. The leader abandons the voter change by stepping down.
+   * <p>If a joining node's appender fails, Ratis removes the appender, finds no lagging follower
+   * left, and makes the node a voter although it lacks the log. Such an appender must therefore not
+   * throw, so that its follower still counts as lagging. The leader abandons the voter change by
+   * stepping down.
    */
   public boolean failed(Throwable cause) {
     if (cause instanceof RaftLogIOException unreadable && appender.isRunning()) {
@@ -86,7 +94,8 @@ public final class AppenderLifecycle {
   }
 
   /**
-   * Logs a failure to send a snapshot. Only the first failure is logged, because the appender retries indefinitely.
+   * Logs a failure to send a snapshot. Only the first failure is logged, because the appender
+   * retries indefinitely.
    */
   public void snapshotFailed(Throwable cause) {
     if (appender.isRunning() && !reportedSnapshot.getAndSet(true)) {

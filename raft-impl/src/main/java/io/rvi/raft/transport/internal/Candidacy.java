@@ -17,7 +17,8 @@ public final class Candidacy {
   private Candidacy() {}
 
   /**
-   * Sends a vote request, and tells the node whether the voter answered. If the node vetoes the request, returns a rejection without sending it.
+   * Sends a vote request, and tells the node whether the voter answered. If the node vetoes the
+   * request, returns a rejection without sending it.
    */
   public static RequestVoteReplyProto requestVote(
       RaftServer server,

@@ -10,16 +10,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells a leader where to resume when the end of a follower's log conflicts with the leader's log.
  *
- * <p>Ratis goes back one entry per refusal and sends a whole batch each time. A refused heartbeat then moves the leader forward again, to the end of the follower's log. On a slow link, this search can take minutes, during which the follower cannot be part of a quorum.
+ * <p>Ratis goes back one entry per refusal and sends a whole batch each time. A refused heartbeat
+ * then moves the leader forward again, to the end of the follower's log. On a slow link, this
+ * search can take minutes, during which the follower cannot be part of a quorum.
  *
- * <p>This class searches backwards exponentially. Each conflict doubles the distance from the first conflict, and every refusal reports the lowest index reached so far. The last step can overshoot, so that the leader resends some matching entries, but these are fewer than the entries that it has to send anyway. Going back to the start of the conflicting term or to the commit index could resend any number of entries: a term can span the whole log, and Ratis forgets its commit index at a restart. Thread-safe.
+ * <p>This class searches backwards exponentially. Each conflict doubles the distance from the first
+ * conflict, and every refusal reports the lowest index reached so far. The last step can overshoot,
+ * so that the leader resends some matching entries, but these are fewer than the entries that it
+ * has to send anyway. Going back to the start of the conflicting term or to the commit index could
+ * resend any number of entries: a term can span the whole log, and Ratis forgets its commit index
+ * at a restart. Thread-safe.
  */
 final class DivergedTail {
   /**
    * The state of one leader's search for the last matching entry.
    *
    * @param startIndex the index of its first conflict
-   * @param conflict the earliest entry in the follower's log that is known to conflict with the leader's log
+   * @param conflict the earliest entry in the follower's log that is known to conflict with the
+   *     leader's log
    * @param matchIndex the highest index acknowledged since the first conflict
    */
   private record Search(long leaderTerm, long startIndex, TermIndex conflict, long matchIndex) {
@@ -44,7 +52,9 @@ final class DivergedTail {
   private volatile @Nullable Search search;
 
   /**
-   * Returns the reply with its next index adjusted. The index is lowered if the reply is a refusal and a conflict is known. It is raised if the leader has gone back to entries that this replica has deleted.
+   * Returns the reply with its next index adjusted. The index is lowered if the reply is a refusal
+   * and a conflict is known. It is raised if the leader has gone back to entries that this replica
+   * has deleted.
    */
   AppendEntriesReplyProto withResumeIndex(
       RaftLog log, AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {

@@ -6,8 +6,14 @@ import org.apache.ratis.server.RaftServer;
 
 /**
  * Keeps a follower from acknowledging entries to a leader after it has voted in a later term.
- * <p>{@link AppendFence} keeps messages from raising the term during an append. This check covers the two cases that the fence misses. One is a reply to a heartbeat. The other is a candidate that raises its own term just as entries arrive, because Ratis 3.3.0 raises that term without taking the replica's lock.
- * <p>The check uses the request's term and not the reply's term, because a follower that learns of a new term from the entries still replies with the previous term.
+ *
+ * <p>{@link AppendFence} keeps messages from raising the term during an append. This check covers
+ * the two cases that the fence misses. One is a reply to a heartbeat. The other is a candidate that
+ * raises its own term just as entries arrive, because Ratis 3.3.0 raises that term without taking
+ * the replica's lock.
+ *
+ * <p>The check uses the request's term and not the reply's term, because a follower that learns of
+ * a new term from the entries still replies with the previous term.
  */
 final class FencedAcknowledgements {
   private FencedAcknowledgements() {}

@@ -51,7 +51,8 @@ public final class FencedServer {
   private final boolean isEager;
 
   /**
-   * The guards of each replica. The key is the replica instance and not the group id, because the appends of a closed replica may never complete.
+   * The guards of each replica. The key is the replica instance and not the group id, because the
+   * appends of a closed replica may never complete.
    */
   private final Map<RaftServer.Division, Guards> guards = new WeakHashMap<>();
 
@@ -192,7 +193,10 @@ public final class FencedServer {
   }
 
   /**
-   * Lets a joining or leaving replica vote. In Ratis, such a replica refuses to vote until a leader contacts it, although electing that leader may need its vote. This method ends the refusal by delivering an empty heartbeat in the replica's current term, which commits nothing. An empty or partly refilled replica keeps refusing, because it has forgotten any earlier promises.
+   * Lets a joining or leaving replica vote. In Ratis, such a replica refuses to vote until a leader
+   * contacts it, although electing that leader may need its vote. This method ends the refusal by
+   * delivering an empty heartbeat in the replica's current term, which commits nothing. An empty or
+   * partly refilled replica keeps refusing, because it has forgotten any earlier promises.
    */
   private void enableVoting(RaftServer.Division replica, RequestVoteRequestProto request)
       throws IOException {

@@ -13,9 +13,14 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * Keeps a joining replica out of all quorums during its <i>refill</i>, that is, until it has copied the entries that were committed before it joined.
+ * Keeps a joining replica out of all quorums during its <i>refill</i>, that is, until it has copied
+ * the entries that were committed before it joined.
  *
- * <p>If the replica's node was a voter before, a prefix of the log can end in a configuration that still lists the node as a voter. Under that configuration the replica could elect a stale leader, or itself. So during the refill the replica acknowledges nothing, does not vote and runs no election timer. Because it has made no promises, a restart can safely discard the partial log. Thread-safe.
+ * <p>If the replica's node was a voter before, a prefix of the log can end in a configuration that
+ * still lists the node as a voter. Under that configuration the replica could elect a stale leader,
+ * or itself. So during the refill the replica acknowledges nothing, does not vote and runs no
+ * election timer. Because it has made no promises, a restart can safely discard the partial log.
+ * Thread-safe.
  */
 final class Refill {
   private volatile boolean active;
@@ -59,7 +64,8 @@ final class Refill {
   }
 
   /**
-   * Returns the index that the replica must reach to end the refill. The index is fixed once per leader, so that the refill ends even while the log keeps growing.
+   * Returns the index that the replica must reach to end the refill. The index is fixed once per
+   * leader, so that the refill ends even while the log keeps growing.
    */
   private synchronized long requiredIndex(AppendEntriesRequestProto request) {
     if (request.getLeaderTerm() > leaderTerm) {

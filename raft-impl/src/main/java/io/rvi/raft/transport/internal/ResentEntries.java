@@ -12,7 +12,12 @@ import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Keeps a resent batch from rolling back a follower's set of voters.
- * <p>Ratis 3.3.0 forgets every configuration from the first index of a batch onwards, and then adds those in the batch. If the log already has the whole batch, nothing is truncated, so a later configuration stays in the log but no longer applies. The follower could then be elected by former voters. This class therefore replaces such a batch with a heartbeat that verifies the batch's last entry.
+ *
+ * <p>Ratis 3.3.0 forgets every configuration from the first index of a batch onwards, and then adds
+ * those in the batch. If the log already has the whole batch, nothing is truncated, so a later
+ * configuration stays in the log but no longer applies. The follower could then be elected by
+ * former voters. This class therefore replaces such a batch with a heartbeat that verifies the
+ * batch's last entry.
  */
 final class ResentEntries {
   private ResentEntries() {}

@@ -28,7 +28,11 @@ import org.apache.ratis.util.TimeDuration;
 /**
  * The delivery of one snapshot to a follower.
  *
- * <p>Ratis 3.3.0 installs a snapshot correctly only if the log ends before the snapshot does and is fully written. Otherwise Ratis drops queued writes, and keeps later entries that its log writer no longer knows about. Ratis also adopts the leader's newest voters. This class therefore passes the snapshot to Ratis only if the replica needs it. It first truncates any conflicting entries, and it supplies the voters as of the snapshot's last entry.
+ * <p>Ratis 3.3.0 installs a snapshot correctly only if the log ends before the snapshot does and is
+ * fully written. Otherwise Ratis drops queued writes, and keeps later entries that its log writer
+ * no longer knows about. Ratis also adopts the leader's newest voters. This class therefore passes
+ * the snapshot to Ratis only if the replica needs it. It first truncates any conflicting entries,
+ * and it supplies the voters as of the snapshot's last entry.
  */
 final class SnapshotInstall {
   private final RaftServer.Division replica;
@@ -46,7 +50,8 @@ final class SnapshotInstall {
   }
 
   /**
-   * Installs the snapshot if the replica needs it, and returns the reply for the leader. The caller must hold the fence, so that no append or vote is in flight.
+   * Installs the snapshot if the replica needs it, and returns the reply for the leader. The caller
+   * must hold the fence, so that no append or vote is in flight.
    */
   InstallSnapshotReplyProto run(ReplicaChecks checks, AppendFence fence) throws IOException {
     Optional<TermIndex> conflict = firstConflict();

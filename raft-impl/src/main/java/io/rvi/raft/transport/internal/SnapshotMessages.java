@@ -14,9 +14,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * The snapshot messages of both transports. A snapshot is sent as a single chunk in one Ratis message.
+ * The snapshot messages of both transports. A snapshot is sent as a single chunk in one Ratis
+ * message.
  *
- * <p>The chunk deliberately has a number that Ratis rejects for a first chunk. Otherwise a node that runs a release without retention would accept the chunk and discard its log, although it cannot load a snapshot.
+ * <p>The chunk deliberately has a number that Ratis rejects for a first chunk. Otherwise a node
+ * that runs a release without retention would accept the chunk and discard its log, although it
+ * cannot load a snapshot.
  */
 public final class SnapshotMessages {
   private static final int CHUNK_NUMBER = 1;

@@ -11,9 +11,15 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Lets a replica vote for a candidate that it does not know, because the candidate joined the group after the replica's last log entry.
+ * Lets a replica vote for a candidate that it does not know, because the candidate joined the group
+ * after the replica's last log entry.
  *
- * <p>Ratis rejects a candidate that is not in the voter's configuration, but Raft needs that vote: the only up-to-date replica may be one that a lagging or rolled-back majority has never heard of. This class therefore passes the request to Ratis as if the voter itself were the candidate. Ratis checks the request as usual and stores a vote for the voter, which excludes every other candidate in that term. This is done only for a term that is new to the voter. As a result, two unknown candidates never share that vote, and the voter cannot campaign in that term afterwards.
+ * <p>Ratis rejects a candidate that is not in the voter's configuration, but Raft needs that vote:
+ * the only up-to-date replica may be one that a lagging or rolled-back majority has never heard of.
+ * This class therefore passes the request to Ratis as if the voter itself were the candidate. Ratis
+ * checks the request as usual and stores a vote for the voter, which excludes every other candidate
+ * in that term. This is done only for a term that is new to the voter. As a result, two unknown
+ * candidates never share that vote, and the voter cannot campaign in that term afterwards.
  */
 final class UnknownCandidates {
   private UnknownCandidates() {}

@@ -9,7 +9,9 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * Makes Ratis forget entries that will never be applied. For each entry, Ratis keeps a context that holds the payload, and releases it only when Ratis itself applies or truncates the entry. Neither happens when a snapshot is installed.
+ * Makes Ratis forget entries that will never be applied. For each entry, Ratis keeps a context that
+ * holds the payload, and releases it only when Ratis itself applies or truncates the entry. Neither
+ * happens when a snapshot is installed.
  */
 public final class DiscardedEntries {
   private DiscardedEntries() {}

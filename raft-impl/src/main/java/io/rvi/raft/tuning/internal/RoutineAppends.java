@@ -11,7 +11,10 @@ import org.apache.ratis.util.LifeCycle;
 
 /**
  * Recognizes the appends that a replica can take without waiting.
- * <p>An append waits if it changes a replica's term or role, overlaps or contradicts the log, or fills the log writer's queue. Appends to a slow disk are therefore handled off the network thread. The caller must also rule out a vote in progress.
+ *
+ * <p>An append waits if it changes a replica's term or role, overlaps or contradicts the log, or
+ * fills the log writer's queue. Appends to a slow disk are therefore handled off the network
+ * thread. The caller must also rule out a vote in progress.
  */
 public final class RoutineAppends {
   private static final int BACKLOG_MAX = 16;
@@ -20,7 +23,8 @@ public final class RoutineAppends {
   private static final int ROLL_TASKS = 2;
 
   /**
-   * The largest number of unwritten entries that are guaranteed to fit in the queue. The entries of the new message count towards this number.
+   * The largest number of unwritten entries that are guaranteed to fit in the queue. The entries of
+   * the new message count towards this number.
    */
   private final long backlogMax;
 

@@ -10,9 +10,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that only the entries that a log retains count against the heap.
- */
+/** Tests that only the entries that a log retains count against the heap. */
 final class LogHeapTest {
   @Test
   void shouldNameRetentionAndTakeAppendsAgainOnceItHasPurgedTheLog() {

@@ -83,7 +83,8 @@ public final class EtcdBackend extends KvBackend {
   }
 
   /**
-   * Estimates a server's memory use. Versions 3.4 and 3.5 of etcd keep a fixed number of entries in memory, and each entry is one batch.
+   * Estimates a server's memory use. Versions 3.4 and 3.5 of etcd keep a fixed number of entries in
+   * memory, and each entry is one batch.
    */
   @Override
   public OptionalLong memoryBytes(Settings settings, int recordBytes) {
@@ -132,7 +133,10 @@ public final class EtcdBackend extends KvBackend {
   }
 
   /**
-   * Returns the heartbeat interval that gives the configured mean failure detection time. A follower's timer ticks independently of the last message, so the follower campaigns after 9 to 19 silent intervals, uniformly distributed. With n nodes, the earliest follower campaigns after {@code 9 + 10 / n} intervals on average.
+   * Returns the heartbeat interval that gives the configured mean failure detection time. A
+   * follower's timer ticks independently of the last message, so the follower campaigns after 9 to
+   * 19 silent intervals, uniformly distributed. With n nodes, the earliest follower campaigns after
+   * {@code 9 + 10 / n} intervals on average.
    */
   static long heartbeatMs(Settings settings, int nodes) {
     double intervals = HEARTBEATS_PER_ELECTION - 1 + (double) HEARTBEATS_PER_ELECTION / nodes;

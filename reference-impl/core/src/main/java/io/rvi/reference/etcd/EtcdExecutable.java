@@ -51,7 +51,8 @@ final class EtcdExecutable {
   }
 
   /**
-   * Fails if a tuning variable is set in the environment. A result bundle does not record these variables, so they must not affect a run.
+   * Fails if a tuning variable is set in the environment. A result bundle does not record these
+   * variables, so they must not affect a run.
    */
   static void requireNeutral(Map<String, String> environment) throws StartException {
     for (String variable : TUNING_VARIABLES) {

@@ -19,7 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The class path of one reference backend: its adapter, the official client and, for Kafka, the server. In a distribution, the jars are in {@code lib/NAME}. In a source checkout, they are built on first use.
+ * The class path of one reference backend: its adapter, the official client and, for Kafka, the
+ * server. In a distribution, the jars are in {@code lib/NAME}. In a source checkout, they are built
+ * on first use.
  */
 public final class BackendJars {
   private static final long BUILD_MINUTES_MAX = 20;
@@ -45,7 +47,8 @@ public final class BackendJars {
   }
 
   /**
-   * Finds a backend's jars. In a source checkout, it builds them first if they are missing or stale.
+   * Finds a backend's jars. In a source checkout, it builds them first if they are missing or
+   * stale.
    */
   public static synchronized BackendJars of(String name) throws StartException {
     BackendJars found = FOUND.get(name);
@@ -71,7 +74,8 @@ public final class BackendJars {
   }
 
   /**
-   * Returns a class loader that sees the jars, the JDK and rvi's own classes, but none of the harness's libraries.
+   * Returns a class loader that sees the jars, the JDK and rvi's own classes, but none of the
+   * harness's libraries.
    */
   public ClassLoader loader() {
     return loader;

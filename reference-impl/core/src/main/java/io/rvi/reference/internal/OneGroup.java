@@ -12,11 +12,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Validates and describes topics for a cluster that has a single consensus group, in which every node stores every partition.
+ * Validates and describes topics for a cluster that has a single consensus group, in which every
+ * node stores every partition.
  */
 public record OneGroup(List<NodeId> nodes) {
   /**
-   * The maximum number of partitions per topic. The limit exists because describing a topic reads the end offsets of all partitions in one request.
+   * The maximum number of partitions per topic. The limit exists because describing a topic reads
+   * the end offsets of all partitions in one request.
    */
   public static final int PARTITIONS_MAX = 1000;
 

@@ -17,7 +17,8 @@ import java.util.Map;
  */
 public interface KafkaAdapter {
   /**
-   * Creates a client. {@code producer} is the configuration of its Kafka producer, except for the broker addresses.
+   * Creates a client. {@code producer} is the configuration of its Kafka producer, except for the
+   * broker addresses.
    */
   LogClient connect(ClientSpec spec, Map<String, String> producer);
 

@@ -67,7 +67,8 @@ public final class KafkaBackend implements ServerBackend, Attachable {
   }
 
   /**
-   * Returns an empty map, because Kafka supports every experiment. The override is kept because it is part of this class's released API.
+   * Returns an empty map, because Kafka supports every experiment. The override is kept because it
+   * is part of this class's released API.
    */
   @Override
   public Map<String, String> unsupportedExperiments() {
@@ -199,7 +200,8 @@ public final class KafkaBackend implements ServerBackend, Attachable {
   }
 
   /**
-   * Runs an action with Kafka's class loader as the context class loader. Kafka and its logger find classes and resources through the context class loader.
+   * Runs an action with Kafka's class loader as the context class loader. Kafka and its logger find
+   * classes and resources through the context class loader.
    */
   private static <T> T withAdapter(Function<KafkaAdapter, T> action) throws StartException {
     ClassLoader loader = BackendJars.of(NAME).loader();

@@ -21,9 +21,7 @@ final class KafkaParity {
           + " rvi's settings, a 10 ms fetch backoff, no controller linger, a 2 MiB compaction"
           + " buffer, no automatic topic creation, and a producer that never blocks or rebootstraps";
 
-  /**
-   * Maps each parity item to a pattern that matches the native keys that override the item.
-   */
+  /** Maps each parity item to a pattern that matches the native keys that override the item. */
   private static final Map<ParityItem, String> CHANGED_BY =
       Map.of(
           ParityItem.LINGER, "producer\\.linger\\.ms",

@@ -26,7 +26,8 @@ final class KafkaServers {
   private static final String CONTROLLER_PORT = "controller";
 
   /**
-   * The offset that is added to a controller's number to form its id. Brokers and controllers share one id space, and a broker's id is its node id.
+   * The offset that is added to a controller's number to form its id. Brokers and controllers share
+   * one id space, and a broker's id is its node id.
    */
   private static final int CONTROLLER_ID_BASE = 1_000;
 
@@ -72,7 +73,10 @@ final class KafkaServers {
   }
 
   /**
-   * Returns the advertised address of each of a broker's listeners. Kafka connects to the peer's listener that has the same name as the caller's inter-broker listener. Each broker therefore has one listener per calling broker, so that each pair of brokers is routed through a separate link.
+   * Returns the advertised address of each of a broker's listeners. Kafka connects to the peer's
+   * listener that has the same name as the caller's inter-broker listener. Each broker therefore
+   * has one listener per calling broker, so that each pair of brokers is routed through a separate
+   * link.
    */
   private static Map<String, Endpoint> brokerPorts(ServerSite site) throws StartException {
     ServerId self = site.self();

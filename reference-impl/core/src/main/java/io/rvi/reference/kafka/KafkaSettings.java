@@ -66,7 +66,9 @@ public final class KafkaSettings {
   private static final int IDEMPOTENT_IN_FLIGHT_MAX = 5;
 
   /**
-   * The producer's buffer.memory, set so high that the pendingBytes limit is always reached first. Kafka treats the value as a limit and does not allocate it. Every open or in-flight batch takes a whole buffer, so the worst case is 6 buffers of 16 MiB for each of 10,000 partitions.
+   * The producer's buffer.memory, set so high that the pendingBytes limit is always reached first.
+   * Kafka treats the value as a limit and does not allocate it. Every open or in-flight batch takes
+   * a whole buffer, so the worst case is 6 buffers of 16 MiB for each of 10,000 partitions.
    */
   private static final long BUFFER_MEMORY = 1L << 40;
 
@@ -100,7 +102,8 @@ public final class KafkaSettings {
   }
 
   /**
-   * Returns the mean time from a broker's crash until it is fenced. The controller checks for expired sessions eight times per session timeout.
+   * Returns the mean time from a broker's crash until it is fenced. The controller checks for
+   * expired sessions eight times per session timeout.
    */
   static long detectionMs(Settings settings) {
     return Math.round(sessionMs(settings) * 17 / 16.0 - heartbeatMs(settings) / 2.0);
@@ -122,9 +125,7 @@ public final class KafkaSettings {
     return given == 0 ? derivedMs : given;
   }
 
-  /**
-   * Returns the effective value of each timer in milliseconds, by setting key.
-   */
+  /** Returns the effective value of each timer in milliseconds, by setting key. */
   static Map<String, Long> timers(Settings settings) {
     long heartbeat = heartbeatMs(settings);
     long session = sessionMs(settings);
@@ -191,7 +192,9 @@ public final class KafkaSettings {
   }
 
   /**
-   * Like {@link #producer}, but lowers the request timeout to fit this client's deadline. The timeout is chosen for the run's deadline, but observer and reader clients have shorter deadlines.
+   * Like {@link #producer}, but lowers the request timeout to fit this client's deadline. The
+   * timeout is chosen for the run's deadline, but observer and reader clients have shorter
+   * deadlines.
    */
   static Map<String, String> clientProducer(Settings settings) {
     Map<String, String> merged = withNativeKeys(derivedProducer(settings), settings, true);
@@ -206,7 +209,8 @@ public final class KafkaSettings {
   }
 
   /**
-   * Returns the configuration that rvi would set if the user gave no native keys. Each key is written as a user would write it, so producer keys start with {@code producer.}.
+   * Returns the configuration that rvi would set if the user gave no native keys. Each key is
+   * written as a user would write it, so producer keys start with {@code producer.}.
    */
   static Map<String, String> derived(Settings settings) {
     Map<String, String> texts = new TreeMap<>();
@@ -257,7 +261,8 @@ public final class KafkaSettings {
   }
 
   /**
-   * Rejects combinations of values that the producer's constructor would refuse, even though each value is valid by itself.
+   * Rejects combinations of values that the producer's constructor would refuse, even though each
+   * value is valid by itself.
    */
   private static void requireConsistent(Map<String, String> producer, Settings settings) {
     if (producer.containsKey("retries") && number(producer, "retries") < 1) {

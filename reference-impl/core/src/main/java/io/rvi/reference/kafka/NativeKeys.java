@@ -13,7 +13,8 @@ import java.util.TreeMap;
 /** Decides which of the user's native keys change Kafka's configuration, and which must not. */
 final class NativeKeys {
   /**
-   * The broker defaults that never apply, because rvi creates every topic with explicit counts. Each is mapped to the parameter that replaces it.
+   * The broker defaults that never apply, because rvi creates every topic with explicit counts.
+   * Each is mapped to the parameter that replaces it.
    */
   static final Map<String, String> SUPERSEDED =
       Map.of("num.partitions", "partitions", "default.replication.factor", "replicas");
@@ -22,7 +23,8 @@ final class NativeKeys {
   private static final String CLEANUP_POLICY = "log.cleanup.policy";
 
   /**
-   * The keys that can make a segment roll earlier, with their defaults. They affect durability, because Kafka fsyncs a segment when it rolls.
+   * The keys that can make a segment roll earlier, with their defaults. They affect durability,
+   * because Kafka fsyncs a segment when it rolls.
    */
   private static final Map<String, Long> SEGMENT_LIMITS =
       Map.of(
@@ -36,7 +38,8 @@ final class NativeKeys {
           10L << 20);
 
   /**
-   * Patterns of the keys that the user must not change, each mapped to the reason. The patterns do not overlap.
+   * Patterns of the keys that the user must not change, each mapped to the reason. The patterns do
+   * not overlap.
    */
   private static final Map<String, String> RESERVED =
       Map.of(
@@ -93,7 +96,8 @@ final class NativeKeys {
           "producer.buffer.memory");
 
   /**
-   * The overhead of a batch with one record: 61 bytes for the batch header, plus the producer's upper bound for the record's framing.
+   * The overhead of a batch with one record: 61 bytes for the batch header, plus the producer's
+   * upper bound for the record's framing.
    */
   private static final int RECORD_OVERHEAD_BYTES = 61 + 28;
 
@@ -103,7 +107,8 @@ final class NativeKeys {
   private NativeKeys() {}
 
   /**
-   * Returns the user's native keys that change something, omitting those that are set to the value already in effect.
+   * Returns the user's native keys that change something, omitting those that are set to the value
+   * already in effect.
    *
    * @throws SettingException if a changed key is reserved
    */
@@ -134,7 +139,8 @@ final class NativeKeys {
   }
 
   /**
-   * Describes, by key, the settings that make records more or less durable than the {@code flush} setting implies.
+   * Describes, by key, the settings that make records more or less durable than the {@code flush}
+   * setting implies.
    */
   static Map<String, String> durabilityChanges(Settings settings) {
     Map<String, String> given = KafkaSettings.nativeKeys(settings);

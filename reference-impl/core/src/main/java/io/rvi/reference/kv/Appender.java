@@ -19,9 +19,15 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one client's appends to one partition, one batch at a time. Used only on the client's thread.
+ * Sends one client's appends to one partition, one batch at a time. Used only on the client's
+ * thread.
  *
- * <p>A batch is written with a compare-and-set on the partition's head key, which records where the log ends. Every attempt to write a batch expects the same version of that key, so at most one attempt takes effect. If the version has changed, the appender reads the batch that is stored at the index it tried to write. It resends the records in a new batch only if the stored batch is not its own. An abandoned attempt that arrives late either precedes the next batch or fails, so the order of records is preserved too.
+ * <p>A batch is written with a compare-and-set on the partition's head key, which records where the
+ * log ends. Every attempt to write a batch expects the same version of that key, so at most one
+ * attempt takes effect. If the version has changed, the appender reads the batch that is stored at
+ * the index it tried to write. It resends the records in a new batch only if the stored batch is
+ * not its own. An abandoned attempt that arrives late either precedes the next batch or fails, so
+ * the order of records is preserved too.
  */
 final class Appender {
   private static final int DELETES_MAX = 256;
@@ -33,13 +39,12 @@ final class Appender {
   private final Deque<Pending> queue = new ArrayDeque<>();
 
   /**
-   * The batch boundaries at which the log can be trimmed, oldest first. The queue is empty if retention is off.
+   * The batch boundaries at which the log can be trimmed, oldest first. The queue is empty if
+   * retention is off.
    */
   private final Deque<Position> boundaries = new ArrayDeque<>();
 
-  /**
-   * The appends in the in-flight batch that have not completed yet.
-   */
+  /** The appends in the in-flight batch that have not completed yet. */
   private final Deque<Pending> batch = new ArrayDeque<>();
 
   private @Nullable CompletableFuture<?> call;
@@ -139,7 +144,8 @@ final class Appender {
   }
 
   /**
-   * After a failed compare-and-set, determines whether this batch or another one was stored at the batch's index.
+   * After a failed compare-and-set, determines whether this batch or another one was stored at the
+   * batch's index.
    */
   private CompletableFuture<Outcome> resolve(NodeId node, StoredBatch own) {
     long index = own.start().index();
@@ -180,7 +186,8 @@ final class Appender {
   }
 
   /**
-   * Returns the value of the head key after a batch is appended. The new value omits the oldest batches if the partition exceeds its share of the topic's retention limit.
+   * Returns the value of the head key after a batch is appended. The new value omits the oldest
+   * batches if the partition exceeds its share of the topic's retention limit.
    */
   private PartitionExtent trimmed(PartitionExtent before, Position end) {
     Position start = before.start();

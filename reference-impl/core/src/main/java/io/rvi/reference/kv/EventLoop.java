@@ -48,9 +48,7 @@ final class EventLoop {
     }
   }
 
-  /**
-   * When a future completes, runs an action on this loop with the future's value or failure.
-   */
+  /** When a future completes, runs an action on this loop with the future's value or failure. */
   <T> void when(CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> action) {
     var unused = future.whenComplete((value, cause) -> execute(() -> action.accept(value, cause)));
   }

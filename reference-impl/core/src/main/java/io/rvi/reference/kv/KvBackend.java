@@ -17,7 +17,8 @@ import java.util.Map;
 /** The base class of the backends that use a key-value store as a log. */
 public abstract class KvBackend implements ServerBackend {
   /**
-   * An upper bound on the bytes that are added to one write by its keys, record lengths and deletions.
+   * An upper bound on the bytes that are added to one write by its keys, record lengths and
+   * deletions.
    */
   private static final int REQUEST_OVERHEAD_BYTES = 128 << 10;
 

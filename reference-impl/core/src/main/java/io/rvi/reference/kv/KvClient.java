@@ -25,12 +25,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Implements the log API on top of a {@link Store}.
- */
+/** Implements the log API on top of a {@link Store}. */
 public final class KvClient implements LogClient {
   /**
-   * The maximum number of partitions per topic. The limit exists because describing a topic reads the head keys of all partitions in one request.
+   * The maximum number of partitions per topic. The limit exists because describing a topic reads
+   * the head keys of all partitions in one request.
    */
   public static final int PARTITIONS_MAX = OneGroup.PARTITIONS_MAX;
 
@@ -56,9 +55,7 @@ public final class KvClient implements LogClient {
   private final Map<String, Integer> partitionCounts = new ConcurrentHashMap<>();
   private final Map<PartitionKeys, KvLog> logs = new ConcurrentHashMap<>();
 
-  /**
-   * The requests in progress. Used only on the client's thread.
-   */
+  /** The requests in progress. Used only on the client's thread. */
   private final Map<Object, CompletableFuture<?>> requests = new HashMap<>();
 
   /**
@@ -167,9 +164,7 @@ public final class KvClient implements LogClient {
     return closed.get();
   }
 
-  /**
-   * Sends a request to the leader, and retries it until it completes or the deadline passes.
-   */
+  /** Sends a request to the leader, and retries it until it completes or the deadline passes. */
   <T> CompletableFuture<T> request(String what, Function<NodeId, CompletableFuture<T>> attempt) {
     return submit(what, () -> router.call(attempt));
   }
@@ -246,7 +241,8 @@ public final class KvClient implements LogClient {
   }
 
   /**
-   * Returns a topic's cached partition count, or 1 if none is cached. The count is always cached once the head key of any partition has been read.
+   * Returns a topic's cached partition count, or 1 if none is cached. The count is always cached
+   * once the head key of any partition has been read.
    */
   int knownPartitions(String topic) {
     return partitionCounts.getOrDefault(topic, 1);
@@ -276,7 +272,8 @@ public final class KvClient implements LogClient {
   }
 
   /**
-   * Counts a record against the pendingBytes limit, or returns false if it does not fit. A record that exceeds the limit is still accepted if nothing else is pending.
+   * Counts a record against the pendingBytes limit, or returns false if it does not fit. A record
+   * that exceeds the limit is still accepted if nothing else is pending.
    */
   boolean reserve(byte[] payload) {
     int bytes = Math.max(PENDING_BYTES_MIN, payload.length);

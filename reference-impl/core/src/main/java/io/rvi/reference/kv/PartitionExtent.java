@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The range of batches that a partition holds. It is stored under the partition's <em>head</em> key. That key is written once per batch, so its version is {@code end.index()}.
+ * The range of batches that a partition holds. It is stored under the partition's <em>head</em>
+ * key. That key is written once per batch, so its version is {@code end.index()}.
  *
  * @param deleted the number of batches deleted so far, which can lag behind {@code start}
  */

@@ -14,7 +14,8 @@ import java.util.stream.LongStream;
 /** Reads one partition from a given node. Thread-safe. */
 final class Reader {
   /**
-   * The maximum number of batches per response. A count is used to limit the response's size, because batch sizes are unknown in advance.
+   * The maximum number of batches per response. A count is used to limit the response's size,
+   * because batch sizes are unknown in advance.
    */
   private static final int BATCHES_MAX = 32;
 
@@ -40,7 +41,8 @@ final class Reader {
   }
 
   /**
-   * Reads the partition's head key. The result is never older than any value of that key that this client saw before the call.
+   * Reads the partition's head key. The result is never older than any value of that key that this
+   * client saw before the call.
    */
   CompletableFuture<PartitionExtent> head(NodeId node, boolean linearizable) {
     long known = highWatermark.get();
@@ -93,7 +95,8 @@ final class Reader {
   }
 
   /**
-   * Finds the batch that holds an offset. The search alternates between interpolation, which is fast for batches of equal size, and bisection, which bounds the worst case.
+   * Finds the batch that holds an offset. The search alternates between interpolation, which is
+   * fast for batches of equal size, and bisection, which bounds the worst case.
    */
   private CompletableFuture<StoredBatch> find(
       NodeId node, long offset, Position low, Position high, boolean bisect) {

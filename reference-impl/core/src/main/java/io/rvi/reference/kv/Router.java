@@ -58,7 +58,8 @@ final class Router {
   }
 
   /**
-   * Requests a node's status, reusing the request in flight to that node if there is one. The future may complete on any thread.
+   * Requests a node's status, reusing the request in flight to that node if there is one. The
+   * future may complete on any thread.
    */
   CompletableFuture<Store.Status> status(NodeId node) {
     CompletableFuture<Store.Status> status = statuses.get(node);
@@ -80,7 +81,8 @@ final class Router {
   }
 
   /**
-   * Forgets the leader when a newer epoch appears. Otherwise writes would go to the deposed leader, which would forward them at the cost of an extra hop.
+   * Forgets the leader when a newer epoch appears. Otherwise writes would go to the deposed leader,
+   * which would forward them at the cost of an extra hop.
    */
   void sawEpoch(long seen) {
     if (seen > epoch) {
@@ -98,7 +100,8 @@ final class Router {
   }
 
   /**
-   * Describes the last failure, as a suffix for error messages. The text is empty if nothing has failed since the last success.
+   * Describes the last failure, as a suffix for error messages. The text is empty if nothing has
+   * failed since the last success.
    */
   String lastFailure() {
     return lastFailure.isEmpty() ? "" : "; last failure: " + lastFailure;

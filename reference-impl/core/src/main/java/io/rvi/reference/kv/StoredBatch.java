@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The records of one write. The producer id and sequence number let a retry recognize its own batch.
+ * The records of one write. The producer id and sequence number let a retry recognize its own
+ * batch.
  */
 record StoredBatch(UUID producer, long sequence, Position start, List<byte[]> payloads) {
   static final int RECORDS_MAX = 4096;
@@ -14,7 +15,8 @@ record StoredBatch(UUID producer, long sequence, Position start, List<byte[]> pa
   private static final int HEADER_BYTES = 3 * Long.BYTES + Position.BYTES;
 
   /**
-   * An estimate of the bytes that a store needs per key. It is counted so that retention also limits the number of tiny batches.
+   * An estimate of the bytes that a store needs per key. It is counted so that retention also
+   * limits the number of tiny batches.
    */
   private static final int KEY_BYTES = 300;
 

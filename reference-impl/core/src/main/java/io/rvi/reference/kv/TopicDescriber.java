@@ -13,12 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * Describes a topic by asking every node for its role and for the head key of each partition. Used on the client's thread.
+ * Describes a topic by asking every node for its role and for the head key of each partition. Used
+ * on the client's thread.
  */
 final class TopicDescriber {
-  /**
-   * How long a node may be silent before later descriptions stop waiting for it.
-   */
+  /** How long a node may be silent before later descriptions stop waiting for it. */
   private static final Duration PATIENCE = Duration.ofMillis(300);
 
   private final KvClient client;

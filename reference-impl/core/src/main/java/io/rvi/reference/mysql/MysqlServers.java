@@ -21,9 +21,12 @@ import java.util.UUID;
 /** The files and command lines of one MySQL server. */
 final class MysqlServers {
   /**
-   * The SQL script that initializes each server. It runs with binary logging off, so that all servers start with the same state.
+   * The SQL script that initializes each server. It runs with binary logging off, so that all
+   * servers start with the same state.
    *
-   * <p>Any local user can log in as rvi. That account therefore cannot access files, and can set only one variable, through the procedure {@code forming}. The procedure uses a prepared statement because the variable does not exist yet during initialization.
+   * <p>Any local user can log in as rvi. That account therefore cannot access files, and can set
+   * only one variable, through the procedure {@code forming}. The procedure uses a prepared
+   * statement because the variable does not exist yet during initialization.
    */
   private static final String SCHEMA =
       """
@@ -59,7 +62,9 @@ final class MysqlServers {
       """;
 
   /**
-   * The template of my.cnf. It selects the MYSQL communication stack, which uses the SQL port, because the XCOM stack would listen on every address. The Group Replication plugin is not loaded during initialization, so its options need the "loose" prefix.
+   * The template of my.cnf. It selects the MYSQL communication stack, which uses the SQL port,
+   * because the XCOM stack would listen on every address. The Group Replication plugin is not
+   * loaded during initialization, so its options need the "loose" prefix.
    */
   private static final String CONFIGURATION =
       """

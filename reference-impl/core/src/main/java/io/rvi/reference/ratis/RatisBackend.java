@@ -34,7 +34,8 @@ import java.util.Properties;
 import java.util.Set;
 
 /**
- * Backend {@code ratis}: unmodified Apache Ratis. It is the baseline for measuring the changes that the {@code raft} backend makes to Ratis.
+ * Backend {@code ratis}: unmodified Apache Ratis. It is the baseline for measuring the changes that
+ * the {@code raft} backend makes to Ratis.
  */
 public final class RatisBackend implements ServerBackend {
   /**
@@ -44,19 +45,22 @@ public final class RatisBackend implements ServerBackend {
   private static final double[] DETECTION_FACTORS = {2.280, 1.960, 1.806, 1.711, 1.643, 1.590};
 
   /**
-   * The maximum payload of an entry. Ratis's default buffers hold an entry of 4 MiB, including its headers.
+   * The maximum payload of an entry. Ratis's default buffers hold an entry of 4 MiB, including its
+   * headers.
    */
   private static final int PAYLOAD_BYTES_MAX = 3 << 20;
 
   private static final int DEFAULT_WINDOW = 8;
 
   /**
-   * The estimated heap use per log entry. Ratis also logs metadata entries, so the estimate is twice what the {@code raft} backend needs, plus the space for the offset index.
+   * The estimated heap use per log entry. Ratis also logs metadata entries, so the estimate is
+   * twice what the {@code raft} backend needs, plus the space for the offset index.
    */
   private static final int HEAP_BYTES_PER_ENTRY = 1000;
 
   /**
-   * One class from each Ratis jar. The classes locate the jars, so that a result bundle can record their hashes.
+   * One class from each Ratis jar. The classes locate the jars, so that a result bundle can record
+   * their hashes.
    */
   private static final List<String> PARTS =
       List.of("server.impl.RaftServerProxy", "client.RaftClient", "grpc.GrpcFactory");

@@ -16,11 +16,13 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Validates the keys that are passed through to Ratis's servers, because Ratis would ignore a misspelt key.
+ * Validates the keys that are passed through to Ratis's servers, because Ratis would ignore a
+ * misspelt key.
  */
 final class RatisKeys {
   /**
-   * Patterns of the keys that rvi sets itself, each mapped to the reason why the user cannot set them. The patterns do not overlap.
+   * Patterns of the keys that rvi sets itself, each mapped to the reason why the user cannot set
+   * them. The patterns do not overlap.
    */
   private static final Map<String, String> RESERVED =
       Map.of(
@@ -87,7 +89,8 @@ final class RatisKeys {
   }
 
   /**
-   * Collects the keys that a Ratis configuration class declares, with their types. Ratis declares each key as a constant {@code X_KEY}, usually beside {@code X_DEFAULT}.
+   * Collects the keys that a Ratis configuration class declares, with their types. Ratis declares
+   * each key as a constant {@code X_KEY}, usually beside {@code X_DEFAULT}.
    */
   private static void collect(Class<?> group, Map<String, Class<?>> types) {
     Map<String, Field> fields =

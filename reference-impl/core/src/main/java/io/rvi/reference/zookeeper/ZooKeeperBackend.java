@@ -49,7 +49,8 @@ public final class ZooKeeperBackend extends KvBackend {
   private static final long INIT_LIMIT_MS = 20_000;
 
   /**
-   * The maximum payload of one write. A ZooKeeper client reads values of at most 2 MB, unless a JVM-wide property raises that limit.
+   * The maximum payload of one write. A ZooKeeper client reads values of at most 2 MB, unless a
+   * JVM-wide property raises that limit.
    */
   private static final int PAYLOAD_BYTES_MAX = 1536 << 10;
 

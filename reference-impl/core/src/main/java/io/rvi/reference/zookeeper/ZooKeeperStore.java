@@ -35,7 +35,9 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * A store on ZooKeeper, in which each key is a child of the root znode. The store keeps one session per server. It replaces a session when the connection breaks, because ZooKeeper's client would sleep for up to two seconds before reconnecting.
+ * A store on ZooKeeper, in which each key is a child of the root znode. The store keeps one session
+ * per server. It replaces a session when the connection breaks, because ZooKeeper's client would
+ * sleep for up to two seconds before reconnecting.
  */
 final class ZooKeeperStore implements Store {
   static final int SESSION_MS = 10_000;
@@ -200,9 +202,7 @@ final class ZooKeeperStore implements Store {
     blocking.shutdown();
   }
 
-  /**
-   * A ZooKeeper session that is discarded when its first connection breaks.
-   */
+  /** A ZooKeeper session that is discarded when its first connection breaks. */
   private final class Session {
     final ZooKeeper client;
 

@@ -72,7 +72,8 @@ final class EtcdBackendTest {
   }
 
   /**
-   * Simulates etcd's election timer, which expires after a random 10 to 19 ticks. The first tick comes at a random time within one interval.
+   * Simulates etcd's election timer, which expires after a random 10 to 19 ticks. The first tick
+   * comes at a random time within one interval.
    */
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5, 7})

@@ -23,13 +23,9 @@ final class ScriptedStore implements Store {
     DELIVERED,
     REQUEST_LOST,
     RESPONSE_LOST,
-    /**
-     * The client sees a failure, but the write takes effect just before the next write.
-     */
+    /** The client sees a failure, but the write takes effect just before the next write. */
     LATE,
-    /**
-     * The write takes effect, but the client never gets a response.
-     */
+    /** The write takes effect, but the client never gets a response. */
     SILENT,
     FULL
   }

@@ -99,7 +99,8 @@ public final class EffectiveSettings {
   }
 
   /**
-   * Rejects a tick time that the ZooKeeper started by the harness cannot use. That ZooKeeper grants no session timeout that is shorter than its tick time.
+   * Rejects a tick time that the ZooKeeper started by the harness cannot use. That ZooKeeper grants
+   * no session timeout that is shorter than its tick time.
    */
   private static void checkTick(
       LogBackend backend, Settings settings, Map<String, String> derived) {

@@ -10,7 +10,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Reads the key {@code deployments}, which limits each backend to the flush classes that it would use in production.
+ * Reads the key {@code deployments}, which limits each backend to the flush classes that it would
+ * use in production.
  */
 public final class FlushChoices {
   private static final String EVERY = "every";
@@ -31,7 +32,8 @@ public final class FlushChoices {
   private FlushChoices() {}
 
   /**
-   * Rejects a malformed choice. It also rejects a choice by the user if the run does not include that combination of backend and flush class.
+   * Rejects a malformed choice. It also rejects a choice by the user if the run does not include
+   * that combination of backend and flush class.
    */
   public static void check(RunConfig config) {
     List<String> flushes = Stream.of(Flush.values()).map(FlushChoices::label).toList();
@@ -51,7 +53,8 @@ public final class FlushChoices {
   }
 
   /**
-   * Returns the grid points that the key selects. If it selects no point of a backend, all points of that backend are kept.
+   * Returns the grid points that the key selects. If it selects no point of a backend, all points
+   * of that backend are kept.
    */
   public static List<Grid.Point> among(RunConfig config, List<Grid.Point> points) {
     List<String> choices = choices(config);
@@ -65,7 +68,8 @@ public final class FlushChoices {
   }
 
   /**
-   * Returns the flush classes that the user chose for a backend and that are part of the run. If there are none, returns only the run's first flush class.
+   * Returns the flush classes that the user chose for a backend and that are part of the run. If
+   * there are none, returns only the run's first flush class.
    */
   public static List<Flush> orFirst(RunConfig config, String backend) {
     // Ignore a preset's choices, which are meant only for that preset's own experiments.

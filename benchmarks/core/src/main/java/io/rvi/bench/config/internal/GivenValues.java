@@ -33,7 +33,8 @@ public final class GivenValues {
   public static final ListRemedy ONLY_ONE = (key, values) -> "give one";
 
   /**
-   * The length of the longest text that is split into values. The limit bounds the time that the pattern below can take.
+   * The length of the longest text that is split into values. The limit bounds the time that the
+   * pattern below can take.
    */
   private static final int LIST_LENGTH_MAX = 500;
 

@@ -9,25 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * One key and its value, exactly as the user wrote them.
- */
+/** One key and its value, exactly as the user wrote them. */
 public record Input(String key, YamlNode value, Origin origin) {
-  /**
-   * The maximum number of keys in a file. It is far above the number of settings.
-   */
+  /** The maximum number of keys in a file. It is far above the number of settings. */
   private static final int KEYS_MAX = 10_000;
 
-  /**
-   * Creates an input from plain text that does not come from a file.
-   */
+  /** Creates an input from plain text that does not come from a file. */
   public Input(String key, String text, Origin origin) {
     this(key, new YamlNode.Scalar(text), origin);
   }
 
-  /**
-   * Returns the inputs of a file. The keys of nested blocks are joined with dots.
-   */
+  /** Returns the inputs of a file. The keys of nested blocks are joined with dots. */
   public static List<Input> of(ConfigFile file) {
     List<Input> inputs = new ArrayList<>();
     flatten(file, "", YamlReader.entries(file), inputs);
@@ -49,9 +41,7 @@ public record Input(String key, YamlNode value, Origin origin) {
     }
   }
 
-  /**
-   * Returns a copy of this input with a different key.
-   */
+  /** Returns a copy of this input with a different key. */
   public Input withKey(String other) {
     return new Input(other, value, origin);
   }

@@ -5,14 +5,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JMH options that a configuration sets. All other options are null. The record is serializable because JMH serializes its options for each fork.
+ * The JMH options that a configuration sets. All other options are null. The record is serializable
+ * because JMH serializes its options for each fork.
  */
 public record JmhIterations(
     @Nullable Integer forks, @Nullable Phase warmUp, @Nullable Phase measurement)
     implements Serializable {
-  /**
-   * The value for a configuration that sets no JMH option.
-   */
+  /** The value for a configuration that sets no JMH option. */
   public static final JmhIterations NONE = new JmhIterations(null, null, null);
 
   /**

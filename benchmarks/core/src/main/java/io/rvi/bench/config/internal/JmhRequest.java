@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The benchmarks and options of a JMH command line. They determine how a configuration applies to the command.
+ * The benchmarks and options of a JMH command line. They determine how a configuration applies to
+ * the command.
  *
  * @param benchmarks the selected benchmarks; empty if they are unknown
- * @param options which of JMH's options {@code -f}, {@code -i}, {@code -r}, {@code -wi} and {@code -w} are on the command line
+ * @param options which of JMH's options {@code -f}, {@code -i}, {@code -r}, {@code -wi} and {@code
+ *     -w} are on the command line
  */
 public record JmhRequest(List<Benchmark> benchmarks, Set<String> options) {
   /**
@@ -19,7 +21,8 @@ public record JmhRequest(List<Benchmark> benchmarks, Set<String> options) {
    * A selected benchmark, with the iteration counts that it declares.
    *
    * @param experiment the name of the corresponding experiment of {@code rvi run}
-   * @param isTimed whether its iterations last a fixed time, instead of each being a whole trial or a single operation
+   * @param isTimed whether its iterations last a fixed time, instead of each being a whole trial or
+   *     a single operation
    */
   public record Benchmark(
       String name,

@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 /** Types and checks that configuration keys share. A check returns "" for a valid value. */
 public final class KeyChecks {
   /**
-   * The maximum number of appends in one load. The harness records data for each append, and this limit keeps that data within the client's heap.
+   * The maximum number of appends in one load. The harness records data for each append, and this
+   * limit keeps that data within the client's heap.
    */
   public static final int APPENDS_MAX = 4_000_000;
 
@@ -72,7 +73,8 @@ public final class KeyChecks {
   }
 
   /**
-   * Rejects replica counts that the user set for a key but that are not among the run's replica counts.
+   * Rejects replica counts that the user set for a key but that are not among the run's replica
+   * counts.
    */
   public static void requireAmongReplicas(RunConfig config, Setting<?> key, List<Integer> counts) {
     List<Integer> replicas = config.grid().replicas();
@@ -81,9 +83,7 @@ public final class KeyChecks {
     }
   }
 
-  /**
-   * Rejects a load that would exceed {@code APPENDS_MAX} appends at the run's rate.
-   */
+  /** Rejects a load that would exceed {@code APPENDS_MAX} appends at the run's rate. */
   public static void limitAppends(RunConfig config, Setting<?> key, Duration load) {
     if (config.load().ratePerSecond() * (load.toMillis() / 1_000.0) > APPENDS_MAX) {
       throw config.refusal(
@@ -93,7 +93,8 @@ public final class KeyChecks {
   }
 
   /**
-   * Throws a {@link SettingException} if a cluster with these settings could not start or could not commit a record.
+   * Throws a {@link SettingException} if a cluster with these settings could not start or could not
+   * commit a record.
    */
   public static void checkCluster(
       LogBackend backend, Settings settings, int replicas, int recordBytes) {

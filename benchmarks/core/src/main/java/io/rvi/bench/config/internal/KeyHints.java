@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 /** Says what to write instead of an unknown key. */
 public final class KeyHints {
   /**
-   * Maps keys of Kafka and the OpenMessaging Benchmark, in lower case and without separators, to the nearest rvi keys. The foreign keys are not accepted as aliases, because their meanings differ slightly. For example, {@code batch.size} counts record headers.
+   * Maps keys of Kafka and the OpenMessaging Benchmark, in lower case and without separators, to
+   * the nearest rvi keys. The foreign keys are not accepted as aliases, because their meanings
+   * differ slightly. For example, {@code batch.size} counts record headers.
    */
   private static final Map<String, String> OTHER_TOOLS =
       Map.of(
@@ -33,7 +35,8 @@ public final class KeyHints {
       Pattern.compile("(isr|kafka)?min(imum)?(isrs?|insync(replicas)?)");
 
   /**
-   * The advice on which flush value to choose. It is needed because users expect an on/off switch for fsync, and the names of the flush classes do not mention fsync.
+   * The advice on which flush value to choose. It is needed because users expect an on/off switch
+   * for fsync, and the names of the flush classes do not mention fsync.
    */
   public static final String FLUSH_VALUES = "group to run with fsync, or none to run without it";
 
@@ -69,7 +72,8 @@ public final class KeyHints {
   }
 
   /**
-   * Returns a suggestion of the key that was probably meant, to be appended to an error message. Returns empty if no key is similar.
+   * Returns a suggestion of the key that was probably meant, to be appended to an error message.
+   * Returns empty if no key is similar.
    */
   static Optional<String> hint(String typed, KeyNames names) {
     UnaryOperator<String> shown =
@@ -88,9 +92,7 @@ public final class KeyHints {
         .or(() -> near(typed, names.all().values().stream().map(Setting::key).toList()));
   }
 
-  /**
-   * Returns the rvi keys that correspond to a name from another tool or from common usage.
-   */
+  /** Returns the rvi keys that correspond to a name from another tool or from common usage. */
   public static Stream<String> synonyms(String typed) {
     String folded = KeyNames.fold(typed);
     Matcher minIsr = MIN_ISR.matcher(folded);

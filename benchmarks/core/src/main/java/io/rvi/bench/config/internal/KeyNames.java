@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the setting that a user's key refers to. Letter case and separators do not matter, and the backend prefix may be left out. The key of a duration may end in a unit, as Kafka's keys do. An ambiguous spelling matches no setting. A key that is passed through to a backend must have the backend prefix and be spelled exactly.
+ * Finds the setting that a user's key refers to. Letter case and separators do not matter, and the
+ * backend prefix may be left out. The key of a duration may end in a unit, as Kafka's keys do. An
+ * ambiguous spelling matches no setting. A key that is passed through to a backend must have the
+ * backend prefix and be spelled exactly.
  */
 public final class KeyNames {
   /** What the name of an environment variable starts with. */
@@ -35,7 +38,9 @@ public final class KeyNames {
   private final Map<String, Setting<?>> passThroughByPrefix = new HashMap<>();
 
   /**
-   * A matched setting with its full key. {@code unit} is the unit suffix that the user appended to the key, or wrote in place of the key's {@code .ms}. It is empty if the user wrote no such suffix.
+   * A matched setting with its full key. {@code unit} is the unit suffix that the user appended to
+   * the key, or wrote in place of the key's {@code .ms}. It is empty if the user wrote no such
+   * suffix.
    */
   public record Match(String key, Setting<?> setting, String unit) {
     /**
@@ -75,7 +80,8 @@ public final class KeyNames {
   }
 
   /**
-   * Creates a lookup for the keys of one backend, which may be written with or without the backend prefix.
+   * Creates a lookup for the keys of one backend, which may be written with or without the backend
+   * prefix.
    */
   public static KeyNames of(LogBackend backend) {
     return new KeyNames().add(backend.name() + ".", backend.settings());
@@ -87,7 +93,8 @@ public final class KeyNames {
   }
 
   /**
-   * Like {@link #add}, but with lower priority. If a key without its prefix also matches a setting that was added earlier, the earlier setting wins.
+   * Like {@link #add}, but with lower priority. If a key without its prefix also matches a setting
+   * that was added earlier, the earlier setting wins.
    */
   public KeyNames addYielding(String prefix, List<Setting<?>> settings) {
     return add(prefix, settings, true);
@@ -130,9 +137,7 @@ public final class KeyNames {
     return byKey;
   }
 
-  /**
-   * Returns the setting that a key or an environment variable refers to.
-   */
+  /** Returns the setting that a key or an environment variable refers to. */
   public Optional<Match> find(String typed) {
     Match exact = byVariable.get(byKey.containsKey(typed) ? variable(typed) : typed);
     List<Match> matches = exact == null ? candidates(typed) : List.of(exact);
@@ -142,9 +147,7 @@ public final class KeyNames {
     return matches.size() == 1 ? Optional.of(matches.get(0)) : Optional.empty();
   }
 
-  /**
-   * Whether a key matches only because its backend accepts undeclared keys.
-   */
+  /** Whether a key matches only because its backend accepts undeclared keys. */
   public boolean passesThrough(String typed) {
     return find(typed).filter(match -> !byKey.containsKey(match.key())).isPresent();
   }
@@ -175,7 +178,8 @@ public final class KeyNames {
   }
 
   /**
-   * Returns the environment variable that sets a key, such as {@code RVI_RECORD_BYTES} for {@code recordBytes}.
+   * Returns the environment variable that sets a key, such as {@code RVI_RECORD_BYTES} for {@code
+   * recordBytes}.
    */
   static String variable(String key) {
     return VARIABLE_PREFIX

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  */
 public final class Lifetimes {
   /**
-   * A duration type that also accepts years of 365.25 days, because data sheets give lifetimes in years.
+   * A duration type that also accepts years of 365.25 days, because data sheets give lifetimes in
+   * years.
    */
   public static final SettingType<Duration> TYPE =
       new SettingType<>(

@@ -6,13 +6,15 @@ import io.rvi.spi.SettingType;
 import java.util.List;
 
 /**
- * Lets a configuration list several values of {@code min.insync.replicas}, although a backend accepts only one. Each cell of the run uses one of the values.
+ * Lets a configuration list several values of {@code min.insync.replicas}, although a backend
+ * accepts only one. Each cell of the run uses one of the values.
  */
 public final class MinInSyncSweep {
   private MinInSyncSweep() {}
 
   /**
-   * Returns a backend's setting in the form that a configuration accepts. The min ISR setting becomes a list, and all other settings are unchanged.
+   * Returns a backend's setting in the form that a configuration accepts. The min ISR setting
+   * becomes a list, and all other settings are unchanged.
    */
   public static Setting<?> accepted(Setting<?> setting) {
     return setting.key().equals(Cell.MIN_IN_SYNC) ? listOf(setting) : setting;

@@ -17,7 +17,8 @@ import java.util.Optional;
  */
 public final class OpenEnds {
   /**
-   * The relative change up to which a figure counts as unchanged. Smaller changes are within the model's numerical error.
+   * The relative change up to which a figure counts as unchanged. Smaller changes are within the
+   * model's numerical error.
    */
   private static final double TOLERANCE = 0.02;
 

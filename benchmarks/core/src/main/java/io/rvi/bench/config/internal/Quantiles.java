@@ -19,7 +19,10 @@ public final class Quantiles {
   public static final Pattern KEY = Pattern.compile("(linkRtt|fsync)\\.p(\\d+(?:\\.\\d+)?)");
 
   /**
-   * The fraction of the unspecified range that {@link #shortest} and {@link #longest} change. That range lies below the first quantile or above the last one. The fraction is below 1 because the model tabulates a distribution coarsely, so a jump right next to a given quantile would distort that quantile.
+   * The fraction of the unspecified range that {@link #shortest} and {@link #longest} change. That
+   * range lies below the first quantile or above the last one. The fraction is below 1 because the
+   * model tabulates a distribution coarsely, so a jump right next to a given quantile would distort
+   * that quantile.
    */
   private static final double CHANGED_SHARE = 0.9;
 
@@ -29,7 +32,8 @@ public final class Quantiles {
   private final String name;
 
   /**
-   * The delays as written in the file, keyed by quantile (0 to 1). There are at least two, and they do not decrease.
+   * The delays as written in the file, keyed by quantile (0 to 1). There are at least two, and they
+   * do not decrease.
    */
   private final NavigableMap<Double, String> texts;
 

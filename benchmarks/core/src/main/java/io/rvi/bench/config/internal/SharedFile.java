@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Makes the copy of a user's configuration file that is stored in a result bundle.
- */
+/** Makes the copy of a user's configuration file that is stored in a result bundle. */
 public final class SharedFile {
   private static final String HEADER =
       "# The original may hold secrets, so this copy hides them and has no comments.\n";
@@ -17,7 +15,8 @@ public final class SharedFile {
   private SharedFile() {}
 
   /**
-   * Returns the bytes of a valid file unchanged. If the file may hold a secret, it instead returns a listing of the file's keys and values in which the secrets are hidden.
+   * Returns the bytes of a valid file unchanged. If the file may hold a secret, it instead returns
+   * a listing of the file's keys and values in which the secrets are hidden.
    */
   public static byte[] of(ConfigFile file) {
     List<Input> inputs = Input.of(file);

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The keys that only some backends support, and that mean the same on each of them. Setting such a key without a backend prefix sets it for every selected backend that supports it.
+ * The keys that only some backends support, and that mean the same on each of them. Setting such a
+ * key without a backend prefix sets it for every selected backend that supports it.
  */
 public final class SharedKeys {
   private static final List<String> KEYS =
@@ -28,16 +29,12 @@ public final class SharedKeys {
         .toList();
   }
 
-  /**
-   * Whether this is a shared key without a backend prefix.
-   */
+  /** Whether this is a shared key without a backend prefix. */
   public static boolean contains(String key) {
     return KEYS.contains(key);
   }
 
-  /**
-   * Returns the setting that a backend declares for a key, or empty if it declares none.
-   */
+  /** Returns the setting that a backend declares for a key, or empty if it declares none. */
   public static Optional<Setting<?>> declared(LogBackend backend, String key) {
     return backend.settings().stream().filter(setting -> setting.key().equals(key)).findFirst();
   }

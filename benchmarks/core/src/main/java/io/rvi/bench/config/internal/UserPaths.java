@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Handles paths that no shell has expanded, because they come from files, environment variables or {@code key=value} options.
+ * Handles paths that no shell has expanded, because they come from files, environment variables or
+ * {@code key=value} options.
  */
 public final class UserPaths {
   private UserPaths() {}
@@ -25,9 +26,7 @@ public final class UserPaths {
         key, SettingType.TEXT, defaultText, meaning, text -> complaint(text, "file"));
   }
 
-  /**
-   * Returns the value of {@code HOME}, or an empty string if it is not set.
-   */
+  /** Returns the value of {@code HOME}, or an empty string if it is not set. */
   public static String home(Map<String, String> environment) {
     return environment.getOrDefault("HOME", "");
   }

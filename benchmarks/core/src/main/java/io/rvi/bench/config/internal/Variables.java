@@ -39,7 +39,8 @@ public final class Variables {
   }
 
   /**
-   * Removes from {@code inputs} the environment variables that match no key, and returns them. A variable that matches several keys is kept, because it was certainly meant for rvi.
+   * Removes from {@code inputs} the environment variables that match no key, and returns them. A
+   * variable that matches several keys is kept, because it was certainly meant for rvi.
    */
   public static List<Deviation> removeUnknown(List<Input> inputs, KeyNames names) {
     List<Deviation> unknown = new ArrayList<>();

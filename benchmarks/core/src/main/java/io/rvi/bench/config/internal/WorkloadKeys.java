@@ -12,9 +12,7 @@ public final class WorkloadKeys {
 
   public static final int PARTITIONS_MAX = 1_000;
 
-  /**
-   * The maximum number of producers, and also the maximum number of consumers.
-   */
+  /** The maximum number of producers, and also the maximum number of consumers. */
   public static final int CLIENTS_MAX = 100;
 
   public static final Setting<String> FILE =

@@ -34,7 +34,8 @@ import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Reads one YAML or JSON document. It builds the tree from SnakeYAML's events, because the library's composer does not limit the nesting depth or the expanded size of aliases.
+ * Reads one YAML or JSON document. It builds the tree from SnakeYAML's events, because the
+ * library's composer does not limit the nesting depth or the expanded size of aliases.
  */
 public final class YamlReader {
   private static final int DEPTH_MAX = 32;
@@ -80,7 +81,8 @@ public final class YamlReader {
   }
 
   /**
-   * Returns the top-level entries of a file. If the file is invalid, throws a {@link ConfigException} that names the file and the line.
+   * Returns the top-level entries of a file. If the file is invalid, throws a {@link
+   * ConfigException} that names the file and the line.
    */
   public static List<Entry> entries(ConfigFile file) {
     try {
@@ -101,7 +103,8 @@ public final class YamlReader {
   }
 
   /**
-   * Parses a text. If it is invalid, throws an {@link IllegalArgumentException} that names the line and the cause.
+   * Parses a text. If it is invalid, throws an {@link IllegalArgumentException} that names the line
+   * and the cause.
    */
   public static YamlNode read(String text) {
     try {

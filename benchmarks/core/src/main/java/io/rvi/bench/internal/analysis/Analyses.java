@@ -13,7 +13,8 @@ import java.util.ServiceLoader;
 import java.util.function.Function;
 
 /**
- * The registered analyses. Their order determines the seeds of the steps, so register new analyses last.
+ * The registered analyses. Their order determines the seeds of the steps, so register new analyses
+ * last.
  */
 public final class Analyses {
   private static final List<Registration> REGISTERED =

@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Judges a run against the fixed list of claims. The claims span several experiments, so the experiments module provides the implementation.
+ * Judges a run against the fixed list of claims. The claims span several experiments, so the
+ * experiments module provides the implementation.
  */
 public interface ClaimJudge {
-  /**
-   * Returns the verdicts on a run, sorted by claim id.
-   */
+  /** Returns the verdicts on a run, sorted by claim id. */
   List<Claim> judge(RunData run);
 
   /** The verdicts of the registered judge. */

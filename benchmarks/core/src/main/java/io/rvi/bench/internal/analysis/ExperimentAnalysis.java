@@ -19,7 +19,8 @@ import java.util.Optional;
  */
 public interface ExperimentAnalysis {
   /**
-   * The experiment's name, as it appears in the configuration key {@code experiment} and in a stored plan.
+   * The experiment's name, as it appears in the configuration key {@code experiment} and in a
+   * stored plan.
    */
   String name();
 
@@ -51,16 +52,15 @@ public interface ExperimentAnalysis {
     return List.of();
   }
 
-  /**
-   * Adds to the verdict anything that limits the run's validity or determines its exit code.
-   */
+  /** Adds to the verdict anything that limits the run's validity or determines its exit code. */
   default void judge(RunData run, RunVerdict verdict) {}
 
   /** Returns the experiment's figures, tables, charts and checks of raw files. */
   ExperimentReport report();
 
   /**
-   * Whether a step belongs to this experiment and needs no warm-up. Such a step runs before the loads.
+   * Whether a step belongs to this experiment and needs no warm-up. Such a step runs before the
+   * loads.
    */
   default boolean isEarly(Plan plan, Step step) {
     return false;

@@ -18,7 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Renders the reports of published bundles with the current version of rvi. These reports are stored outside the bundles, because the report inside a bundle is sealed and keeps the wording of the version that ran the measurement.
+ * Renders the reports of published bundles with the current version of rvi. These reports are
+ * stored outside the bundles, because the report inside a bundle is sealed and keeps the wording of
+ * the version that ran the measurement.
  */
 public final class PublishedReports {
   /** The directory of the reports, which is next to the bundles' directories. */
@@ -36,7 +38,9 @@ public final class PublishedReports {
   }
 
   /**
-   * Returns the Markdown and chart files of the reports, keyed by path relative to the directory that holds the bundles. It also includes a bundle that is no longer current if that bundle already has a report, because the report's address may have been cited.
+   * Returns the Markdown and chart files of the reports, keyed by path relative to the directory
+   * that holds the bundles. It also includes a bundle that is no longer current if that bundle
+   * already has a report, because the report's address may have been cited.
    */
   public static Map<String, String> of(Path root, List<Catalog.Entry> current)
       throws BundleException {

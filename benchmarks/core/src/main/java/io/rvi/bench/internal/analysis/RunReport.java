@@ -75,9 +75,7 @@ public final class RunReport {
     return new RunReport(RunData.of(plan, findings, bundle));
   }
 
-  /**
-   * Parses a file of a bundle. If the content is malformed, the bundle is reported as damaged.
-   */
+  /** Parses a file of a bundle. If the content is malformed, the bundle is reported as damaged. */
   public static <T> T parse(Bundle bundle, String path, Function<String, T> parser)
       throws BundleException {
     try {
@@ -103,9 +101,7 @@ public final class RunReport {
     return check.complaints();
   }
 
-  /**
-   * Returns the run that this report describes.
-   */
+  /** Returns the run that this report describes. */
   public RunData run() {
     return run;
   }
@@ -151,7 +147,8 @@ public final class RunReport {
   }
 
   /**
-   * Finds one figure. It derives the figures of one experiment at a time, and stops as soon as it finds the figure.
+   * Finds one figure. It derives the figures of one experiment at a time, and stops as soon as it
+   * finds the figure.
    */
   Optional<DescribedFigure> find(FigureId id) throws IOException {
     Predicate<DescribedFigure> isWanted = one -> one.figure().id().equals(id);
@@ -178,7 +175,8 @@ public final class RunReport {
   }
 
   /**
-   * Returns the basis of every figure, which describes what the figure means and how it was measured.
+   * Returns the basis of every figure, which describes what the figure means and how it was
+   * measured.
    */
   public Map<FigureId, Basis> bases() throws IOException {
     BasisBuilder bases = new BasisBuilder(run);
@@ -189,7 +187,8 @@ public final class RunReport {
   }
 
   /**
-   * Returns the marks and caveats of the decision table and of the figures that match the predicate, as structured values.
+   * Returns the marks and caveats of the decision table and of the figures that match the
+   * predicate, as structured values.
    */
   public Qualifiers qualifiers(Predicate<FigureId> figures) throws IOException {
     Map<String, List<Mark>> marks = new HashMap<>();
@@ -238,9 +237,7 @@ public final class RunReport {
     return files;
   }
 
-  /**
-   * Returns the report sections that the experiments contribute.
-   */
+  /** Returns the report sections that the experiments contribute. */
   public List<Section> tables() {
     return reports.stream().flatMap(report -> report.tables(run).stream()).toList();
   }
@@ -301,7 +298,8 @@ public final class RunReport {
   }
 
   /**
-   * Returns the lines that a run prints once its failure trials are over. This method works before a bundle exists.
+   * Returns the lines that a run prints once its failure trials are over. This method works before
+   * a bundle exists.
    */
   public List<String> early(int width) {
     Summary summary =

@@ -24,7 +24,9 @@ import java.util.Random;
 import java.util.function.BiFunction;
 
 /**
- * Orders the steps of a plan, and shuffles them with the plan's seed. Baselines run before and after the cells that share them. In a paired plan, they are interleaved with those cells instead. Either way, a drift in the machine's speed affects both the baselines and the cells.
+ * Orders the steps of a plan, and shuffles them with the plan's seed. Baselines run before and
+ * after the cells that share them. In a paired plan, they are interleaved with those cells instead.
+ * Either way, a drift in the machine's speed affects both the baselines and the cells.
  */
 public final class StepOrder {
 
@@ -43,7 +45,9 @@ public final class StepOrder {
   }
 
   /**
-   * Returns the steps for the plan's cells and their baselines, followed by the steps of each experiment. If the plan's rules run failure trials first, the steps of those trials are then moved to the front. The order for a given seed must never change.
+   * Returns the steps for the plan's cells and their baselines, followed by the steps of each
+   * experiment. If the plan's rules run failure trials first, the steps of those trials are then
+   * moved to the front. The order for a given seed must never change.
    */
   public static List<Step> of(Plan plan) {
     StepOrder order = new StepOrder(plan);
@@ -64,14 +68,16 @@ public final class StepOrder {
   }
 
   /**
-   * Whether a step only counts failures or measures the stalls that they cause. Such a step can run before the loads.
+   * Whether a step only counts failures or measures the stalls that they cause. Such a step can run
+   * before the loads.
    */
   private static boolean isEarly(Plan plan, Step step) {
     return Analyses.all().stream().anyMatch(experiment -> experiment.isEarly(plan, step));
   }
 
   /**
-   * Returns the steps of every item for each repetition. The items are shuffled again in every repetition.
+   * Returns the steps of every item for each repetition. The items are shuffled again in every
+   * repetition.
    */
   public <T> List<Step> repeated(
       int forks, List<T> items, BiFunction<T, Integer, List<Step>> each) {
@@ -127,7 +133,8 @@ public final class StepOrder {
   }
 
   /**
-   * Orders the steps of a plan without interleaved rounds, in which each cell has its own cluster. {@code RunJson.plan} relies on this order.
+   * Orders the steps of a plan without interleaved rounds, in which each cell has its own cluster.
+   * {@code RunJson.plan} relies on this order.
    */
   private List<Step> onOwnClusters(List<Cell> cells) {
     Map<Group, List<Cell>> groups = new LinkedHashMap<>();
@@ -181,9 +188,7 @@ public final class StepOrder {
     }
   }
 
-  /**
-   * Returns the step that measures these cells under load together.
-   */
+  /** Returns the step that measures these cells under load together. */
   public static Step.LoadStep loadStep(List<Cell> cells, int fork) {
     // The flush classes alternate in ABBA order across repetitions. That order is balanced, and
     // does not bias the comparison of odd and even repetitions.

@@ -32,9 +32,7 @@ public final class StoredReport {
 
   private StoredReport() {}
 
-  /**
-   * Reads the report data of a bundle. The bundle must have a decision table.
-   */
+  /** Reads the report data of a bundle. The bundle must have a decision table. */
   public static ReportData data(Bundle bundle) throws BundleException {
     return data(bundle, report(bundle), RunReport::tables);
   }
@@ -121,15 +119,14 @@ public final class StoredReport {
     }
   }
 
-  /**
-   * Like {@link #figures(Bundle)}, but returns only the given figure and is therefore faster.
-   */
+  /** Like {@link #figures(Bundle)}, but returns only the given figure and is therefore faster. */
   public static CitedFigure figure(Bundle bundle, CitedFigure stored) throws BundleException {
     return derive(bundle, forLimits(bundle), run -> run.shown(stored), stored);
   }
 
   /**
-   * Like {@link #figures(Bundle)}, but returns only the given figures. Use it when only a few are needed.
+   * Like {@link #figures(Bundle)}, but returns only the given figures. Use it when only a few are
+   * needed.
    */
   public static List<CitedFigure> figures(Bundle bundle, List<CitedFigure> stored)
       throws BundleException {
@@ -166,7 +163,8 @@ public final class StoredReport {
   }
 
   /**
-   * Returns the report from which the {@link SampleLimits} are derived. If the stored figures already include those limits, returns empty to avoid reading the findings.
+   * Returns the report from which the {@link SampleLimits} are derived. If the stored figures
+   * already include those limits, returns empty to avoid reading the findings.
    */
   private static Optional<RunReport> forLimits(Bundle bundle) throws BundleException {
     return bundle.has(RunFiles.FINDINGS) && !Rules.of(RunFiles.plan(bundle)).limitsClaimsToSamples()
@@ -174,9 +172,7 @@ public final class StoredReport {
         : Optional.empty();
   }
 
-  /**
-   * Infers the qualifiers (marks and caveats) for results that do not store them.
-   */
+  /** Infers the qualifiers (marks and caveats) for results that do not store them. */
   public static Qualifiers inferred(
       DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
     return LegacyQualifiers.of(
@@ -189,15 +185,14 @@ public final class StoredReport {
         bundle.id(), bundle.digest().orElse(""), bundle.validity(), bundle.reasons());
   }
 
-  /**
-   * Returns the report sections that the experiments contribute.
-   */
+  /** Returns the report sections that the experiments contribute. */
   public static List<Section> sections(Bundle bundle) throws BundleException {
     return derive(bundle, report(bundle), RunReport::tables, List.of());
   }
 
   /**
-   * Returns one sentence that says what a figure means, or an empty string if that is unknown. If the bundle does not store the sentence, it is derived again from the bundle's findings.
+   * Returns one sentence that says what a figure means, or an empty string if that is unknown. If
+   * the bundle does not store the sentence, it is derived again from the bundle's findings.
    */
   public static String meaning(Bundle bundle, CitedFigure figure) throws BundleException {
     String stored = new FigureBasis(bundle).meaning(figure);

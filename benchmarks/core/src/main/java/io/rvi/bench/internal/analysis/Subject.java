@@ -5,9 +5,7 @@ package io.rvi.bench.internal.analysis;
  * experiment.
  */
 public enum Subject {
-  /**
-   * Append latency over the network links that the run uses.
-   */
+  /** Append latency over the network links that the run uses. */
   LATENCY,
   /** Append latency at several added round trips. */
   ROUND_TRIPS,
@@ -25,8 +23,6 @@ public enum Subject {
   POWER_LOSSES,
   /** Latency and failure counts as JMH measured them. */
   JMH,
-  /**
-   * Latency, stalls and losses of clusters that the user runs.
-   */
+  /** Latency, stalls and losses of clusters that the user runs. */
   EXISTING_CLUSTERS
 }

@@ -61,7 +61,9 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Returns the reason why the warm-up makes timed figures uncitable, or empty if it does not. There are two possible reasons: the JVMs were cold, or the run used rules version 1, which did not check for a steady state.
+   * Returns the reason why the warm-up makes timed figures uncitable, or empty if it does not.
+   * There are two possible reasons: the JVMs were cold, or the run used rules version 1, which did
+   * not check for a steady state.
    */
   private Optional<Uncitable> cold() {
     if (data.qualifiers().coldJvms()) {
@@ -75,7 +77,8 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Returns the reasons why a figure must not be cited. The set is empty if the figure may be cited.
+   * Returns the reasons why a figure must not be cited. The set is empty if the figure may be
+   * cited.
    */
   public Set<Uncitable> against(CitedFigure figure) {
     Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);
@@ -110,7 +113,8 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Returns the caveats of these figures as short phrases, for use in the sentence that reports the figures.
+   * Returns the caveats of these figures as short phrases, for use in the sentence that reports the
+   * figures.
    */
   public List<String> of(List<CitedFigure> figures) {
     Set<String> words = new LinkedHashSet<>();
@@ -145,7 +149,8 @@ public record Caveats(ReportData data) {
   }
 
   /**
-   * Whether the run is invalid or violated a guarantee. If so, readers must see its status before its findings.
+   * Whether the run is invalid or violated a guarantee. If so, readers must see its status before
+   * its findings.
    */
   public boolean isGrave() {
     return isInvalid() || violations().findAny().isPresent();
@@ -206,9 +211,7 @@ public record Caveats(ReportData data) {
             .link("Details", "limits"));
   }
 
-  /**
-   * Describes every problem that the status paragraph does not already mention.
-   */
+  /** Describes every problem that the status paragraph does not already mention. */
   public List<String> problems() {
     List<Problem> all =
         data.meanings().problems().stream()

@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One column of a table. It defines a value for each row, and whether that value is displayed, written to a CSV file, or citable as a figure. A {@link Figure} is displayed with its unit and marks, and stored in CSV as a bare number.
+ * One column of a table. It defines a value for each row, and whether that value is displayed,
+ * written to a CSV file, or citable as a figure. A {@link Figure} is displayed with its unit and
+ * marks, and stored in CSV as a bare number.
  */
 public final class Column<R> {
   final String title;
@@ -57,14 +59,16 @@ public final class Column<R> {
   }
 
   /**
-   * Makes this column's {@link Figure} citable. The figure's id is the row's id prefix followed by this name.
+   * Makes this column's {@link Figure} citable. The figure's id is the row's id prefix followed by
+   * this name.
    */
   public Column<R> cite(String name) {
     return citeAs(name, row -> Optional.ofNullable((Figure) value.of(row)));
   }
 
   /**
-   * Makes this column's number citable as a total over the row's trials. A row whose value is null gets no figure.
+   * Makes this column's number citable as a total over the row's trials. A row whose value is null
+   * gets no figure.
    */
   public Column<R> cite(String name, String unit) {
     isTotal = true;
@@ -89,7 +93,8 @@ public final class Column<R> {
   }
 
   /**
-   * Adjusts the description of how a row was measured. Use it if this column's figures were measured differently from the rest of the row.
+   * Adjusts the description of how a row was measured. Use it if this column's figures were
+   * measured differently from the rest of the row.
    */
   public Column<R> measured(BiFunction<R, Measurement, Measurement> change) {
     refine = change;
@@ -97,7 +102,8 @@ public final class Column<R> {
   }
 
   /**
-   * Declares that this column's figures are write stalls. The predicate selects the rows in which the stall equals the gap between writes that occurs even without a fault.
+   * Declares that this column's figures are write stalls. The predicate selects the rows in which
+   * the stall equals the gap between writes that occurs even without a fault.
    */
   public Column<R> likeControlIf(Predicate<R> isLike) {
     isLikeControl = isLike;

@@ -33,14 +33,17 @@ public final class Columns<R> {
   }
 
   /**
-   * Creates columns that define figures. The id of each figure starts with its row's prefix, such as {@code experiment/cell/event.}.
+   * Creates columns that define figures. The id of each figure starts with its row's prefix, such
+   * as {@code experiment/cell/event.}.
    */
   public Columns(Function<R, String> idPrefix) {
     this.idPrefix = idPrefix;
   }
 
   /**
-   * Sets the words that identify a row, such as its event or slowdown. They are added to the description of each figure in the row, so that the description is clear without the figure's id.
+   * Sets the words that identify a row, such as its event or slowdown. They are added to the
+   * description of each figure in the row, so that the description is clear without the figure's
+   * id.
    */
   public void about(Function<R, String> words) {
     subject = row -> " (" + words.apply(row) + ")";
@@ -118,7 +121,8 @@ public final class Columns<R> {
   }
 
   /**
-   * Returns a section that shows the finding, the table, the notes, and a legend of the table's intervals and marks, in that order.
+   * Returns a section that shows the finding, the table, the notes, and a legend of the table's
+   * intervals and marks, in that order.
    */
   public Section section(String title, String finding, List<R> rows, List<String> notes) {
     List<String> all = new ArrayList<>(notes);

@@ -110,7 +110,8 @@ public record ConditionsText(ReportData data) {
   }
 
   /**
-   * Describes the pause length that a configuration key sets. Returns an empty string if the key is absent or zero.
+   * Describes the pause length that a configuration key sets. Returns an empty string if the key is
+   * absent or zero.
    */
   public String pauses(String key) {
     return data.conditions()
@@ -121,7 +122,8 @@ public record ConditionsText(ReportData data) {
   }
 
   /**
-   * Describes {@code min.insync.replicas} for these cells. If the value varies, the text says "1 unless stated", because labels and cell names may omit the value 1.
+   * Describes {@code min.insync.replicas} for these cells. If the value varies, the text says "1
+   * unless stated", because labels and cell names may omit the value 1.
    */
   private String minInSync(List<Row> rows) {
     List<Integer> values =

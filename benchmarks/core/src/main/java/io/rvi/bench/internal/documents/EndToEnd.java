@@ -19,9 +19,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Builds the table and figures of end-to-end latency. Loads without consumers are ignored.
- */
+/** Builds the table and figures of end-to-end latency. Loads without consumers are ignored. */
 public final class EndToEnd {
   public static final String P50 = "end-to-end.p50";
   public static final String P99 = "end-to-end.p99";
@@ -43,7 +41,8 @@ public final class EndToEnd {
   }
 
   /**
-   * Adds the repetitions of one cell at one rate. The ids of the resulting figures start with {@code idPrefix}.
+   * Adds the repetitions of one cell at one rate. The ids of the resulting figures start with
+   * {@code idPrefix}.
    */
   public void add(
       String idPrefix, String cell, List<LoadFinding> loads, Supplier<Measurement> how) {
@@ -54,7 +53,8 @@ public final class EndToEnd {
   }
 
   /**
-   * Returns the marks of an end-to-end percentile, including the marks that follow from the conditions during its load.
+   * Returns the marks of an end-to-end percentile, including the marks that follow from the
+   * conditions during its load.
    */
   public static List<Mark> marks(LoadFinding load, Function<LoadFinding, Percentile> which) {
     Percentile percentile = which.apply(received(load));
@@ -75,9 +75,7 @@ public final class EndToEnd {
     return columns().described(rows, row -> row.how().get());
   }
 
-  /**
-   * Returns one section with the table, or no section if the table has no rows.
-   */
+  /** Returns one section with the table, or no section if the table has no rows. */
   public List<Section> sections(String title) {
     String finding = "Producer to consumer with " + Layouts.inWords(Layouts.of(plan.shape()));
     return rows.isEmpty()

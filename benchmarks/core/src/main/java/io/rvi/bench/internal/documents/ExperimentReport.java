@@ -15,7 +15,9 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An experiment's contribution to the derived files, the report and {@code verify}. Every method is called for every run, so it must handle a run that did not include the experiment. Results depend only on the bundle.
+ * An experiment's contribution to the derived files, the report and {@code verify}. Every method is
+ * called for every run, so it must handle a run that did not include the experiment. Results depend
+ * only on the bundle.
  */
 public interface ExperimentReport {
   /**
@@ -35,7 +37,9 @@ public interface ExperimentReport {
   }
 
   /**
-   * Returns a description of each figure's variant, which is what distinguishes it from other figures of the same metric and cell. It covers only the figures whose ids abbreviate the variant.
+   * Returns a description of each figure's variant, which is what distinguishes it from other
+   * figures of the same metric and cell. It covers only the figures whose ids abbreviate the
+   * variant.
    */
   default Map<FigureId, String> variants(RunData run) {
     return Map.of();
@@ -50,14 +54,18 @@ public interface ExperimentReport {
   default void check(RunData run, RawCheck check) {}
 
   /**
-   * Returns regular expressions for the paths of the files that a figure is derived from. The list is empty for another experiment's figure. It need not include a file that belongs to the figure's cell and is named after the experiment.
+   * Returns regular expressions for the paths of the files that a figure is derived from. The list
+   * is empty for another experiment's figure. It need not include a file that belongs to the
+   * figure's cell and is named after the experiment.
    */
   default List<String> sources(FigureId id) {
     return List.of();
   }
 
   /**
-   * Describes how {@code export} reads one of this experiment's operation logs. {@code name} is the file name without its extension. Returns empty for another experiment's file. Also returns empty for a single-producer load without a warm-up, because that load is exported whole.
+   * Describes how {@code export} reads one of this experiment's operation logs. {@code name} is the
+   * file name without its extension. Returns empty for another experiment's file. Also returns
+   * empty for a single-producer load without a warm-up, because that load is exported whole.
    */
   default Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
     return Optional.empty();
@@ -72,7 +80,8 @@ public interface ExperimentReport {
   default void addJson(RunData run, ObjectNode root) {}
 
   /**
-   * Returns extra blocks for the first screen. This method does not choose the figures on that screen; the table of metrics does.
+   * Returns extra blocks for the first screen. This method does not choose the figures on that
+   * screen; the table of metrics does.
    */
   default List<Block> summary(ReportData data) {
     return List.of();

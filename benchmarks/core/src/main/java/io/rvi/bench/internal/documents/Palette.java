@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives each protocol the same colour in every report, so that a slide deck can mix charts from different reports.
+ * Gives each protocol the same colour in every report, so that a slide deck can mix charts from
+ * different reports.
  */
 final class Palette {
   private static final List<ReplicationProtocol> RESERVED =

@@ -105,7 +105,9 @@ public record ParityRow(
   }
 
   /**
-   * Whether a run's backends differ in a setting that could have been equal. The answer normally comes from the bundle's parity file. Callers of the previously released entry points pass no bundle, so for them it comes from the plan's list of differences.
+   * Whether a run's backends differ in a setting that could have been equal. The answer normally
+   * comes from the bundle's parity file. Callers of the previously released entry points pass no
+   * bundle, so for them it comes from the plan's list of differences.
    */
   public static boolean isAllowedToDiffer(RunData run, String key) {
     return run.read(Conditions.PARITY_PATH, JsonNode.class)

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.ServiceLoader;
 
 /**
- * Provides the phrase that describes each setting in a report, and the experiments that the setting affects. The experiments module provides the implementation. A key without a phrase is stated as {@code key=value}.
+ * Provides the phrase that describes each setting in a report, and the experiments that the setting
+ * affects. The experiments module provides the implementation. A key without a phrase is stated as
+ * {@code key=value}.
  */
 public interface Phrasebook {
-  /**
-   * The condition under which a report states a setting.
-   */
+  /** The condition under which a report states a setting. */
   enum When {
     /**
      * The setting is always stated, because the experiment's figures are meaningless without it.
@@ -19,7 +19,8 @@ public interface Phrasebook {
     /** The setting is stated if a preset or the user set it. */
     SET,
     /**
-     * The setting is stated only if the user set it. Such a setting is part of the measurement method, so every preset has a value for it.
+     * The setting is stated only if the user set it. Such a setting is part of the measurement
+     * method, so every preset has a value for it.
      */
     SET_BY_USER
   }
@@ -39,9 +40,7 @@ public interface Phrasebook {
   /** The experiments that warm up and measure a steady load. */
   List<String> withLoads();
 
-  /**
-   * The experiments whose loads are affected by {@code latencyInOneJvm}.
-   */
+  /** The experiments whose loads are affected by {@code latencyInOneJvm}. */
   List<String> inOneJvm();
 
   /** Loads the implementation that is listed in {@code META-INF/services}. */

@@ -50,7 +50,8 @@ public final class RatioTable {
   }
 
   /**
-   * Adds a ratio if at least one repetition measured its numerator and denominator together. {@code how} receives the number of such repetitions.
+   * Adds a ratio if at least one repetition measured its numerator and denominator together. {@code
+   * how} receives the number of such repetitions.
    */
   public void add(
       Terms terms, List<Series> over, List<Series> under, IntFunction<Measurement> how) {

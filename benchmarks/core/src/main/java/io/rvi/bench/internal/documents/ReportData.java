@@ -164,9 +164,7 @@ public record ReportData(
     return qualifiers.marksOf(row.cell());
   }
 
-  /**
-   * Returns the names of the backends, sorted.
-   */
+  /** Returns the names of the backends, sorted. */
   public List<String> backends() {
     return Stream.concat(table.rows().stream().map(Row::backend), declarations.keySet().stream())
         .distinct()

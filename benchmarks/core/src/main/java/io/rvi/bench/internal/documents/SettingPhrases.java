@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Puts a run's settings into words. A key that is listed neither here nor in the {@code Phrasebook} appears as {@code key=value} whenever it was set. This ensures that new keys and backend-specific keys are always mentioned.
+ * Puts a run's settings into words. A key that is listed neither here nor in the {@code Phrasebook}
+ * appears as {@code key=value} whenever it was set. This ensures that new keys and backend-specific
+ * keys are always mentioned.
  */
 public final class SettingPhrases {
   /**
@@ -57,7 +59,8 @@ public final class SettingPhrases {
           "distanceMatchedWindows");
 
   /**
-   * The keys that need no phrase because the run's conditions already state their effective value. That value can differ from the configured one.
+   * The keys that need no phrase because the run's conditions already state their effective value.
+   * That value can differ from the configured one.
    */
   private static final Set<String> AS_IN_EFFECT =
       Set.of(
@@ -74,7 +77,9 @@ public final class SettingPhrases {
           "allow");
 
   /**
-   * The keys that do not affect the figures themselves. The key {@code preset} only sets other keys, and {@code jmh} adds a separate result. The remaining three are paths, and the run's conditions describe the disk and the backends instead of their paths.
+   * The keys that do not affect the figures themselves. The key {@code preset} only sets other
+   * keys, and {@code jmh} adds a separate result. The remaining three are paths, and the run's
+   * conditions describe the disk and the backends instead of their paths.
    */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("preset", "jmh", "backendPath", "output", "work");
@@ -159,7 +164,9 @@ public final class SettingPhrases {
   }
 
   /**
-   * Whether the run included any of these experiments. An empty list stands for all experiments. The result is always true for a run on existing clusters, because such a run selects no experiments.
+   * Whether the run included any of these experiments. An empty list stands for all experiments.
+   * The result is always true for a run on existing clusters, because such a run selects no
+   * experiments.
    */
   private boolean ran(List<String> experiments) {
     return experiments.isEmpty()

@@ -22,9 +22,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finalizes a bundle after its trials have ended.
- */
+/** Finalizes a bundle after its trials have ended. */
 public final class BundleCloser {
 
   private BundleCloser() {}

@@ -5,9 +5,7 @@ import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.ResultId;
 import java.util.List;
 
-/**
- * Generates the top-level files of a bundle, which people read first.
- */
+/** Generates the top-level files of a bundle, which people read first. */
 final class BundleReadme {
   private BundleReadme() {}
 

@@ -13,9 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ConfigJson {
   private ConfigJson() {}
 
-  /**
-   * Returns all settings as JSON, for display to the user.
-   */
+  /** Returns all settings as JSON, for display to the user. */
   public static String write(List<Assignment> assignments) {
     ObjectNode root = Json.object();
     for (Assignment assignment : assignments) {
@@ -28,7 +26,9 @@ public final class ConfigJson {
   }
 
   /**
-   * Returns the settings to store in a bundle, as JSON. Paths are left out, because they reveal the user's directories and do not affect the figures. The file system type is recorded with the environment.
+   * Returns the settings to store in a bundle, as JSON. Paths are left out, because they reveal the
+   * user's directories and do not affect the figures. The file system type is recorded with the
+   * environment.
    */
   public static String writePublic(List<Assignment> assignments) {
     List<Assignment> kept = new ArrayList<>();

@@ -16,25 +16,28 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * One kind of measurement. An experiment defines its configuration keys and its trials, and its {@link #analysis} reads what the trials store. Implementations are stateless, and each is listed once, as a {@link Registration}.
+ * One kind of measurement. An experiment defines its configuration keys and its trials, and its
+ * {@link #analysis} reads what the trials store. Implementations are stateless, and each is listed
+ * once, as a {@link Registration}.
  *
- * <p>Only {@link #plan} depends on which experiments were selected. Every other method is called for every run, and returns nothing if the experiment was not part of that run.
+ * <p>Only {@link #plan} depends on which experiments were selected. Every other method is called
+ * for every run, and returns nothing if the experiment was not part of that run.
  */
 public interface Experiment extends Registration {
-  /**
-   * The experiment's name, as it is written in the configuration key {@code experiment}.
-   */
+  /** The experiment's name, as it is written in the configuration key {@code experiment}. */
   default String name() {
     return analysis().name();
   }
 
   /**
-   * Returns a few words on what the experiment measures. They appear in the description of the key {@code experiment}.
+   * Returns a few words on what the experiment measures. They appear in the description of the key
+   * {@code experiment}.
    */
   String summary();
 
   /**
-   * Whether this experiment is selected through the key {@code experiment}. If not, it is enabled through its own keys, and {@link #plan} is always called.
+   * Whether this experiment is selected through the key {@code experiment}. If not, it is enabled
+   * through its own keys, and {@link #plan} is always called.
    */
   default boolean isSelectable() {
     return true;
@@ -48,14 +51,16 @@ public interface Experiment extends Registration {
   }
 
   /**
-   * Whether the experiment measures latency in its own trials. The confidence intervals of such trials depend on the key {@code repetitions}.
+   * Whether the experiment measures latency in its own trials. The confidence intervals of such
+   * trials depend on the key {@code repetitions}.
    */
   default boolean hasOwnLoads() {
     return false;
   }
 
   /**
-   * Whether the experiment simulates network delay. If so, the run must measure the actual round-trip time.
+   * Whether the experiment simulates network delay. If so, the run must measure the actual
+   * round-trip time.
    */
   default boolean addsDistance(RunConfig config) {
     return delaysLinks() && config.load().linkDelay().isPresent();
@@ -69,9 +74,7 @@ public interface Experiment extends Registration {
     return true;
   }
 
-  /**
-   * Whether each host represents a zone and runs one node and one of the coordinators.
-   */
+  /** Whether each host represents a zone and runs one node and one of the coordinators. */
   default boolean spansZones() {
     return false;
   }
@@ -93,7 +96,8 @@ public interface Experiment extends Registration {
   }
 
   /**
-   * Returns the sets of clusters and baselines that a trial runs at the same time if there is enough memory.
+   * Returns the sets of clusters and baselines that a trial runs at the same time if there is
+   * enough memory.
    *
    * @param specs returns the cluster spec of a cell, with the run's JVM settings applied
    */
@@ -103,7 +107,8 @@ public interface Experiment extends Registration {
   }
 
   /**
-   * Returns the experiment's loads whose rate is not set by {@code ratePerSecond}. They are used to estimate heap and disk use.
+   * Returns the experiment's loads whose rate is not set by {@code ratePerSecond}. They are used to
+   * estimate heap and disk use.
    */
   default List<PlannedLoad> loadsAtOwnRates(Plan plan) {
     return List.of();
@@ -117,21 +122,15 @@ public interface Experiment extends Registration {
     return Set.of();
   }
 
-  /**
-   * The experiment's configuration keys.
-   */
+  /** The experiment's configuration keys. */
   List<Setting<?>> keys();
 
-  /**
-   * The keys that belong to other experiments but that this experiment also reads.
-   */
+  /** The keys that belong to other experiments but that this experiment also reads. */
   default Set<String> borrowedKeys() {
     return Set.of();
   }
 
-  /**
-   * Maps each shared key that this experiment ignores to the key that it reads instead.
-   */
+  /** Maps each shared key that this experiment ignores to the key that it reads instead. */
   default Map<String, String> replacedKeys() {
     return Map.of();
   }
@@ -140,7 +139,8 @@ public interface Experiment extends Registration {
   default void check(RunConfig config) {}
 
   /**
-   * Adds the experiment's trials to the draft. New experiments should do so with {@link PlanDraft#trial}.
+   * Adds the experiment's trials to the draft. New experiments should do so with {@link
+   * PlanDraft#trial}.
    */
   void plan(PlanDraft draft);
 
@@ -150,7 +150,8 @@ public interface Experiment extends Registration {
   }
 
   /**
-   * Returns the work that this experiment runs at the end of a latency repetition, instead of as a separate task.
+   * Returns the work that this experiment runs at the end of a latency repetition, instead of as a
+   * separate task.
    */
   default List<FollowUp> followUps(Plan plan, Step.LoadStep step) {
     return List.of();

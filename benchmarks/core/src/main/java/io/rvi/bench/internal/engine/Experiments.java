@@ -13,7 +13,8 @@ public final class Experiments {
   private static final List<Experiment> ALL = Analyses.registered(Experiment.class);
 
   /**
-   * The configuration key that selects experiments. Its default is the first two selectable experiments.
+   * The configuration key that selects experiments. Its default is the first two selectable
+   * experiments.
    */
   public static final Setting<List<String>> KEY = key();
 

@@ -22,7 +22,8 @@ public final class HarnessNoise {
   private static final String BACKEND = "memory";
 
   /**
-   * The append rate per second. It is high enough that half a second gives enough samples for a p99.
+   * The append rate per second. It is high enough that half a second gives enough samples for a
+   * p99.
    */
   private static final double RATE = 6_000;
 

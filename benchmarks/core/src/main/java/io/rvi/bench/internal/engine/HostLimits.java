@@ -8,9 +8,7 @@ import io.rvi.bench.internal.figures.CellFilter;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Checks that a run can be executed on remote hosts.
- */
+/** Checks that a run can be executed on remote hosts. */
 public final class HostLimits {
   private HostLimits() {}
 
@@ -21,7 +19,8 @@ public final class HostLimits {
   }
 
   /**
-   * Rejects a run that these hosts cannot execute. The error names the offending experiment or cell.
+   * Rejects a run that these hosts cannot execute. The error names the offending experiment or
+   * cell.
    */
   public static void check(RunConfig config, int hosts) {
     Plan plan = PlanDraft.plan(config).plan();

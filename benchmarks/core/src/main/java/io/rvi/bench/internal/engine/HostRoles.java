@@ -22,7 +22,8 @@ public final class HostRoles {
   private final int listed;
 
   /**
-   * The clusters for which a host runs a coordinator, keyed by the host's index and then by the kind of coordinator.
+   * The clusters for which a host runs a coordinator, keyed by the host's index and then by the
+   * kind of coordinator.
    */
   private final Map<Integer, Map<String, Set<String>>> coordinators = new TreeMap<>();
 

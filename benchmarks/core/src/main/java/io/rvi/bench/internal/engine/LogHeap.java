@@ -8,7 +8,9 @@ import java.util.Locale;
 
 /**
  * Estimates the heap needed during a load, for backends that keep their log index on the heap.
- * <p>{@code doctor}, {@code run} and {@code plan} warn if the log would outgrow the disk, or if its entries would take over two thirds of the heap.
+ *
+ * <p>{@code doctor}, {@code run} and {@code plan} warn if the log would outgrow the disk, or if its
+ * entries would take over two thirds of the heap.
  */
 public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings settings) {
   /**
@@ -18,12 +20,14 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
   public static final double BATCHES_PER_SECOND_MAX = 1_000;
 
   /**
-   * The usable share of the heap. It is the share that the old generation takes, because all long-lived objects end up there.
+   * The usable share of the heap. It is the share that the old generation takes, because all
+   * long-lived objects end up there.
    */
   private static final double USABLE_HEAP_SHARE = 2.0 / 3;
 
   /**
-   * Returns the heap in bytes that the JVM with the most log entries needs, or 0 if the backend keeps no entries on the heap.
+   * Returns the heap in bytes that the JVM with the most log entries needs, or 0 if the backend
+   * keeps no entries on the heap.
    */
   public double bytes() {
     return entries() * bytesPerEntry() / USABLE_HEAP_SHARE;
@@ -50,7 +54,8 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
   }
 
   /**
-   * Returns the number of log entries in the JVM that has the most. The node in that JVM has a replica of every topic.
+   * Returns the number of log entries in the JVM that has the most. The node in that JVM has a
+   * replica of every topic.
    */
   private double entries() {
     double batchesMax = BATCHES_PER_SECOND_MAX * layout.producers() * layout.partitions();

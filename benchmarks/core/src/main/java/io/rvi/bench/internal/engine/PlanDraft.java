@@ -55,7 +55,8 @@ public final class PlanDraft {
   private String experiment = "";
 
   /**
-   * The number of rounds. Each third of a measurement needs at least one round, because drift is detected by comparing the medians of the thirds.
+   * The number of rounds. Each third of a measurement needs at least one round, because drift is
+   * detected by comparing the medians of the thirds.
    */
   private int rounds = 3;
 
@@ -170,18 +171,14 @@ public final class PlanDraft {
             .toList());
   }
 
-  /**
-   * Returns a copy of the cells for each of the run's record sizes, smallest size first.
-   */
+  /** Returns a copy of the cells for each of the run's record sizes, smallest size first. */
   public List<Cell> atEverySize(List<Cell> cells) {
     return config.recordSizes().stream()
         .flatMap(bytes -> cells.stream().map(cell -> withRecordBytes(cell, bytes)))
         .toList();
   }
 
-  /**
-   * Returns a copy of the cell with a different record size.
-   */
+  /** Returns a copy of the cell with a different record size. */
   public static Cell withRecordBytes(Cell cell, int bytes) {
     return new Cell(
         cell.backend(),
@@ -195,7 +192,8 @@ public final class PlanDraft {
   }
 
   /**
-   * Returns the configured cell, followed by its {@code variants} with other min ISR values. Those values come from the key {@code minInSync} or from the backend's settings.
+   * Returns the configured cell, followed by its {@code variants} with other min ISR values. Those
+   * values come from the key {@code minInSync} or from the backend's settings.
    */
   public List<Cell> designs(Cell configured) {
     Map<String, Cell> byName = new LinkedHashMap<>(Map.of(configured.name(), configured));
@@ -205,7 +203,8 @@ public final class PlanDraft {
   }
 
   /**
-   * Returns one cell for each min ISR value that the user listed for the point's backend, or a single cell if there is no such list.
+   * Returns one cell for each min ISR value that the user listed for the point's backend, or a
+   * single cell if there is no such list.
    */
   public List<Cell> swept(Grid.Point point) {
     List<Integer> values = sweep(point.backend());
@@ -229,7 +228,8 @@ public final class PlanDraft {
   }
 
   /**
-   * Returns one cell for each min ISR value that is listed in the key {@code minInSync} or in the backend's settings. If {@code minInSync} does not apply, returns the {@link #swept} cells.
+   * Returns one cell for each min ISR value that is listed in the key {@code minInSync} or in the
+   * backend's settings. If {@code minInSync} does not apply, returns the {@link #swept} cells.
    */
   public List<Cell> variants(Grid.Point point) {
     Set<Integer> values = new TreeSet<>(config.experiments().minInSyncAt(point.replicas()));
@@ -319,9 +319,7 @@ public final class PlanDraft {
     needVolumes.add(experiment);
   }
 
-  /**
-   * Sets the decision table's cells for a grid point. Each cell is added at every record size.
-   */
+  /** Sets the decision table's cells for a grid point. Each cell is added at every record size. */
   public void grid(Grid.Point point, List<Cell> cells) {
     grid.put(point, atEverySize(cells));
   }
@@ -342,9 +340,7 @@ public final class PlanDraft {
     scope = which;
   }
 
-  /**
-   * Updates the field of {@link Plan} that describes this experiment's trials.
-   */
+  /** Updates the field of {@link Plan} that describes this experiment's trials. */
   public void trials(UnaryOperator<Plan.Trials> change) {
     trials = change.apply(trials);
   }
@@ -382,7 +378,8 @@ public final class PlanDraft {
   }
 
   /**
-   * Rejects the plan if a backend that the user named has no cell. If only a preset named the backend, it may be left out with a note.
+   * Rejects the plan if a backend that the user named has no cell. If only a preset named the
+   * backend, it may be left out with a note.
    */
   private void requireNamedBackends(List<Cell> cells) {
     if (cells.isEmpty() || !config.origin(RunKeys.BACKEND).isUsers()) {
@@ -443,15 +440,14 @@ public final class PlanDraft {
     return Stream.concat(early.stream(), others.stream()).toList();
   }
 
-  /**
-   * Returns the shape that defines how cells are warmed up and put under load.
-   */
+  /** Returns the shape that defines how cells are warmed up and put under load. */
   public Shape shape() {
     return shape(scope == null ? Duration.ZERO : config.load().duration());
   }
 
   /**
-   * Returns the warm-up and load shape for an experiment that runs its own load and measures it for the given time.
+   * Returns the warm-up and load shape for an experiment that runs its own load and measures it for
+   * the given time.
    */
   public Shape shape(Duration measured) {
     LoadShape load = config.load();

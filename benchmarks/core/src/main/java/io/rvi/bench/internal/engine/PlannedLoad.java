@@ -13,16 +13,12 @@ public record PlannedLoad(List<Cell> cells, List<Phase> phases, boolean isEmbedd
   /** A period with a constant rate. */
   public record Phase(double ratePerSecond, double seconds) {}
 
-  /**
-   * The backend of this load's cells.
-   */
+  /** The backend of this load's cells. */
   public String backend() {
     return cells.get(0).backend();
   }
 
-  /**
-   * The total number of replicas in all cells of this load.
-   */
+  /** The total number of replicas in all cells of this load. */
   public int replicas() {
     return cells.stream().mapToInt(Cell::replicas).sum();
   }

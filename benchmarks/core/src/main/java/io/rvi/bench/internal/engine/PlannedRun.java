@@ -52,12 +52,15 @@ public record PlannedRun(
   public static final double REHEARSAL_S = 15;
 
   /**
-   * The placeholder that replaces the address of an external ZooKeeper in a bundle. The placeholder is well-formed but never resolves (RFC 6761).
+   * The placeholder that replaces the address of an external ZooKeeper in a bundle. The placeholder
+   * is well-formed but never resolves (RFC 6761).
    */
   private static final String EXTERNAL_ZOOKEEPER = "external.invalid:2181";
 
   /**
-   * Returns the cells that JMH also benchmarks, or none if links are delayed. There is one cell per backend, with the first flush class and the smallest record size. It has three replicas if possible, otherwise the nearest lower count, and otherwise the nearest higher count.
+   * Returns the cells that JMH also benchmarks, or none if links are delayed. There is one cell per
+   * backend, with the first flush class and the smallest record size. It has three replicas if
+   * possible, otherwise the nearest lower count, and otherwise the nearest higher count.
    */
   public List<Cell> jmhCells() {
     // JMH starts its own clusters without link delays, so its figures would not be comparable.
@@ -79,7 +82,8 @@ public record PlannedRun(
   }
 
   /**
-   * Returns the installed programs of the run's backends, keyed by backend name. This may run a build to fetch them.
+   * Returns the installed programs of the run's backends, keyed by backend name. This may run a
+   * build to fetch them.
    */
   public Map<String, Installation> install() throws StartException {
     Map<String, Installation> found = new TreeMap<>();
@@ -104,7 +108,8 @@ public record PlannedRun(
   }
 
   /**
-   * Returns the settings that the run does not honour, and any changes to durability guarantees that are not visible in a cell's name.
+   * Returns the settings that the run does not honour, and any changes to durability guarantees
+   * that are not visible in a cell's name.
    */
   public Deviations deviations() {
     Set<Deviations.ChangedGuarantee> changes = new LinkedHashSet<>();
@@ -170,15 +175,14 @@ public record PlannedRun(
                     own.zooKeeperServers(), own.tickMs(), Optional.of(config.zookeeper())));
   }
 
-  /**
-   * Returns the estimated total duration of each kind of trial, in order of first appearance.
-   */
+  /** Returns the estimated total duration of each kind of trial, in order of first appearance. */
   public static Map<String, Duration> times(List<Trial> trials) {
     return times(trials, 1);
   }
 
   /**
-   * Returns the estimated total duration of each kind of trial in this run, taking the run's JIT thresholds into account.
+   * Returns the estimated total duration of each kind of trial in this run, taking the run's JIT
+   * thresholds into account.
    */
   public Map<String, Duration> times() {
     return times(trials, config.thresholdScaling());

@@ -7,17 +7,17 @@ import io.rvi.spi.Settings;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 
-/**
- * Estimates how much data one replica of a topic retains at any one time during a load.
- */
+/** Estimates how much data one replica of a topic retains at any one time during a load. */
 public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   /**
-   * The extra bytes that a replica retains because retention deletes only whole segments. With the default heap, the segments of a Raft node add up to this size.
+   * The extra bytes that a replica retains because retention deletes only whole segments. With the
+   * default heap, the segments of a Raft node add up to this size.
    */
   private static final double SEGMENT_BYTES = 16 << 20;
 
   /**
-   * Returns the peak amount that the replica retains of some quantity, such as records or log entries.
+   * Returns the peak amount that the replica retains of some quantity, such as records or log
+   * entries.
    *
    * @param perSecond maps an append rate to the growth of the quantity per second
    */
@@ -43,9 +43,7 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
     return seconds + SEGMENT_BYTES / bytesPerSecond;
   }
 
-  /**
-   * Returns a clause for a warning that explains why the log grows so large.
-   */
+  /** Returns a clause for a warning that explains why the log grows so large. */
   public String cause() {
     return policy()
         .map(one -> one.keepsAll() ? "it has no retention limit" : "its retention keeps too much")
@@ -53,7 +51,8 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   }
 
   /**
-   * Returns the advice to set or lower the retention limit, worded so that other advice can follow it. Returns an empty string if the backend has no retention.
+   * Returns the advice to set or lower the retention limit, worded so that other advice can follow
+   * it. Returns an empty string if the backend has no retention.
    */
   public String remedy() {
     return policy()

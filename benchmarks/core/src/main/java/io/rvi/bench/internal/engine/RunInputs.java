@@ -92,9 +92,7 @@ public final class RunInputs {
     writer.add(Section.ENV, "environment.json", Json.text(environment));
   }
 
-  /**
-   * Returns each backend's declaration and the hashes of its files, as JSON.
-   */
+  /** Returns each backend's declaration and the hashes of its files, as JSON. */
   public static ObjectNode backends(PlannedRun run) throws IOException, StartException {
     Map<String, Installation> installations = run.install();
     ObjectNode root = Json.object().put("version", 1);

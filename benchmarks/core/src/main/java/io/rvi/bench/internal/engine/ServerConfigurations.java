@@ -15,7 +15,8 @@ import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes the configuration files and command lines of third-party servers to a bundle, once for each distinct cluster spec.
+ * Writes the configuration files and command lines of third-party servers to a bundle, once for
+ * each distinct cluster spec.
  */
 public final class ServerConfigurations {
   private final BundleWriter writer;

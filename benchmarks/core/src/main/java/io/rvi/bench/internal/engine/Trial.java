@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cells the cells that the trial measures, or whose baseline it measures; at least one
  * @param fork the repetition, from 0
- * @param position the index that determines the trial's seed; it does not change when trials are reordered
+ * @param position the index that determines the trial's seed; it does not change when trials are
+ *     reordered
  * @param step the trial's entry in {@code Plan.steps}; null if it has none
  */
 public record Trial(
@@ -70,9 +71,7 @@ public record Trial(
             + experiment;
   }
 
-  /**
-   * Describes the trial's name, repetition and size, as {@code rvi plan} lists them.
-   */
+  /** Describes the trial's name, repetition and size, as {@code rvi plan} lists them. */
   public String description() {
     return name()
         + ", repetition "

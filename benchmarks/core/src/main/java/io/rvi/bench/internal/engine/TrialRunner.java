@@ -76,9 +76,7 @@ public final class TrialRunner {
     complete = true;
   }
 
-  /**
-   * Returns a snapshot of the findings so far. It is safe to call from any thread.
-   */
+  /** Returns a snapshot of the findings so far. It is safe to call from any thread. */
   public Findings findings() {
     return found.snapshot(complete);
   }

@@ -15,14 +15,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Finds the {@linkplain SharedKeys shared keys} in which the backends of a run differ. Settings that every backend has are covered by the parity check instead.
+ * Finds the {@linkplain SharedKeys shared keys} in which the backends of a run differ. Settings
+ * that every backend has are covered by the parity check instead.
  */
 public final class UnequalSettings {
   private UnequalSettings() {}
 
-  /**
-   * Returns one note for each difference between the backends of these cells.
-   */
+  /** Returns one note for each difference between the backends of these cells. */
   public static List<String> notes(List<Cell> cells) {
     List<String> notes = new ArrayList<>();
     for (Setting<?> shared : SharedKeys.of(Lab.backends())) {

@@ -19,7 +19,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits each latency into the baseline, which is the cost of the acknowledgement rule, and the overhead that the implementation adds. The table has no rows if the bundle's baseline had only one append in flight.
+ * Splits each latency into the baseline, which is the cost of the acknowledgement rule, and the
+ * overhead that the implementation adds. The table has no rows if the bundle's baseline had only
+ * one append in flight.
  *
  * @param failures one line per baseline run that failed
  */
@@ -45,9 +47,7 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
       Figure baseline,
       Figure overhead) {}
 
-  /**
-   * Builds the table for a run. The run may be incomplete.
-   */
+  /** Builds the table for a run. The run may be incomplete. */
   public static BaselineTable of(Plan plan, Findings findings) {
     List<Row> rows = new ArrayList<>();
     for (DecisionTable.Row row : DecisionTables.of(plan, findings).rows()) {

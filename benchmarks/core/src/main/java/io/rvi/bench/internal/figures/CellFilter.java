@@ -22,14 +22,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restricts a run's data to some of its cells. The result is only suitable for analysis, because the plan's steps are dropped.
+ * Restricts a run's data to some of its cells. The result is only suitable for analysis, because
+ * the plan's steps are dropped.
  */
 public final class CellFilter {
   private CellFilter() {}
 
-  /**
-   * Returns the cells of all experiments. A cell may appear several times.
-   */
+  /** Returns the cells of all experiments. A cell may appear several times. */
   public static Stream<Cell> cells(Plan plan) {
     return Stream.concat(plan.cells().stream(), trialCells(plan));
   }
@@ -115,9 +114,7 @@ public final class CellFilter {
         only(plan.extras(), trial -> keep.test(trial.cell())));
   }
 
-  /**
-   * Returns only the findings of the plan's cells, together with the findings of all baselines.
-   */
+  /** Returns only the findings of the plan's cells, together with the findings of all baselines. */
   public static Findings findings(Findings all, Plan plan) {
     Set<String> names = cells(plan).map(Cell::name).collect(Collectors.toSet());
     return new Findings(
@@ -143,9 +140,7 @@ public final class CellFilter {
     return found(all, cell).stream().map(part).filter(Objects::nonNull).toList();
   }
 
-  /**
-   * Returns the findings of a cell, one for each repetition.
-   */
+  /** Returns the findings of a cell, one for each repetition. */
   public static List<CellFinding> found(Findings all, Cell cell) {
     String name = cell.name();
     return only(all.cells(), found -> found.cell().equals(name));

@@ -9,15 +9,16 @@ import java.util.OptionalInt;
 
 /** Combines the repetitions of a crash trial. */
 public final class CrashCounts {
-  /**
-   * The text that is shown in place of a count if the trials did not determine one.
-   */
+  /** The text that is shown in place of a count if the trials did not determine one. */
   public static final String UNDECIDED = "undecided";
 
   private CrashCounts() {}
 
   /**
-   * Returns the lowest number of crashes survived in any repetition, because a failure that is survived only sometimes is not tolerated. If any repetition is undecided, its count might have been lower, so the result is undecided too. The exception is when another repetition's count is already below the theoretical value.
+   * Returns the lowest number of crashes survived in any repetition, because a failure that is
+   * survived only sometimes is not tolerated. If any repetition is undecided, its count might have
+   * been lower, so the result is undecided too. The exception is when another repetition's count is
+   * already below the theoretical value.
    *
    * @param absent the remark to use if there is no repetition
    */
@@ -36,7 +37,8 @@ public final class CrashCounts {
   }
 
   /**
-   * Returns the number of crashes survived in a decided repetition, which is the lowest number among its decided trials.
+   * Returns the number of crashes survived in a decided repetition, which is the lowest number
+   * among its decided trials.
    */
   public static int least(CrashFinding repetition) {
     return repetition.allTrials().stream()

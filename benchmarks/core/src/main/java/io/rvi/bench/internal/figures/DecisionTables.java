@@ -54,9 +54,7 @@ public final class DecisionTables {
     this.figures = new LoadFigures(plan);
   }
 
-  /**
-   * Builds the decision table for a run. The run may be incomplete.
-   */
+  /** Builds the decision table for a run. The run may be incomplete. */
   public static DecisionTable of(Plan plan, Findings findings) {
     DecisionTables tables = new DecisionTables(plan, findings);
     List<DecisionTable.Row> rows =
@@ -72,7 +70,8 @@ public final class DecisionTables {
   }
 
   /**
-   * Returns a sentence that explains how the p99 of these rows was computed, or empty if no row has a pooled p99.
+   * Returns a sentence that explains how the p99 of these rows was computed, or empty if no row has
+   * a pooled p99.
    */
   public static Optional<String> pooling(Findings findings, List<DecisionTable.Row> rows) {
     return PooledPercentile.inWords(
@@ -84,7 +83,9 @@ public final class DecisionTables {
   }
 
   /**
-   * Returns every cell for which the plan has a step of any kind. This includes the cells of experiments with their own trials. For example, a run that measures only outages still reports its results by cell.
+   * Returns every cell for which the plan has a step of any kind. This includes the cells of
+   * experiments with their own trials. For example, a run that measures only outages still reports
+   * its results by cell.
    */
   public static Collection<Cell> tabled(Plan plan) {
     Map<String, Cell> cells = new LinkedHashMap<>();
@@ -99,9 +100,7 @@ public final class DecisionTables {
     return plan.cells().contains(cell) && Repetitions.of(plan).has(cell, 0);
   }
 
-  /**
-   * Whether a plan has too few repetitions of its loads for confidence intervals.
-   */
+  /** Whether a plan has too few repetitions of its loads for confidence intervals. */
   public static boolean isPreview(Plan plan) {
     int repetitions = Repetitions.of(plan).underLoad();
     RatePlan sweep = plan.rate();
@@ -115,7 +114,8 @@ public final class DecisionTables {
   }
 
   /**
-   * Returns the part of the table's stamp that says how the backends differ, or an empty string if they do not differ.
+   * Returns the part of the table's stamp that says how the backends differ, or an empty string if
+   * they do not differ.
    */
   public static String differences(Plan plan) {
     return plan.differences().isEmpty()
@@ -284,7 +284,9 @@ public final class DecisionTables {
   }
 
   /**
-   * Returns the fewest disk losses survived in any trial, because a tolerance must hold every time. A trial that ended before it lost a record or reached the last replica is left out, because such a trial gives only a lower bound.
+   * Returns the fewest disk losses survived in any trial, because a tolerance must hold every time.
+   * A trial that ended before it lost a record or reached the last replica is left out, because
+   * such a trial gives only a lower bound.
    */
   private static DecisionTable.Tolerance permanentLoss(
       int theory, List<LossFinding> losses, ToIntFunction<LossFinding> measure) {

@@ -34,7 +34,10 @@ public final class FewRepetitions {
   }
 
   /**
-   * Returns the confidence interval of a median. With enough values, the interval is based on ranks. Otherwise it is Student's t interval of the logarithms, which assumes multiplicative noise. If any value is not positive, the values themselves are used instead of their logarithms.
+   * Returns the confidence interval of a median. With enough values, the interval is based on
+   * ranks. Otherwise it is Student's t interval of the logarithms, which assumes multiplicative
+   * noise. If any value is not positive, the values themselves are used instead of their
+   * logarithms.
    */
   static Interval median(double[] values, double median) {
     int count = values.length;

@@ -10,9 +10,7 @@ import java.util.function.Function;
 public final class Groups {
   private Groups() {}
 
-  /**
-   * Groups the items that have equal keys. The groups are in order of first appearance.
-   */
+  /** Groups the items that have equal keys. The groups are in order of first appearance. */
   public static <T> List<List<T>> by(List<T> items, Function<T, ?> key) {
     Map<Object, List<T>> groups = new LinkedHashMap<>();
     items.forEach(

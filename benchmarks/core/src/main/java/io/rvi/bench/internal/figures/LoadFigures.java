@@ -20,7 +20,9 @@ import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * Summarizes one load over its repetitions. Each figure is a median, with an interval if there are enough repetitions. A percentile is reported as missing if any repetition missed its rate or has too few samples.
+ * Summarizes one load over its repetitions. Each figure is a median, with an interval if there are
+ * enough repetitions. A percentile is reported as missing if any repetition missed its rate or has
+ * too few samples.
  *
  * @param seed the seed of the bootstrap resampling
  * @param marksFigures see {@link Plan#marksFigures}
@@ -30,27 +32,25 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   /** The fewest repetitions whose range contains the true median with 95% confidence. */
   public static final int FORKS_FOR_RANKS = 6;
 
-  /**
-   * The minimum number of clusters needed to estimate the variation between clusters.
-   */
+  /** The minimum number of clusters needed to estimate the variation between clusters. */
   static final int CLUSTERS_TO_GENERALIZE = 5;
 
   /**
-   * The number of records in flight at full speed. It is enough for several full requests, but far below the client's limit.
+   * The number of records in flight at full speed. It is enough for several full requests, but far
+   * below the client's limit.
    */
   public static final int PIPELINE_DEPTH = 256;
 
   private static final double NS_PER_MS = 1e6;
 
-  /**
-   * Creates an instance with a plan's seed and rules.
-   */
+  /** Creates an instance with a plan's seed and rules. */
   public LoadFigures(Plan plan) {
     this(plan.seed(), plan.marksFigures(), forksNeeded(plan));
   }
 
   /**
-   * Returns the minimum number of repetitions for a median to get a confidence interval under a plan's rules.
+   * Returns the minimum number of repetitions for a median to get a confidence interval under a
+   * plan's rules.
    */
   public static int forksNeeded(Plan plan) {
     if (Rules.of(plan).usesStudentIntervals()) {
@@ -60,7 +60,8 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   }
 
   /**
-   * Whether there are enough repetitions to compute a pooled percentile's interval or to reach a verdict.
+   * Whether there are enough repetitions to compute a pooled percentile's interval or to reach a
+   * verdict.
    */
   public boolean areEnough(List<LoadFinding> loads) {
     return loads.size()
@@ -69,9 +70,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
             : Tables.FORKS_FOR_INTERVAL);
   }
 
-  /**
-   * Adds the marks of the summarized loads to a figure, and returns the result.
-   */
+  /** Adds the marks of the summarized loads to a figure, and returns the result. */
   public Figure marked(
       Figure figure, List<LoadFinding> loads, Function<LoadFinding, List<Mark>> marks) {
     return marksFigures && figure.value() != null
@@ -88,15 +87,14 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   }
 
   /**
-   * Returns the p99 in milliseconds. The loads are pooled if some load has too few operations for a p99 but all loads together have enough.
+   * Returns the p99 in milliseconds. The loads are pooled if some load has too few operations for a
+   * p99 but all loads together have enough.
    */
   public Figure p99(List<LoadFinding> loads) {
     return PooledPercentile.p99(loads, this).orElseGet(() -> percentile(loads, LoadFinding::p99));
   }
 
-  /**
-   * Returns the median of a percentile over the repetitions, in milliseconds.
-   */
+  /** Returns the median of a percentile over the repetitions, in milliseconds. */
   public Figure percentile(List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
     if (loads.stream().anyMatch(LoadFinding::saturated)) {
       return Figure.missing("ms", "the rate was missed: the figure would be of a growing queue")
@@ -154,7 +152,8 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   }
 
   /**
-   * Returns a figure with this interval. If the interval's ends are the minimum and maximum of the values, its kind is {@code RANGE}. If not, its kind is given by {@code otherwise}.
+   * Returns a figure with this interval. If the interval's ends are the minimum and maximum of the
+   * values, its kind is {@code RANGE}. If not, its kind is given by {@code otherwise}.
    */
   private static Figure withInterval(
       Interval interval, String unit, double[] values, IntervalKind otherwise) {
@@ -175,15 +174,14 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
         : IntervalKind.CONFIDENCE;
   }
 
-  /**
-   * Whether there are enough trials and clusters to compute an interval.
-   */
+  /** Whether there are enough trials and clusters to compute an interval. */
   public static boolean hasInterval(int trials, int clusters) {
     return CitingRule.isEnough(trials, clusters);
   }
 
   /**
-   * Returns the median of trials that share clusters, with an interval if there are enough trials and enough clusters.
+   * Returns the median of trials that share clusters, with an interval if there are enough trials
+   * and enough clusters.
    *
    * @param clusters the finite values of each cluster's trials, in any order; none may be empty
    */

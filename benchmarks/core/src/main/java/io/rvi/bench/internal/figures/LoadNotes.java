@@ -164,9 +164,7 @@ public final class LoadNotes {
     return notes;
   }
 
-  /**
-   * Describes the length and outcome of the latency experiment's warm-ups in one line.
-   */
+  /** Describes the length and outcome of the latency experiment's warm-ups in one line. */
   public static String warmUp(Plan plan, Findings findings) {
     List<WarmUpCurve> curves =
         findings.cells().stream()
@@ -192,9 +190,7 @@ public final class LoadNotes {
             + " latency measurements.";
   }
 
-  /**
-   * Describes how long one or more warm-ups took, such as {@code 40 to 95 s}.
-   */
+  /** Describes how long one or more warm-ups took, such as {@code 40 to 95 s}. */
   private static String length(List<WarmUpCurve> curves) {
     LongSummaryStatistics all =
         curves.stream().mapToLong(curve -> Math.round(curve.seconds())).summaryStatistics();

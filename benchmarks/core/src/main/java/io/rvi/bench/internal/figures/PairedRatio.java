@@ -15,18 +15,23 @@ import org.apache.commons.math3.stat.StatUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ratio of two interleaved loads. It is computed for each round, in which both loads see the same host conditions, and then averaged within each repetition. Fresh clusters differ more than rounds do, so the ratio's uncertainty is estimated only from the spread across repetitions. A {@linkplain #difference difference} is computed in the same way.
+ * The ratio of two interleaved loads. It is computed for each round, in which both loads see the
+ * same host conditions, and then averaged within each repetition. Fresh clusters differ more than
+ * rounds do, so the ratio's uncertainty is estimated only from the spread across repetitions. A
+ * {@linkplain #difference difference} is computed in the same way.
  *
  * @param isWithinRun whether the figure's interval comes from the rounds of a single repetition
  */
 public record PairedRatio(Figure figure, boolean isWithinRun) {
   /**
-   * The minimum number of repetitions needed for an interval. If there is only one repetition, this many rounds are needed instead.
+   * The minimum number of repetitions needed for an interval. If there is only one repetition, this
+   * many rounds are needed instead.
    */
   public static final int REPETITIONS_MIN = CitingRule.MEASUREMENTS_MIN;
 
   /**
-   * The divisor for trimming: the number of rounds divided by this value is dropped from each end of the sorted values, so that a stall does not dominate the mean.
+   * The divisor for trimming: the number of rounds divided by this value is dropped from each end
+   * of the sorted values, so that a stall does not dominate the mean.
    */
   private static final int TRIMMED_PART = 5;
 
@@ -82,7 +87,8 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * Returns the ratio with its interval if that interval was computed across repetitions, and otherwise empty.
+   * Returns the ratio with its interval if that interval was computed across repetitions, and
+   * otherwise empty.
    */
   public Optional<Interval> acrossRepetitions() {
     Double low = figure.low();
@@ -94,7 +100,8 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * Whether, in any repetition, two of these loads ran in different sets of clusters and so were not paired.
+   * Whether, in any repetition, two of these loads ran in different sets of clusters and so were
+   * not paired.
    */
   public static boolean wereApart(List<Series> some, List<Series> others) {
     return some.stream()
@@ -113,7 +120,9 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * Returns the mean difference in milliseconds between two loads whose series are in nanoseconds. It is empty if no repetition has both loads, or if failed operations make the mean of a repetition non-finite.
+   * Returns the mean difference in milliseconds between two loads whose series are in nanoseconds.
+   * It is empty if no repetition has both loads, or if failed operations make the mean of a
+   * repetition non-finite.
    */
   public static Optional<PairedRatio> difference(List<Series> over, List<Series> under) {
     return of(over, under, Scale.DIFFERENCE);
@@ -194,7 +203,8 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * Returns the exponential of {@code log}. It is {@linkplain #rounded rounded}, as is every value that is computed from logarithms.
+   * Returns the exponential of {@code log}. It is {@linkplain #rounded rounded}, as is every value
+   * that is computed from logarithms.
    */
   static double exp(double log) {
     return rounded(Math.exp(log));

@@ -43,14 +43,17 @@ public final class Pairing {
   }
 
   /**
-   * Whether the plan is a shortened preview. Such a preview runs in one JVM, and saves time wherever its figures allow it.
+   * Whether the plan is a shortened preview. Such a preview runs in one JVM, and saves time
+   * wherever its figures allow it.
    */
   public static boolean isShortened(Plan plan) {
     return Rules.of(plan).shortensPreviews() && isInOneJvm(plan);
   }
 
   /**
-   * Whether crash trials halt nodes inside the client's JVM, which the loads have already warmed up. Returns false if the plan has disk-loss trials, because those reuse the clusters of the crash trials and need separate processes.
+   * Whether crash trials halt nodes inside the client's JVM, which the loads have already warmed
+   * up. Returns false if the plan has disk-loss trials, because those reuse the clusters of the
+   * crash trials and need separate processes.
    */
   public static boolean haltsNodes(Plan plan) {
     boolean isAsked =
@@ -64,7 +67,8 @@ public final class Pairing {
   }
 
   /**
-   * Whether the plan is a shortened preview that measures only medians, because it has no saturation load and too few appends for a p99.
+   * Whether the plan is a shortened preview that measures only medians, because it has no
+   * saturation load and too few appends for a p99.
    */
   public static boolean hasOnlyMedians(Plan plan) {
     Shape shape = plan.shape();

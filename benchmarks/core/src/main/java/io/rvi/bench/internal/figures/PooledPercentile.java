@@ -20,7 +20,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Computes a percentile over the operations of all repetitions together. It is used when a single repetition is too short for that percentile. The interval is computed by resampling whole repetitions, because the operations within a repetition are not independent.
+ * Computes a percentile over the operations of all repetitions together. It is used when a single
+ * repetition is too short for that percentile. The interval is computed by resampling whole
+ * repetitions, because the operations within a repetition are not independent.
  */
 public final class PooledPercentile {
   private static final double NS_PER_MS = 1e6;
@@ -65,7 +67,9 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the pooled percentile in milliseconds. It is empty if a load missed its rate, if the times of a load are missing, if every repetition has enough operations without pooling, or if all repetitions together have too few.
+   * Returns the pooled percentile in milliseconds. It is empty if a load missed its rate, if the
+   * times of a load are missing, if every repetition has enough operations without pooling, or if
+   * all repetitions together have too few.
    *
    * @param times the slowest times of each load
    */
@@ -106,7 +110,8 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the pooled percentile of times that are not stored in a finding. The result has no marks. {@code times} has one entry for each repetition.
+   * Returns the pooled percentile of times that are not stored in a finding. The result has no
+   * marks. {@code times} has one entry for each repetition.
    *
    * @param deadline the lower bound on the time of a failed operation
    */
@@ -149,7 +154,9 @@ public final class PooledPercentile {
   }
 
   /**
-   * Returns the marks that apply to a median of these repetitions, plus {@code CPU_STARVED} if any repetition has it. One starved repetition is enough, because it can account for the whole tail of the pooled times.
+   * Returns the marks that apply to a median of these repetitions, plus {@code CPU_STARVED} if any
+   * repetition has it. One starved repetition is enough, because it can account for the whole tail
+   * of the pooled times.
    */
   private static List<Mark> marks(List<List<Mark>> repetitions) {
     Stream<Mark> starved =
@@ -186,16 +193,15 @@ public final class PooledPercentile {
   }
 
   /**
-   * Finds the nearest-rank percentile of any resample of the repetitions, by counting down from the slowest operation.
+   * Finds the nearest-rank percentile of any resample of the repetitions, by counting down from the
+   * slowest operation.
    */
   private static final class Ranking {
     private final double quantile;
     private final List<SlowestTimes> forks;
     private final Time[] descending;
 
-    /**
-     * True as long as no result has depended on a time that was not stored.
-     */
+    /** True as long as no result has depended on a time that was not stored. */
     private boolean isExact = true;
 
     /**
@@ -221,7 +227,8 @@ public final class PooledPercentile {
     }
 
     /**
-     * Returns the percentile of a resample. {@code draws} gives the number of times that each repetition was drawn.
+     * Returns the percentile of a resample. {@code draws} gives the number of times that each
+     * repetition was drawn.
      */
     long at(int[] draws) {
       long operations = 0;

@@ -38,7 +38,8 @@ public record RunData(
   }
 
   /**
-   * Returns the run data of an existing bundle. See {@link #refusal} for how files that fail the bundle's check are reported.
+   * Returns the run data of an existing bundle. See {@link #refusal} for how files that fail the
+   * bundle's check are reported.
    */
   public static RunData of(Plan plan, Findings findings, Bundle bundle) {
     return new RunData(plan, findings, bundle.directory(), bundle, new HashMap<>());
@@ -62,7 +63,8 @@ public record RunData(
   }
 
   /**
-   * Returns a value that is derived from the plan and findings. The value is cached, because bootstrap intervals are slow to compute.
+   * Returns a value that is derived from the plan and findings. The value is cached, because
+   * bootstrap intervals are slow to compute.
    */
   public <T> T derived(Class<T> type, BiFunction<Plan, Findings, T> derivation) {
     return type.cast(cache.computeIfAbsent(type, key -> derivation.apply(plan, findings)));
@@ -84,7 +86,8 @@ public record RunData(
   }
 
   /**
-   * Returns the path of a bundle file that is about to be read. If files are checked, this checks the file first.
+   * Returns the path of a bundle file that is about to be read. If files are checked, this checks
+   * the file first.
    */
   public Path path(String file) {
     if (checking != null) {
@@ -97,9 +100,7 @@ public record RunData(
     return Objects.requireNonNull(directory).resolve(file);
   }
 
-  /**
-   * Reads a JSON file of the bundle, or returns empty if the file is absent.
-   */
+  /** Reads a JSON file of the bundle, or returns empty if the file is absent. */
   public <T> Optional<T> read(String file, Class<T> type) {
     try {
       return has(file)
@@ -111,7 +112,8 @@ public record RunData(
   }
 
   /**
-   * Returns the values that an experiment's trials stored with {@code TrialContext.store}, in plan order.
+   * Returns the values that an experiment's trials stored with {@code TrialContext.store}, in plan
+   * order.
    */
   public <T> List<T> stored(String experiment, Class<T> type) {
     return plan.extras().stream()
@@ -122,7 +124,8 @@ public record RunData(
   }
 
   /**
-   * Returns the directory for one repetition of a step, relative to {@code raw/} and with a trailing slash.
+   * Returns the directory for one repetition of a step, relative to {@code raw/} and with a
+   * trailing slash.
    */
   public static String place(String step, int fork) {
     return String.format(Locale.ROOT, "%s/f%02d/", step, fork);

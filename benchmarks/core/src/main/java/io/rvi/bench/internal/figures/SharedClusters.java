@@ -9,9 +9,7 @@ import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Topology;
 import java.util.stream.Collectors;
 
-/**
- * Determines which of a plan's cells share a cluster while they are under load.
- */
+/** Determines which of a plan's cells share a cluster while they are under load. */
 public record SharedClusters(Plan plan) {
 
   /**
@@ -37,7 +35,9 @@ public record SharedClusters(Plan plan) {
   }
 
   /**
-   * Whether {@code guest} can run in the JVMs of a cell that was under load. This requires that a saturation load has made the JVMs compile the code for high rates, and that links are not delayed.
+   * Whether {@code guest} can run in the JVMs of a cell that was under load. This requires that a
+   * saturation load has made the JVMs compile the code for high rates, and that links are not
+   * delayed.
    */
   public boolean hosts(Cell loaded, Cell guest) {
     return Rules.of(plan).reusesLatencyJvms()
@@ -51,9 +51,7 @@ public record SharedClusters(Plan plan) {
         && loaded.replicas() >= guest.replicas();
   }
 
-  /**
-   * Whether any set of JVMs runs the loads of more than one flush class.
-   */
+  /** Whether any set of JVMs runs the loads of more than one flush class. */
   public boolean mixFlushClasses() {
     Repetitions repetitions = Repetitions.of(plan);
     return repetitions.sharesClusters()
@@ -67,9 +65,7 @@ public record SharedClusters(Plan plan) {
             .anyMatch(flushes -> flushes.size() > 1);
   }
 
-  /**
-   * Whether the flush classes run one after another in the same JVMs.
-   */
+  /** Whether the flush classes run one after another in the same JVMs. */
   private boolean renewsNodes(Cell cell) {
     return Rules.of(plan).renewsNodes()
         && cell.topology() != Topology.EMBEDDED

@@ -28,16 +28,12 @@ public final class SlowTables {
 
   private SlowTables() {}
 
-  /**
-   * Builds the slow-follower table for a run. The run may be incomplete.
-   */
+  /** Builds the slow-follower table for a run. The run may be incomplete. */
   public static SlowTable of(Plan plan, Findings findings) {
     return ofClusters(plan, findings.slow());
   }
 
-  /**
-   * Builds the slow-follower table from only the given clusters of a run.
-   */
+  /** Builds the slow-follower table from only the given clusters of a run. */
   public static SlowTable ofClusters(Plan plan, List<SlowFinding> clusters) {
     SlowPlan slow = plan.slow();
     List<Row> rows = new ArrayList<>();
@@ -60,7 +56,8 @@ public final class SlowTables {
   }
 
   /**
-   * Returns the marks for a median over a cell's clusters. Only clusters with a valid trial of this slowdown are included.
+   * Returns the marks for a median over a cell's clusters. Only clusters with a valid trial of this
+   * slowdown are included.
    */
   private static List<Mark> marks(List<SlowFinding> clusters, Cell cell, SlowLevel level) {
     Predicate<Level> counts = made -> made.level().equals(level) && made.voidBecause() == null;
@@ -104,7 +101,8 @@ public final class SlowTables {
   }
 
   /**
-   * Returns the acknowledgement rate during a slowdown divided by the rate before it, or null if the earlier rate was zero.
+   * Returns the acknowledgement rate during a slowdown divided by the rate before it, or null if
+   * the earlier rate was zero.
    */
   private static @Nullable Double kept(Level level) {
     SlowFinding.Times times = level.times();
@@ -124,7 +122,8 @@ public final class SlowTables {
   }
 
   /**
-   * Returns the median of a percentile over the clusters. The result is a lower bound if the percentile falls among failed appends on any cluster.
+   * Returns the median of a percentile over the clusters. The result is a lower bound if the
+   * percentile falls among failed appends on any cluster.
    */
   private static Figure percentile(
       List<Level> levels,

@@ -10,10 +10,13 @@ import java.util.Arrays;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * Computes means of trials that share clusters. With few trials, a bootstrap interval is too narrow, so it is widened to Student's t interval. Each array holds the trials of one cluster, and none is empty.
+ * Computes means of trials that share clusters. With few trials, a bootstrap interval is too
+ * narrow, so it is widened to Student's t interval. Each array holds the trials of one cluster, and
+ * none is empty.
  *
  * @param seed the seed of the bootstrap
- * @param widens whether the interval is widened; false for the versions of the rules that stored the plain bootstrap interval
+ * @param widens whether the interval is widened; false for the versions of the rules that stored
+ *     the plain bootstrap interval
  */
 public record TrialMeans(long seed, boolean widens) {
 
@@ -23,7 +26,8 @@ public record TrialMeans(long seed, boolean widens) {
   }
 
   /**
-   * The mean in milliseconds, with an interval if there are enough trials and clusters. The interval extends below zero only if the value of some trial is negative.
+   * The mean in milliseconds, with an interval if there are enough trials and clusters. The
+   * interval extends below zero only if the value of some trial is negative.
    */
   public Figure mean(double[][] clusters) {
     double[] trials = trials(clusters);
@@ -42,7 +46,8 @@ public record TrialMeans(long seed, boolean widens) {
   }
 
   /**
-   * Returns the ratio of the means of two independent samples. Each sample must have two or more values, all of them positive.
+   * Returns the ratio of the means of two independent samples. Each sample must have two or more
+   * values, all of them positive.
    */
   public Interval ratio(double[][] over, double[][] under) {
     Interval resampled = new Bootstrap(seed).ratioOfMeans(over, under);
@@ -67,7 +72,8 @@ public record TrialMeans(long seed, boolean widens) {
   }
 
   /**
-   * Returns the half-width of Student's t interval over the trials. If there are enough clusters, the half-width over the clusters is computed too, and the larger of the two is returned.
+   * Returns the half-width of Student's t interval over the trials. If there are enough clusters,
+   * the half-width over the clusters is computed too, and the larger of the two is returned.
    */
   static double margin(double[][] clusters) {
     double[] trials = trials(clusters);

@@ -11,18 +11,18 @@ import java.util.Map;
 /**
  * A key, variable or workload field that does not take effect as written.
  *
- * @param reason the explanation, which is stored in the bundle and so must not contain a directory or host name
+ * @param reason the explanation, which is stored in the bundle and so must not contain a directory
+ *     or host name
  */
 public record Deviation(String key, Origin origin, Kind kind, String reason) {
-  /**
-   * Returns the deviation for a key that nothing in the run reads.
-   */
+  /** Returns the deviation for a key that nothing in the run reads. */
   public static Deviation unused(String key, Origin origin, String because) {
     return new Deviation(key, origin, Kind.UNUSED, "not used, because " + because);
   }
 
   /**
-   * Formats the deviations as lines for the terminal. Keys that are unused for the same reason share one line.
+   * Formats the deviations as lines for the terminal. Keys that are unused for the same reason
+   * share one line.
    */
   public static List<String> notes(List<Deviation> all) {
     List<String> notes = new ArrayList<>();

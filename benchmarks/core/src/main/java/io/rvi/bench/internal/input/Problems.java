@@ -9,9 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * Collects the errors in an input, so that the user sees all of them at once.
- */
+/** Collects the errors in an input, so that the user sees all of them at once. */
 public final class Problems {
   private static final int COUNT_MAX = 30;
   private static final int LENGTH_MAX = 1_000;
@@ -67,9 +65,7 @@ public final class Problems {
     }
   }
 
-  /**
-   * Throws a {@link ConfigException} that lists every problem added so far, if there are any.
-   */
+  /** Throws a {@link ConfigException} that lists every problem added so far, if there are any. */
   public void throwIfAny() {
     if (!lines.isEmpty()) {
       throw ConfigException.of(List.copyOf(lines));

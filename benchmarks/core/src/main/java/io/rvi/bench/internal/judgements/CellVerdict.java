@@ -24,7 +24,8 @@ public final class CellVerdict {
   }
 
   /**
-   * Returns a verdict for recording problems that affect only the figures of one event or slowdown level.
+   * Returns a verdict for recording problems that affect only the figures of one event or slowdown
+   * level.
    */
   public CellVerdict part(String part) {
     return new CellVerdict(
@@ -34,7 +35,8 @@ public final class CellVerdict {
   }
 
   /**
-   * If {@code applies} is true, records a problem that has no corresponding mark. Citations quote the label.
+   * If {@code applies} is true, records a problem that has no corresponding mark. Citations quote
+   * the label.
    */
   public void addIf(boolean applies, Severity severity, String label) {
     addIf(applies, severity, label, "");
@@ -52,7 +54,8 @@ public final class CellVerdict {
   }
 
   /**
-   * If {@code applies} is true, records a problem that has no corresponding mark. The evidence appears in the problem's reason, but not in its label.
+   * If {@code applies} is true, records a problem that has no corresponding mark. The evidence
+   * appears in the problem's reason, but not in its label.
    */
   public void addIf(boolean applies, Severity severity, String label, @Nullable String evidence) {
     if (applies) {
@@ -96,9 +99,7 @@ public final class CellVerdict {
     }
   }
 
-  /**
-   * Records a problem if the load has consumers and they did not keep up.
-   */
+  /** Records a problem if the load has consumers and they did not keep up. */
   public void addConsumers(@Nullable LoadFinding load) {
     LoadFinding received = load == null ? null : load.endToEnd();
     addIf(
@@ -108,7 +109,8 @@ public final class CellVerdict {
   }
 
   /**
-   * Records lost records, unfinished read-backs and replica dropouts as problems, even if no figure has the corresponding mark.
+   * Records lost records, unfinished read-backs and replica dropouts as problems, even if no figure
+   * has the corresponding mark.
    *
    * @param what a plural noun for the loads, such as "repetitions"
    */

@@ -25,7 +25,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Checks stored findings against a bundle's raw files, and collects the mismatches. It provides the checks that experiments share.
+ * Checks stored findings against a bundle's raw files, and collects the mismatches. It provides the
+ * checks that experiments share.
  */
 public final class RawCheck {
   private final RunData run;
@@ -38,9 +39,7 @@ public final class RawCheck {
     List<String> complaints(Path file) throws IOException;
   }
 
-  /**
-   * Creates a check for a run. The run must have a bundle directory.
-   */
+  /** Creates a check for a run. The run must have a bundle directory. */
   public RawCheck(RunData run) {
     this(run, new ArrayList<>(), UnaryOperator.identity());
   }
@@ -52,7 +51,8 @@ public final class RawCheck {
   }
 
   /**
-   * Returns a check for a run that is nested in this one. {@code ownPlace} maps the usual paths of the nested run's files to their actual paths.
+   * Returns a check for a run that is nested in this one. {@code ownPlace} maps the usual paths of
+   * the nested run's files to their actual paths.
    */
   public RawCheck ofPart(RunData part, UnaryOperator<String> ownPlace) {
     return new RawCheck(part, complaints, ownPlace);
@@ -73,9 +73,7 @@ public final class RawCheck {
     return condition ? List.of() : List.of(complaint);
   }
 
-  /**
-   * Returns a complaint if the recounted number of lost records differs from the stored number.
-   */
+  /** Returns a complaint if the recounted number of lost records differs from the stored number. */
   public static List<String> lost(long again, long stored) {
     return expect(again == stored, again + " records lost, not " + stored);
   }
@@ -90,9 +88,7 @@ public final class RawCheck {
     complaints.add(place.apply(path) + ": " + complaint);
   }
 
-  /**
-   * Runs a check on a file. If the file cannot be read, that is recorded as a complaint too.
-   */
+  /** Runs a check on a file. If the file cannot be read, that is recorded as a complaint too. */
   public void file(String path, FileCheck check) {
     try {
       check.complaints(run.path(place.apply(path))).forEach(complaint -> complain(path, complaint));
@@ -102,7 +98,8 @@ public final class RawCheck {
   }
 
   /**
-   * Runs the checker on the history at {@code path}, and compares its verdict with the stored audit.
+   * Runs the checker on the history at {@code path}, and compares its verdict with the stored
+   * audit.
    */
   public void audit(String path, AckAudit stored) {
     String complaint = "the checker's verdict on it is not that of the findings";
@@ -154,7 +151,8 @@ public final class RawCheck {
   }
 
   /**
-   * Checks a load's operations and JVM pauses. {@code name} is the path of their files, without the extension.
+   * Checks a load's operations and JVM pauses. {@code name} is the path of their files, without the
+   * extension.
    */
   public void load(String name, LoadFinding load, long warmUpNs) {
     file(name + ".csv.gz", file -> load(OperationTimes.read(file, warmUpNs), load));
@@ -162,7 +160,8 @@ public final class RawCheck {
   }
 
   /**
-   * Checks a load's end-to-end figures, ignoring the operations in the first {@code warmUpNs} nanoseconds.
+   * Checks a load's end-to-end figures, ignoring the operations in the first {@code warmUpNs}
+   * nanoseconds.
    */
   public void endToEnd(String name, LoadFinding load, long warmUpNs) {
     endToEnd(

@@ -20,7 +20,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Collects the problems of a finished run and derives the run's validity. The validity depends on the severities of the problems. Their reasons are only for display.
+ * Collects the problems of a finished run and derives the run's validity. The validity depends on
+ * the severities of the problems. Their reasons are only for display.
  */
 public final class RunVerdict {
 
@@ -111,9 +112,7 @@ public final class RunVerdict {
     return problems.stream().sorted(Comparator.comparing(Problem::severity)).toList();
   }
 
-  /**
-   * Returns the severity of the worst problem that fails the run, or empty if the run passed.
-   */
+  /** Returns the severity of the worst problem that fails the run, or empty if the run passed. */
   public Optional<Severity> failure() {
     return problems().stream()
         .map(Problem::severity)
@@ -132,9 +131,7 @@ public final class RunVerdict {
     return reasons().isEmpty() ? Validity.VALID : Validity.DEGRADED;
   }
 
-  /**
-   * Returns the reasons why the bundle is not valid, most severe first.
-   */
+  /** Returns the reasons why the bundle is not valid, most severe first. */
   public List<String> reasons() {
     return Problem.reasons(problems());
   }

@@ -16,11 +16,15 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Compares a stored derived file with a freshly derived copy. Only values are compared, so that a change of wording never makes a stored bundle fail verification. Every field counts as a value unless this class lists it as prose. An empty field equals an absent one, which lets a later format add optional fields.
+ * Compares a stored derived file with a freshly derived copy. Only values are compared, so that a
+ * change of wording never makes a stored bundle fail verification. Every field counts as a value
+ * unless this class lists it as prose. An empty field equals an absent one, which lets a later
+ * format add optional fields.
  */
 public final class StoredValues {
   /**
-   * The id prefix of figures whose note is a verdict. Such a note is compared as a value, unlike other notes.
+   * The id prefix of figures whose note is a verdict. Such a note is compared as a value, unlike
+   * other notes.
    */
   public static final String VERDICT = "verdict";
 
@@ -34,7 +38,8 @@ public final class StoredValues {
       Set.of("note", "notes", "remark", "remarks", "claim", "expected", "text");
 
   /**
-   * The fields that contain sentences which are displayed exactly as stored. The numbers and marks in these sentences are therefore compared as values.
+   * The fields that contain sentences which are displayed exactly as stored. The numbers and marks
+   * in these sentences are therefore compared as values.
    */
   private static final Set<String> EVIDENCE = Set.of("marks", "seen", "stamp");
 
@@ -44,7 +49,8 @@ public final class StoredValues {
   private StoredValues() {}
 
   /**
-   * Whether a stored JSON or CSV file has the same values as the freshly derived one. CSV columns that only the derived file has are ignored.
+   * Whether a stored JSON or CSV file has the same values as the freshly derived one. CSV columns
+   * that only the derived file has are ignored.
    */
   public static boolean match(String path, String stored, String derived) {
     return path.endsWith(".csv")
@@ -94,7 +100,8 @@ public final class StoredValues {
   }
 
   /**
-   * Whether a figure is a latency comparison. The note of such a figure is its verdict, such as {@code slower}.
+   * Whether a figure is a latency comparison. The note of such a figure is its verdict, such as
+   * {@code slower}.
    */
   private static boolean isVerdict(JsonNode figure) {
     return figure.path("id").asString("").startsWith(VERDICT + "/")

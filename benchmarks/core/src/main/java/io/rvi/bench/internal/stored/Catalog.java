@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists the user's bundles and the published bundles, and resolves the short names that commands accept for them.
+ * Lists the user's bundles and the published bundles, and resolves the short names that commands
+ * accept for them.
  */
 public final class Catalog {
   /** The name for the user's newest bundle. It never refers to a published bundle. */
@@ -57,7 +58,8 @@ public final class Catalog {
   /**
    * A bundle and a summary of its run. The bundle's files have not been checked.
    *
-   * @param name the run's preset, unless the preset's experiments were overridden. In that case it is the name of the file that overrode them, or {@code custom} if no file did.
+   * @param name the run's preset, unless the preset's experiments were overridden. In that case it
+   *     is the name of the file that overrode them, or {@code custom} if no file did.
    * @param experiments the run's experiments, as a list for display
    * @param isCurrent whether the bundle is complete, and neither INVALID nor superseded
    */
@@ -79,7 +81,8 @@ public final class Catalog {
   }
 
   /**
-   * Returns the directories of the user's bundles, oldest first, followed by the directories of published bundles that are not among them.
+   * Returns the directories of the user's bundles, oldest first, followed by the directories of
+   * published bundles that are not among them.
    */
   public List<Path> directories() throws BundleException {
     List<Path> all = new ArrayList<>(new BundleShelf(own).directories());
@@ -135,7 +138,9 @@ public final class Catalog {
   }
 
   /**
-   * Returns the current bundles, with the VALID bundles before the others. Within each of these two groups, the user's bundles come before the published ones, and then newer bundles come before older ones.
+   * Returns the current bundles, with the VALID bundles before the others. Within each of these two
+   * groups, the user's bundles come before the published ones, and then newer bundles come before
+   * older ones.
    */
   public List<Entry> current() throws BundleException {
     return entries().stream().filter(Entry::isCurrent).toList();

@@ -8,7 +8,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The contents of {@code config/deviations.json}. The file lists where a run differs from what the user asked for, or from what the names of its cells imply. A run without such differences has no such file.
+ * The contents of {@code config/deviations.json}. The file lists where a run differs from what the
+ * user asked for, or from what the names of its cells imply. A run without such differences has no
+ * such file.
  */
 public record Deviations(
     int version, List<Unhonoured> settings, List<ChangedGuarantee> durability) {
@@ -67,7 +69,8 @@ public record Deviations(
   }
 
   /**
-   * Returns one line for each changed guarantee, and one line for each reason why settings were not honoured.
+   * Returns one line for each changed guarantee, and one line for each reason why settings were not
+   * honoured.
    */
   public List<String> lines() {
     Stream<String> changed =

@@ -13,15 +13,15 @@ import java.util.stream.Stream;
  * it passes.
  */
 public final class Integrity {
-  /**
-   * The files, besides the manifest, that are read to summarize a bundle in a list.
-   */
+  /** The files, besides the manifest, that are read to summarize a bundle in a list. */
   private static final Set<String> SUMMARY = Set.of("config/resolved.json", MeaningFiles.PROBLEMS);
 
   private Integrity() {}
 
   /**
-   * Checks the files that describe the run and its figures, if the manifest lists them. They are checked up front because a reader would mistake a missing file for an optional one. The returned bundle checks any other file when it is read.
+   * Checks the files that describe the run and its figures, if the manifest lists them. They are
+   * checked up front because a reader would mistake a missing file for an optional one. The
+   * returned bundle checks any other file when it is read.
    */
   public static Bundle checked(Bundle bundle) throws BundleException {
     check(bundle, path -> describesRun(path) && bundle.sha256(path).isPresent());
@@ -35,9 +35,7 @@ public final class Integrity {
             .anyMatch(section -> path.startsWith(section.directory() + "/"));
   }
 
-  /**
-   * Checks the files that are read to summarize the bundle in a list or an index.
-   */
+  /** Checks the files that are read to summarize the bundle in a list or an index. */
   public static void checkSummary(Bundle bundle) throws BundleException {
     check(bundle, SUMMARY::contains);
   }

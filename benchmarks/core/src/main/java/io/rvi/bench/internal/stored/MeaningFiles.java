@@ -29,19 +29,13 @@ import tools.jackson.databind.JsonNode;
  * without these files, both are inferred.
  */
 public final class MeaningFiles {
-  /**
-   * The path in a bundle of the file that stores each figure's basis.
-   */
+  /** The path in a bundle of the file that stores each figure's basis. */
   public static final String BASIS = "derived/basis.json";
 
-  /**
-   * The path in a bundle of the file that stores the run's problems.
-   */
+  /** The path in a bundle of the file that stores the run's problems. */
   public static final String PROBLEMS = "derived/problems.json";
 
-  /**
-   * The path in a bundle of the file that stores the qualifiers.
-   */
+  /** The path in a bundle of the file that stores the qualifiers. */
   public static final String QUALIFIERS = "derived/qualifiers.json";
 
   private static final int BASIS_VERSION = 2;
@@ -116,7 +110,8 @@ public final class MeaningFiles {
   }
 
   /**
-   * Returns the label for a bundle's validity. If the bundle stores no problems file, it keeps the label that it was published with.
+   * Returns the label for a bundle's validity. If the bundle stores no problems file, it keeps the
+   * label that it was published with.
    */
   public static String standing(Bundle bundle) throws BundleException {
     return bundle.isComplete() && bundle.has(PROBLEMS) && Problem.onlyPreview(problems(bundle))

@@ -35,7 +35,8 @@ public final class RunFiles {
   public static final String TABLE = "derived/decision-table.json";
 
   /**
-   * The name of the file in {@code config/} that contains the command to repeat a run. It is used by commands other than {@code rvi run}.
+   * The name of the file in {@code config/} that contains the command to repeat a run. It is used
+   * by commands other than {@code rvi run}.
    */
   public static final String COMMAND = "command.txt";
 
@@ -60,7 +61,8 @@ public final class RunFiles {
   }
 
   /**
-   * Serializes a record with one list entry per line, because full indentation would make the largest files much larger.
+   * Serializes a record with one list entry per line, because full indentation would make the
+   * largest files much larger.
    */
   public static String writeCompact(Record data) {
     // Writing and re-parsing the text rejects numbers that JSON cannot represent.

@@ -4,7 +4,8 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /**
- * Inserts line breaks only up to a maximum nesting depth, so that each value that is nested more deeply stays on one line.
+ * Inserts line breaks only up to a maximum nesting depth, so that each value that is nested more
+ * deeply stays on one line.
  */
 record ShallowIndenter(int levelMax) implements DefaultPrettyPrinter.Indenter {
   @Override

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The offsets at which a load's records were acknowledged. Thread-safe.
- * <p>This code runs during the measurement, so it stores only three numbers per record. They are kept in chunks that are never copied and that the garbage collector need not trace.
+ *
+ * <p>This code runs during the measurement, so it stores only three numbers per record. They are
+ * kept in chunks that are never copied and that the garbage collector need not trace.
  */
 final class AckedOffsets {
   static final Comparator<Ack> BY_OFFSET = Comparator.comparingLong(Ack::offset);
@@ -21,7 +23,8 @@ final class AckedOffsets {
   private static final int CHUNK = 1_024;
 
   /**
-   * The maximum number of records in a block. Appends are sampled in blocks of consecutive records, because a single read returns a whole block.
+   * The maximum number of records in a block. Appends are sampled in blocks of consecutive records,
+   * because a single read returns a whole block.
    */
   private static final int BLOCK_RECORDS_MAX = 64;
 
@@ -49,7 +52,8 @@ final class AckedOffsets {
   private record Skipped(int partition, long stamp, CompletableFuture<Appended> append) {}
 
   /**
-   * Creates a tracker for every append or, if {@code isSample} is true, for a seeded sample that always includes the first and last appends.
+   * Creates a tracker for every append or, if {@code isSample} is true, for a seeded sample that
+   * always includes the first and last appends.
    */
   AckedOffsets(boolean isSample, int recordBytes, long seed) {
     this.isSample = isSample;
@@ -59,7 +63,8 @@ final class AckedOffsets {
   }
 
   /**
-   * Tracks an append. The returned future completes with the same result as {@code append}, after the outcome has been recorded.
+   * Tracks an append. The returned future completes with the same result as {@code append}, after
+   * the outcome has been recorded.
    */
   CompletableFuture<Appended> track(int partition, long stamp, CompletableFuture<Appended> append) {
     long number = sent.getAndIncrement();
@@ -102,9 +107,7 @@ final class AckedOffsets {
     return isStalled;
   }
 
-  /**
-   * Returns the acknowledgements of a partition, sorted by offset.
-   */
+  /** Returns the acknowledgements of a partition, sorted by offset. */
   synchronized List<Ack> of(int partition) {
     List<Ack> acks = new ArrayList<>();
     for (int i = 0; i < size; i++) {

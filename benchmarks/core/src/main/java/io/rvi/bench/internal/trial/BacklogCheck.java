@@ -20,7 +20,9 @@ public record BacklogCheck(Duration medianMax) {
   private static final int SLOWEST_FACTOR = 3;
 
   /**
-   * Returns the check for a cell. An append may take at most half of the failure detection time, because a slower one would look like a failure. This limit is raised to at least 300 ms, and three times the linger is added.
+   * Returns the check for a cell. An append may take at most half of the failure detection time,
+   * because a slower one would look like a failure. This limit is raised to at least 300 ms, and
+   * three times the linger is added.
    */
   public static BacklogCheck of(Cell cell) {
     Duration share = CellSettings.failureDetection(cell).dividedBy(2 * SLOWEST_FACTOR);
@@ -30,7 +32,8 @@ public record BacklogCheck(Duration medianMax) {
   }
 
   /**
-   * Whether the cluster keeps up. This is judged from the appends of the last half second, or from the last ten appends if there were fewer in that time.
+   * Whether the cluster keeps up. This is judged from the appends of the last half second, or from
+   * the last ten appends if there were fewer in that time.
    */
   public boolean isKept(OperationLog operations, long nowNs) {
     int size = operations.size();

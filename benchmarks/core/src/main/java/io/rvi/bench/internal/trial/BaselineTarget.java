@@ -12,7 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts a baseline to {@link LoadTarget}, so that its load is interleaved with the loads on the clusters of a repetition.
+ * Adapts a baseline to {@link LoadTarget}, so that its load is interleaved with the loads on the
+ * clusters of a repetition.
  */
 public final class BaselineTarget implements LoadTarget {
   private final SlicedBaseline baseline;
@@ -20,9 +21,7 @@ public final class BaselineTarget implements LoadTarget {
   private final int fork;
   private int set;
 
-  /**
-   * Creates a target that runs a baseline on a trial's testbed, in the repetition {@code fork}.
-   */
+  /** Creates a target that runs a baseline on a trial's testbed, in the repetition {@code fork}. */
   public BaselineTarget(SlicedBaseline baseline, TrialContext trial, int fork) {
     this.baseline = baseline;
     this.trial = trial;
@@ -30,7 +29,9 @@ public final class BaselineTarget implements LoadTarget {
   }
 
   /**
-   * Returns the baselines of these cells, with the same link delay as the cells. If the links are not delayed, an extra baseline runs over links with jitter. It uses the first flush class and the smallest replica count at which the two acknowledgement rules differ.
+   * Returns the baselines of these cells, with the same link delay as the cells. If the links are
+   * not delayed, an extra baseline runs over links with jitter. It uses the first flush class and
+   * the smallest replica count at which the two acknowledgement rules differ.
    */
   public static List<SlicedBaseline> under(List<Cell> cells, Shape shape, long seed) {
     List<SlicedBaseline> baselines = new ArrayList<>();

@@ -29,7 +29,8 @@ import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures the baseline, then the cell, and then the baseline again. Each of them runs alone on the machine.
+ * Measures the baseline, then the cell, and then the baseline again. Each of them runs alone on the
+ * machine.
  *
  * @param base an existing directory for the baseline's files, on the lab's file system
  * @param warmed receives the curve of the cell's warm-up
@@ -41,7 +42,8 @@ public record BaselineTrials(
   private static final String TOPIC = "floor";
 
   /**
-   * The unmeasured warm-up at the start of a saturation load. After a pause, heaps and pools take seconds to grow to the size that is needed at full speed.
+   * The unmeasured warm-up at the start of a saturation load. After a pause, heaps and pools take
+   * seconds to grow to the size that is needed at full speed.
    */
   private static final Duration WARM_AGAIN = Duration.ofSeconds(6);
 
@@ -79,7 +81,8 @@ public record BaselineTrials(
   }
 
   /**
-   * Runs a load and audits its records and replicas. The trial fails if a replica keeps dropping out, because the result has no way to report a warning.
+   * Runs a load and audits its records and replicas. The trial fails if a replica keeps dropping
+   * out, because the result has no way to report a warning.
    */
   private <T> T audited(Cluster cluster, TopicClients clients, Extent extent, Load<T> load)
       throws TrialException, InterruptedException {

@@ -40,7 +40,8 @@ public final class Baselines {
   static final Duration CLOSED = Duration.ofMillis(200);
 
   /**
-   * The warm-up for JMH's longer measurements. It can be this short because a baseline consists of a few loops, which the JIT compiles quickly.
+   * The warm-up for JMH's longer measurements. It can be this short because a baseline consists of
+   * a few loops, which the JIT compiles quickly.
    */
   private static final Duration LONG_WARM_UP = Duration.ofSeconds(3);
 
@@ -53,14 +54,16 @@ public final class Baselines {
   static final Delay WARM_DELAY = new Delay.Constant(20_000);
 
   /**
-   * The typical time in seconds to start and warm up the processes without proxies. {@code PROXIED_SETUP_S} is the time with proxies.
+   * The typical time in seconds to start and warm up the processes without proxies. {@code
+   * PROXIED_SETUP_S} is the time with proxies.
    */
   static final double SETUP_S = 1.7;
 
   static final double PROXIED_SETUP_S = 3;
 
   /**
-   * The number of samples to take when latencies vary widely, as they do with random delays or slow followers.
+   * The number of samples to take when latencies vary widely, as they do with random delays or slow
+   * followers.
    */
   private static final int SPREAD_SAMPLES = 500;
 
@@ -70,7 +73,8 @@ public final class Baselines {
   private final Path base;
 
   /**
-   * Creates an instance. {@code base} must be an existing directory on the same file system as the cells' data.
+   * Creates an instance. {@code base} must be an existing directory on the same file system as the
+   * cells' data.
    */
   public Baselines(Testbed testbed, Path base) {
     this.testbed = testbed;
@@ -103,7 +107,8 @@ public final class Baselines {
   }
 
   /**
-   * Measures the baseline under each of the step's slowdowns (delays or pauses), using the acknowledgement rule of the step's cell. Returns one finding per slowdown.
+   * Measures the baseline under each of the step's slowdowns (delays or pauses), using the
+   * acknowledgement rule of the step's cell. Returns one finding per slowdown.
    */
   public List<FloorFinding> measure(Step.SlowStep step, SlowPlan plan, long seed)
       throws InterruptedException {
@@ -169,18 +174,14 @@ public final class Baselines {
         measured);
   }
 
-  /**
-   * Returns the expected duration of a step's baseline, in seconds.
-   */
+  /** Returns the expected duration of a step's baseline, in seconds. */
   public static double seconds(Step.FloorStep step, Shape shape) {
     Delay delay = BaselineSpecs.delay(step.spec(), shape).orElse(Delay.NONE);
     return (delay.equals(Delay.NONE) ? SETUP_S : PROXIED_SETUP_S)
         + length(shape, new Arrivals.Constant(shape.ratePerSecond()), delay).toMillis() / 1e3;
   }
 
-  /**
-   * Returns the expected duration of a step's baselines with slow followers, in seconds.
-   */
+  /** Returns the expected duration of a step's baselines with slow followers, in seconds. */
   public static double seconds(Step.SlowStep step, SlowPlan plan) {
     long millis =
         levels(step).stream()
@@ -190,7 +191,8 @@ public final class Baselines {
   }
 
   /**
-   * Returns the step's slowdowns, except those that cut a link. Cutting a link tests failure detection, which the baseline does not have.
+   * Returns the step's slowdowns, except those that cut a link. Cutting a link tests failure
+   * detection, which the baseline does not have.
    */
   private static List<SlowLevel> levels(Step.SlowStep step) {
     return step.levels().stream()
@@ -202,7 +204,8 @@ public final class Baselines {
   private record Setup(long seed, boolean isProxied, Duration warmUp, Duration closed) {}
 
   /**
-   * A measurement to run on a baseline that is warmed up. It receives the latencies of the initial closed loop.
+   * A measurement to run on a baseline that is warmed up. It receives the latencies of the initial
+   * closed loop.
    */
   private interface Work<T> {
     T on(RunningFloor baseline, BaselineFaults faults, Histogram closed)
@@ -256,7 +259,8 @@ public final class Baselines {
   }
 
   /**
-   * Returns how long to measure the baseline. This is one second, or longer if a median needs more samples. It never exceeds the time for which the backend is measured.
+   * Returns how long to measure the baseline. This is one second, or longer if a median needs more
+   * samples. It never exceeds the time for which the backend is measured.
    */
   private static Duration length(Shape shape, Arrivals arrivals, Delay delay) {
     double ns = 1e9;
@@ -273,7 +277,8 @@ public final class Baselines {
   }
 
   /**
-   * Returns how long to measure the baseline under one slowdown. This is a whole number of pause periods, but it never exceeds the time for which the backend is measured under that slowdown.
+   * Returns how long to measure the baseline under one slowdown. This is a whole number of pause
+   * periods, but it never exceeds the time for which the backend is measured under that slowdown.
    */
   private static Duration length(SlowPlan plan) {
     long seconds = (long) Math.ceil(Math.max(LEVEL_MIN_S, SPREAD_SAMPLES / plan.ratePerSecond()));

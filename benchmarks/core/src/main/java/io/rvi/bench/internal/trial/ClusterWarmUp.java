@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Warms up a cluster's JVMs while watching their JIT compilers. The warm-up fails as soon as a node fails.
+ * Warms up a cluster's JVMs while watching their JIT compilers. The warm-up fails as soon as a node
+ * fails.
  */
 public final class ClusterWarmUp {
   private final Cluster cluster;
@@ -35,7 +36,9 @@ public final class ClusterWarmUp {
   private static final double SHARED_JVM_SCALING = 1 / 3.0;
 
   /**
-   * The backends whose client code this JVM has already compiled. This JVM keeps the default JIT thresholds. Lowering the nodes' thresholds therefore shortens the warm-up only if the client code is already compiled.
+   * The backends whose client code this JVM has already compiled. This JVM keeps the default JIT
+   * thresholds. Lowering the nodes' thresholds therefore shortens the warm-up only if the client
+   * code is already compiled.
    */
   private static final Set<String> WARM_CLIENTS = ConcurrentHashMap.newKeySet();
 
@@ -45,7 +48,9 @@ public final class ClusterWarmUp {
   /**
    * Prepares a warm-up.
    *
-   * @param inspected the logs that the experiment inspects while it measures. Each warm-up window inspects one of them too, because the first connection or request of a new kind deoptimizes the nodes' network code for seconds.
+   * @param inspected the logs that the experiment inspects while it measures. Each warm-up window
+   *     inspects one of them too, because the first connection or request of a new kind deoptimizes
+   *     the nodes' network code for seconds.
    */
   public ClusterWarmUp(Cluster cluster, WarmUpLimits limits, List<ReplicatedLog> inspected) {
     Deque<ReplicatedLog> inTurn = new ArrayDeque<>(inspected);
@@ -98,7 +103,8 @@ public final class ClusterWarmUp {
   }
 
   /**
-   * Prepares for an open-loop load. Primes the JVMs if they are not yet primed, and runs a garbage collection in them. Add any link delays afterwards, because priming is faster without delays.
+   * Prepares for an open-loop load. Primes the JVMs if they are not yet primed, and runs a garbage
+   * collection in them. Add any link delays afterwards, because priming is faster without delays.
    */
   public void prepare(WarmUpLoad openLoop, WarmUpLoad closedLoop) throws InterruptedException {
     if (!isPrimed) {
@@ -112,7 +118,8 @@ public final class ClusterWarmUp {
   }
 
   /**
-   * Applies the load that will be measured next, until it is steady. Every load after the first gets a shorter warm-up and a separate warm-up curve.
+   * Applies the load that will be measured next, until it is steady. Every load after the first
+   * gets a shorter warm-up and a separate warm-up curve.
    */
   public WarmUpCurve apply(WarmUpLoad load) throws InterruptedException {
     WarmUp next = isWarm ? warmUp.forFurtherShape() : warmUp;
@@ -131,14 +138,16 @@ public final class ClusterWarmUp {
   }
 
   /**
-   * Warms up the most recent load at a different rate, until the JIT compilers are quiet. The load must already be steady at its previous rate.
+   * Warms up the most recent load at a different rate, until the JIT compilers are quiet. The load
+   * must already be steady at its previous rate.
    */
   public WarmUpCurve applyAnotherRate(WarmUpLoad load) throws InterruptedException {
     return warmUp.forFurtherShape().applyWhileCompiling(load);
   }
 
   /**
-   * Throws if the cluster lost a node under load, because the results would then describe fewer replicas.
+   * Throws if the cluster lost a node under load, because the results would then describe fewer
+   * replicas.
    *
    * @throws LabException naming the node and the cause
    */

@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Consumers that share the partitions of a new topic, each with its own client and thread.
- * <p>Reads do not wait for records, so consumers poll. Polling every idle partition each millisecond would take more CPU time than the load itself. A partition is therefore polled only while a record is expected. The first poll comes at a random point in the polling interval, so the record waits as long as it would with a consumer that polls continuously.
+ *
+ * <p>Reads do not wait for records, so consumers poll. Polling every idle partition each
+ * millisecond would take more CPU time than the load itself. A partition is therefore polled only
+ * while a record is expected. The first poll comes at a random point in the polling interval, so
+ * the record waits as long as it would with a consumer that polls continuously.
  */
 final class ConsumerGroup implements AutoCloseable {
   /** The pause after an empty read, as in the backends' own consumers. */
@@ -39,7 +43,9 @@ final class ConsumerGroup implements AutoCloseable {
   private final Random phases;
 
   /**
-   * Assigns each consumer a range of partitions, as Kafka does by default. With round-robin assignment, all of a consumer's partitions would have the same leader. The caller closes the clients.
+   * Assigns each consumer a range of partitions, as Kafka does by default. With round-robin
+   * assignment, all of a consumer's partitions would have the same leader. The caller closes the
+   * clients.
    *
    * @param receiver is called with each payload and the {@link System#nanoTime} at which it arrived
    */
@@ -69,9 +75,7 @@ final class ConsumerGroup implements AutoCloseable {
     return thread;
   }
 
-  /**
-   * Polls a partition until the given append has failed or its record has been received.
-   */
+  /** Polls a partition until the given append has failed or its record has been received. */
   CompletableFuture<Appended> expect(int partition, CompletableFuture<Appended> append) {
     Cursor cursor = cursors.get(partition);
     cursor.appending.incrementAndGet();
@@ -104,9 +108,7 @@ final class ConsumerGroup implements AutoCloseable {
     private final AtomicBoolean polling = new AtomicBoolean();
     private volatile long next;
 
-    /**
-     * The duration of the last read. The polling interval is this duration plus the pause.
-     */
+    /** The duration of the last read. The polling interval is this duration plus the pause. */
     private volatile long readNs;
 
     private long readStartNs;

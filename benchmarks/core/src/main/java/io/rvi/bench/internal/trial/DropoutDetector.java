@@ -14,12 +14,11 @@ import java.util.TreeMap;
 /**
  * Compares successive descriptions of a topic to find replicas that dropped out. Thread-safe.
  *
- * <p>Checking the in-sync set is not enough, because a majority protocol keeps an absent replica as a voter.
+ * <p>Checking the in-sync set is not enough, because a majority protocol keeps an absent replica as
+ * a voter.
  */
 final class DropoutDetector {
-  /**
-   * The placeholder for the log end offset of a replica that did not respond.
-   */
+  /** The placeholder for the log end offset of a replica that did not respond. */
   private static final long SILENT = -1;
 
   private final Duration detection;
@@ -48,7 +47,8 @@ final class DropoutDetector {
   private record Suspicion(long logEnd, long sinceNs) {}
 
   /**
-   * Creates a detector. A replica counts as a dropout once it has been unresponsive or stuck for {@code detection}.
+   * Creates a detector. A replica counts as a dropout once it has been unresponsive or stuck for
+   * {@code detection}.
    */
   DropoutDetector(Duration detection) {
     this.detection = detection;
@@ -84,16 +84,15 @@ final class DropoutDetector {
   }
 
   /**
-   * Whether more descriptions are needed to decide if a replica dropped out. This is the case if a replica was missing from the latest description and no dropout has been found yet.
+   * Whether more descriptions are needed to decide if a replica dropped out. This is the case if a
+   * replica was missing from the latest description and no dropout has been found yet.
    */
   synchronized boolean awaitsResponse() {
     return dropouts.isEmpty()
         && suspects.values().stream().anyMatch(suspicion -> suspicion.logEnd() == SILENT);
   }
 
-  /**
-   * Whether the result is clear: either a dropout was found, or no replica is under suspicion.
-   */
+  /** Whether the result is clear: either a dropout was found, or no replica is under suspicion. */
   synchronized boolean isDecided() {
     return !dropouts.isEmpty() || suspects.isEmpty();
   }

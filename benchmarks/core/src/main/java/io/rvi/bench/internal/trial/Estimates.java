@@ -10,9 +10,7 @@ import java.time.Duration;
 
 /** Typical durations on an idle two-core machine, in seconds. */
 public final class Estimates {
-  /**
-   * The fixed part of the time to start a cluster. Each server adds {@link #SERVER_S}.
-   */
+  /** The fixed part of the time to start a cluster. Each server adds {@link #SERVER_S}. */
   private static final double CLUSTER_S = 0.5;
 
   public static final double SERVER_S = 0.5;
@@ -20,9 +18,7 @@ public final class Estimates {
   /** The time to read all records back and close the cluster. */
   public static final double READ_BACK_S = 1;
 
-  /**
-   * The time to run the checks and read the counters before and after one slice of a load.
-   */
+  /** The time to run the checks and read the counters before and after one slice of a load. */
   public static final double SLICE_S = 0.05;
 
   /** The extra observation time for a fault that takes a while to be detected. */
@@ -91,9 +87,7 @@ public final class Estimates {
     return cell.has(Cell.Trait.CONTROLLERS) ? BROKER_RESTART_S : RESTART_S;
   }
 
-  /**
-   * The part of the cell's failure detection time that the other estimates do not include.
-   */
+  /** The part of the cell's failure detection time that the other estimates do not include. */
   public static double extraDetection(Cell cell) {
     double included = cell.has(Cell.Trait.FIXED_DETECTION) ? 0 : USUAL_DETECTION_S;
     return Math.max(0, seconds(CellSettings.failureDetection(cell)) - included);
@@ -131,9 +125,7 @@ public final class Estimates {
     return within(shape.warmUpLimits().forFurtherShape(), FURTHER_SHAPE_S);
   }
 
-  /**
-   * Converts a duration to seconds.
-   */
+  /** Converts a duration to seconds. */
   public static double seconds(Duration duration) {
     return duration.toMillis() / 1_000.0;
   }

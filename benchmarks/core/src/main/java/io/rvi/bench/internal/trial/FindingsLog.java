@@ -44,9 +44,7 @@ public final class FindingsLog {
         .toList();
   }
 
-  /**
-   * Adds the findings that {@link #since} returned in an earlier process.
-   */
+  /** Adds the findings that {@link #since} returned in an earlier process. */
   public void restore(Findings added) {
     for (CellFinding found : added.cells()) {
       int at = indexOf(found);

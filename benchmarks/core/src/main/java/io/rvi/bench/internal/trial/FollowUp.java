@@ -7,7 +7,8 @@ import io.rvi.spi.StartException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work that another experiment runs after a latency repetition. It reuses that repetition's warm JVMs, which saves a warm-up.
+ * Work that another experiment runs after a latency repetition. It reuses that repetition's warm
+ * JVMs, which saves a warm-up.
  */
 public interface FollowUp {
   /** The name shown in plans and progress lines. */
@@ -36,7 +37,8 @@ public interface FollowUp {
   @FunctionalInterface
   interface WarmJvms {
     /**
-     * Returns the cell's topic, creating it if necessary. Each replica keeps the role that it had during the warm-up.
+     * Returns the cell's topic, creating it if necessary. Each replica keeps the role that it had
+     * during the warm-up.
      */
     WarmTopic topic(Cell cell) throws StartException, TrialException, InterruptedException;
   }

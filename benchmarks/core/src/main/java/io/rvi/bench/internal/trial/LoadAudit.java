@@ -23,16 +23,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Audits one load on one topic. It checks that every replica took part in each round, and that the acknowledged records are in the log afterwards.
+ * Audits one load on one topic. It checks that every replica took part in each round, and that the
+ * acknowledged records are in the log afterwards.
  */
 public final class LoadAudit {
   /**
-   * How many rounds of one load may be repeated in total. After that, a dropout is reported and its round is kept.
+   * How many rounds of one load may be repeated in total. After that, a dropout is reported and its
+   * round is kept.
    */
   private static final int REPEATS_MAX = 2;
 
   /**
-   * How many ranges of consecutive offsets are read back from a sample, in total over all partitions.
+   * How many ranges of consecutive offsets are read back from a sample, in total over all
+   * partitions.
    */
   private static final int SAMPLE_RUNS = 32;
 
@@ -67,9 +70,7 @@ public final class LoadAudit {
     this.acks = new AckedOffsets(extent == Extent.SAMPLE, clients.stamped(0).length, seed);
   }
 
-  /**
-   * Begins a round, which tracks appends and watches the replicas until it is closed.
-   */
+  /** Begins a round, which tracks appends and watches the replicas until it is closed. */
   public Round begin() {
     return new Round();
   }
@@ -126,9 +127,7 @@ public final class LoadAudit {
     dropouts.addAll(ofRound);
   }
 
-  /**
-   * Waits until the replicas that dropped out during a discarded round are in sync again.
-   */
+  /** Waits until the replicas that dropped out during a discarded round are in sync again. */
   void awaitReturn(List<String> ofRound) throws TrialException {
     if (!ofRound.isEmpty()) {
       LoadedCluster.awaitLevel(cluster, clients.topic(), "after " + String.join(", ", ofRound));
@@ -167,7 +166,8 @@ public final class LoadAudit {
   }
 
   /**
-   * Keeps a random subset of the ranges of consecutive offsets, to limit the number of reads. The last range is always kept, because a log loses its tail first.
+   * Keeps a random subset of the ranges of consecutive offsets, to limit the number of reads. The
+   * last range is always kept, because a log loses its tail first.
    */
   private List<Ack> thinned(List<Ack> all, Random random) {
     List<List<Ack>> runs = new ArrayList<>();

@@ -23,7 +23,8 @@ public final class LoadFindings {
   private LoadFindings() {}
 
   /**
-   * Describes how a load is stored as slices. {@code set} identifies the set of loads that are interleaved with this one, and {@code perRound} is the number of slices per round.
+   * Describes how a load is stored as slices. {@code set} identifies the set of loads that are
+   * interleaved with this one, and {@code perRound} is the number of slices per round.
    */
   record Slicing(int set, int perRound) {}
 
@@ -40,7 +41,8 @@ public final class LoadFindings {
   }
 
   /**
-   * Returns the load's highest latencies, which are pooled across repetitions to compute a p99. Returns null if the load alone has enough operations for a p99.
+   * Returns the load's highest latencies, which are pooled across repetitions to compute a p99.
+   * Returns null if the load alone has enough operations for a p99.
    */
   static @Nullable SlowestTimes slowest(LoadResult load) {
     return load.percentile(0.99).carried() ? null : load.slowest().stored();
@@ -57,7 +59,8 @@ public final class LoadFindings {
   }
 
   /**
-   * Builds the finding of a load that was interleaved with others and ran on nodes that rvi cannot monitor. Also writes the load's operations to a file.
+   * Builds the finding of a load that was interleaved with others and ran on nodes that rvi cannot
+   * monitor. Also writes the load's operations to a file.
    */
   public static LoadFinding paired(
       Rounds all,

@@ -9,11 +9,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster or a baseline that is put under load during a repetition. The methods are called in the order in which they are declared.
+ * A cluster or a baseline that is put under load during a repetition. The methods are called in the
+ * order in which they are declared.
  */
 public interface LoadTarget extends PairedGroup.Member {
   /**
-   * Starts and warms up a set of targets, and then measures their latency in rounds. Each round runs one slice (a short part) of every load.
+   * Starts and warms up a set of targets, and then measures their latency in rounds. Each round
+   * runs one slice (a short part) of every load.
    */
   static void measureLatency(
       PairedGroup<LoadTarget> set, int number, int rounds, Consumer<String> phases)
@@ -40,33 +42,32 @@ public interface LoadTarget extends PairedGroup.Member {
   /** The number of nodes. */
   int replicas();
 
-  /**
-   * The payload size of the target's records.
-   */
+  /** The payload size of the target's records. */
   int recordBytes();
 
   /** The memory that the target needs. */
   MemoryBudget.Need need();
 
   /**
-   * Whether the target can warm up at the same time as other targets. This is safe if its warm-up only counts operations, because load from the other targets cannot distort a count.
+   * Whether the target can warm up at the same time as other targets. This is safe if its warm-up
+   * only counts operations, because load from the other targets cannot distort a count.
    */
   default boolean warmsBesideOthers() {
     return false;
   }
 
-  /**
-   * Starts the target's processes and runs them until their code is JIT-compiled.
-   */
+  /** Starts the target's processes and runs them until their code is JIT-compiled. */
   void start(int set) throws StartException, TrialException, IOException, InterruptedException;
 
   /**
-   * Applies the load that will be measured, until it is steady. Called after every target has started.
+   * Applies the load that will be measured, until it is steady. Called after every target has
+   * started.
    */
   default void settle() throws StartException, TrialException, IOException, InterruptedException {}
 
   /**
-   * Restores the target's replicas and leaders. Called before the slices and before the bursts, because any target's warm-up can saturate the CPUs for so long that a leader changes.
+   * Restores the target's replicas and leaders. Called before the slices and before the bursts,
+   * because any target's warm-up can saturate the CPUs for so long that a leader changes.
    */
   default void level() throws TrialException, IOException, InterruptedException {}
 
@@ -78,18 +79,18 @@ public interface LoadTarget extends PairedGroup.Member {
   /** Starts an idle period. No target is under load until {@link #endIdle}. */
   default void beginIdle() throws IOException {}
 
-  /**
-   * Ends the idle period.
-   */
+  /** Ends the idle period. */
   default void endIdle() throws IOException {}
 
   /**
-   * Checks the loads that have run so far, and warms up for the high rate. Applies only if the plan includes a high rate.
+   * Checks the loads that have run so far, and warms up for the high rate. Applies only if the plan
+   * includes a high rate.
    */
   default void settleAtHighRate() throws TrialException, IOException, InterruptedException {}
 
   /**
-   * Returns one task for each of the target's high-rate loads. Each run of a task measures one slice.
+   * Returns one task for each of the target's high-rate loads. Each run of a task measures one
+   * slice.
    */
   default List<StepWork> highRateSlices() {
     return List.of();
@@ -100,15 +101,14 @@ public interface LoadTarget extends PairedGroup.Member {
       throws StartException, TrialException, IOException, InterruptedException {}
 
   /**
-   * Returns one task for each of the target's full-speed loads. Each run of a task measures one burst.
+   * Returns one task for each of the target's full-speed loads. Each run of a task measures one
+   * burst.
    */
   default List<StepWork> bursts() {
     return List.of();
   }
 
-  /**
-   * Checks the target's loads and writes their raw files.
-   */
+  /** Checks the target's loads and writes their raw files. */
   default void finish() throws StartException, TrialException, IOException, InterruptedException {}
 
   /** Adds the target's findings to the log. Called after the target has been closed. */

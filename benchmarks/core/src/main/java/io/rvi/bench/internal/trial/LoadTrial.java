@@ -44,14 +44,14 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs two loads on one topic: an open loop for latency and a full pipeline for throughput. Both use the same load shape. The caller warms up the cluster and then runs the rounds, interleaved with the rounds of other topics.
+ * Runs two loads on one topic: an open loop for latency and a full pipeline for throughput. Both
+ * use the same load shape. The caller warms up the cluster and then runs the rounds, interleaved
+ * with the rounds of other topics.
  */
 public final class LoadTrial implements AutoCloseable {
   public static final String TOPIC = "load";
 
-  /**
-   * The first 1/N of a full-speed round is a lead-in that is not measured. This constant is N.
-   */
+  /** The first 1/N of a full-speed round is a lead-in that is not measured. This constant is N. */
   private static final int SATURATION_LEAD_IN_PART = 3;
 
   /**
@@ -73,12 +73,14 @@ public final class LoadTrial implements AutoCloseable {
   private static final double PERCENT = 100;
 
   /**
-   * The limit on an open loop's appends in flight, expressed in seconds of load at the offered rate.
+   * The limit on an open loop's appends in flight, expressed in seconds of load at the offered
+   * rate.
    */
   private static final int BEHIND_MAX_S = 5;
 
   /**
-   * How long before the measured phase the {@code LoadWatch} starts. It takes milliseconds to read every thread's CPU time, and that delay must not affect the p99.
+   * How long before the measured phase the {@code LoadWatch} starts. It takes milliseconds to read
+   * every thread's CPU time, and that delay must not affect the p99.
    */
   private static final long WATCH_AHEAD_NS = 50_000_000;
 
@@ -114,7 +116,8 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Prepares loads with {@code group} appends per operation. If {@code group} is above 1, only a sample of the records is read back.
+   * Prepares loads with {@code group} appends per operation. If {@code group} is above 1, only a
+   * sample of the records is read back.
    */
   public LoadTrial(
       Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed, int group)
@@ -140,14 +143,16 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Makes this trial store its highest latencies if it has too few operations for a p99. The p99 can then be computed across repetitions.
+   * Makes this trial store its highest latencies if it has too few operations for a p99. The p99
+   * can then be computed across repetitions.
    */
   public void keepSlowest() {
     keepsSlowest = true;
   }
 
   /**
-   * Makes this trial store each round as one slice. {@code number} identifies the set of loads that are interleaved with this one.
+   * Makes this trial store each round as one slice. {@code number} identifies the set of loads that
+   * are interleaved with this one.
    */
   public void joinSet(int number) {
     slicing = new LoadFindings.Slicing(number, 1);
@@ -201,7 +206,8 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Measures append latency before the links are delayed. The result is the implementation's overhead, which a prediction based only on link delays does not include.
+   * Measures append latency before the links are delayed. The result is the implementation's
+   * overhead, which a prediction based only on link delays does not include.
    */
   public void measureOwnTime() throws InterruptedException {
     OpenLoopPlan plan = plan(shape.warmUp(), Loads.ownTime(shape));
@@ -217,7 +223,8 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Runs one round of the open loop. If a replica drops out, the round is repeated a limited number of times. Returns the operations of the attempt that is kept.
+   * Runs one round of the open loop. If a replica drops out, the round is repeated a limited number
+   * of times. Returns the operations of the attempt that is kept.
    */
   public OperationLog latencyRound() throws TrialException, IOException, InterruptedException {
     for (int before = rounds.size(); rounds.size() == before; ) {
@@ -272,7 +279,8 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Starts the {@code LoadWatch} shortly before the measured phase, and returns the number of appends sent until then.
+   * Starts the {@code LoadWatch} shortly before the measured phase, and returns the number of
+   * appends sent until then.
    */
   private int watchBeforeCounting(OpenLoop loop, OpenLoopPlan plan)
       throws IOException, InterruptedException {
@@ -283,7 +291,8 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Runs one round at full speed. If a replica drops out, the round is repeated a limited number of times.
+   * Runs one round at full speed. If a replica drops out, the round is repeated a limited number of
+   * times.
    */
   public void throughputRound() throws TrialException, InterruptedException {
     Duration length =
@@ -313,7 +322,9 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Reads back the records of the latency rounds, at most once. Call it before any further load that could cause retention to delete them. If it is not called, {@link #finish} reads them back.
+   * Reads back the records of the latency rounds, at most once. Call it before any further load
+   * that could cause retention to delete them. If it is not called, {@link #finish} reads them
+   * back.
    */
   public LoadFinding.Audit readLatencyBack() throws InterruptedException {
     if (latencyFound == null) {

@@ -77,9 +77,7 @@ final class LoadWatch {
     this.topic = topic;
   }
 
-  /**
-   * Records the partitions' epochs and replicas before the first round.
-   */
+  /** Records the partitions' epochs and replicas before the first round. */
   void beforeFirstRound() {
     Optional<TopicDescription> description = describe();
     epochBefore = description.map(LoadWatch::epochs).orElse(null);
@@ -100,9 +98,7 @@ final class LoadWatch {
     }
   }
 
-  /**
-   * Samples the counters. Call it when the measured part of a round begins.
-   */
+  /** Samples the counters. Call it when the measured part of a round begins. */
   void start() throws IOException {
     for (NodeId node : pauseLogs.keySet()) {
       logOffsets.put(node, NodeHosts.of(cluster, node).size(PauseLog.of(cluster, node)));
@@ -126,7 +122,8 @@ final class LoadWatch {
       Map<String, ThreadTimes> threads) {}
 
   /**
-   * Samples the counters at the end of a round. Call it as soon as the round has ended, so that the checks that follow are not measured.
+   * Samples the counters at the end of a round. Call it as soon as the round has ended, so that the
+   * checks that follow are not measured.
    */
   End end() throws IOException {
     long atNs = System.nanoTime();
@@ -293,9 +290,7 @@ final class LoadWatch {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
   }
 
-  /**
-   * Locates the raw files of the step that runs the load.
-   */
+  /** Locates the raw files of the step that runs the load. */
   @FunctionalInterface
   public interface Place {
     /** Returns the path of a file, after creating its directory. */

@@ -66,15 +66,14 @@ public final class LoadedCluster implements AutoCloseable {
     return cluster;
   }
 
-  /**
-   * Returns the running load. All events are timed on its clock.
-   */
+  /** Returns the running load. All events are timed on its clock. */
   public OpenLoop loop() {
     return load.loop();
   }
 
   /**
-   * Whether the latest appends were acknowledged without a backlog. This must be true before a fault is injected.
+   * Whether the latest appends were acknowledged without a backlog. This must be true before a
+   * fault is injected.
    */
   public boolean keepsUp() {
     return pace.isKept(loop().operations(), loop().elapsedNs());
@@ -86,7 +85,8 @@ public final class LoadedCluster implements AutoCloseable {
   }
 
   /**
-   * Records the time of a fault, and must be called before each one. Only records that were acknowledged before the last call count as at risk.
+   * Records the time of a fault, and must be called before each one. Only records that were
+   * acknowledged before the last call count as at risk.
    */
   public void faultBegins() {
     load.faultBegins();
@@ -163,9 +163,7 @@ public final class LoadedCluster implements AutoCloseable {
     load.close();
   }
 
-  /**
-   * Formats the progress line for a cluster into which several events were injected.
-   */
+  /** Formats the progress line for a cluster into which several events were injected. */
   public static String progress(
       String events, long voids, @Nullable AckAudit audit, @Nullable String failure) {
     return String.format(

@@ -10,9 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class LostRecordsException extends IllegalStateException {
   private static final long serialVersionUID = 1;
 
-  /**
-   * Creates the exception with a message that gives the evidence for the loss.
-   */
+  /** Creates the exception with a message that gives the evidence for the loss. */
   public LostRecordsException(String message) {
     super(message);
   }

@@ -14,25 +14,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives all backends the same large replication window and client in-flight limit. A delayed follower then adds little more to an append's latency than the round trips that the protocol requires.
+ * Gives all backends the same large replication window and client in-flight limit. A delayed
+ * follower then adds little more to an append's latency than the round trips that the protocol
+ * requires.
  */
 public final class MatchedWindows {
   /**
-   * The largest value that the replication window setting accepts. {@code IN_FLIGHT_MAX} is likewise the largest in-flight limit.
+   * The largest value that the replication window setting accepts. {@code IN_FLIGHT_MAX} is
+   * likewise the largest in-flight limit.
    */
   private static final int REPLICATION_WINDOW = 8;
 
   private static final int IN_FLIGHT_MAX = 1_024;
 
   /**
-   * The round trips that one append can take: one to wait for room in the replication window, and one to replicate.
+   * The round trips that one append can take: one to wait for room in the replication window, and
+   * one to replicate.
    */
   private static final int ROUND_TRIPS = 2;
 
   private MatchedWindows() {}
 
   /**
-   * Returns the limit on requests in flight to use for all cells. It is high enough to keep appends from queueing in the client, and never lower than any cell's existing limit.
+   * Returns the limit on requests in flight to use for all cells. It is high enough to keep appends
+   * from queueing in the client, and never lower than any cell's existing limit.
    */
   public static int inFlight(List<Cell> cells, double ratePerSecond, double roundTripMs) {
     double needed = Math.ceil(ratePerSecond * ROUND_TRIPS * roundTripMs / 1_000);
@@ -60,9 +65,7 @@ public final class MatchedWindows {
         .allMatch(item -> Objects.equals(effective(one).get(item), effective(other).get(item)));
   }
 
-  /**
-   * Returns the replication window and in-flight limit that {@link #of} set on a cell.
-   */
+  /** Returns the replication window and in-flight limit that {@link #of} set on a cell. */
   public static Map<String, String> settingsOf(Cell matched) {
     Settings all = settings(matched);
     return Stream.of(CommonSettings.REPLICATION_WINDOW, CommonSettings.IN_FLIGHT)
@@ -73,9 +76,7 @@ public final class MatchedWindows {
     return Lab.backend(cell.backend()).effective(settings(cell), cell.replicas());
   }
 
-  /**
-   * Returns a copy of the cell with matched windows. The copy has the same name.
-   */
+  /** Returns a copy of the cell with matched windows. The copy has the same name. */
   public static Cell of(Cell cell, int inFlight) {
     Map<String, String> given =
         settings(cell)

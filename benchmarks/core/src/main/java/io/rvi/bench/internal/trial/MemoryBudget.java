@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides which clusters and baselines fit into memory together.
  *
- * @param kernels the kernel of each machine. A cluster's nodes are assigned to the machines round robin.
+ * @param kernels the kernel of each machine. A cluster's nodes are assigned to the machines round
+ *     robin.
  * @param ownHeapBytes the size of this JVM's heap, which all embedded nodes share
  */
 public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
@@ -59,7 +60,8 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
     }
 
     /**
-     * Returns the backend's estimate of one node's memory. Only backends whose memory is not bounded by the heap size give one.
+     * Returns the backend's estimate of one node's memory. Only backends whose memory is not
+     * bounded by the heap size give one.
      */
     public static OptionalLong ownEstimate(Cell cell) {
       return Lab.backend(cell.backend()) instanceof ServerBackend backend
@@ -86,7 +88,8 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
   /**
    * Splits items into sets that each fit into memory, keeping their order.
    *
-   * @param partings the keys to split by. A set that is too large is split by the first key. Any part that is still too large is split by the next key, and finally into single items.
+   * @param partings the keys to split by. A set that is too large is split by the first key. Any
+   *     part that is still too large is split by the next key, and finally into single items.
    */
   public <T> List<List<T>> split(
       List<T> items, Function<T, Need> need, List<Function<T, ?>> partings) {

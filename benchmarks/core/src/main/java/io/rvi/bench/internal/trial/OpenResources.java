@@ -9,9 +9,7 @@ import java.util.Objects;
 public final class OpenResources {
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-  /**
-   * Registers a resource to be closed later, and returns it.
-   */
+  /** Registers a resource to be closed later, and returns it. */
   public <T extends AutoCloseable> T add(T resource) {
     open.push(resource);
     return resource;

@@ -17,7 +17,9 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Clusters and baselines that run at the same time and are put under load alternately, so that changes in the host's speed affect them all. A member that fails is closed, and the others continue.
+ * Clusters and baselines that run at the same time and are put under load alternately, so that
+ * changes in the host's speed affect them all. A member that fails is closed, and the others
+ * continue.
  */
 public final class PairedGroup<T extends PairedGroup.Member> {
   private final List<T> members;
@@ -25,9 +27,7 @@ public final class PairedGroup<T extends PairedGroup.Member> {
   private final Set<T> closed = ConcurrentHashMap.newKeySet();
   private final Map<T, String> failures = new ConcurrentHashMap<>();
 
-  /**
-   * A member of the group, which owns processes or connections.
-   */
+  /** A member of the group, which owns processes or connections. */
   public interface Member {
     /** Releases whatever was started, which may be nothing. Called exactly once. */
     void close() throws StartException, TrialException, IOException, InterruptedException;
@@ -53,7 +53,8 @@ public final class PairedGroup<T extends PairedGroup.Member> {
   }
 
   /**
-   * Runs a script and then closes every member. Returns the members that failed, each with the reason for its failure.
+   * Runs a script and then closes every member. Returns the members that failed, each with the
+   * reason for its failure.
    */
   public static <T extends Member> Map<T, String> run(
       List<T> members, Random order, Script<T> script) throws InterruptedException {
@@ -69,7 +70,8 @@ public final class PairedGroup<T extends PairedGroup.Member> {
   }
 
   /**
-   * Runs the sets one after another. {@code scripts} supplies the script for each set number. Returns all failures.
+   * Runs the sets one after another. {@code scripts} supplies the script for each set number.
+   * Returns all failures.
    */
   public static <T extends Member> Map<T, String> runInTurn(
       List<List<T>> sets, Random order, IntFunction<Script<T>> scripts)
@@ -89,7 +91,8 @@ public final class PairedGroup<T extends PairedGroup.Member> {
   }
 
   /**
-   * Applies the action to every member. The members that match {@code isConcurrent} run first, concurrently.
+   * Applies the action to every member. The members that match {@code isConcurrent} run first,
+   * concurrently.
    */
   public void each(Predicate<T> isConcurrent, Action<T> action) throws InterruptedException {
     List<Callable<T>> tasks = new ArrayList<>();
@@ -115,7 +118,8 @@ public final class PairedGroup<T extends PairedGroup.Member> {
   }
 
   /**
-   * Runs the given number of rounds. Each round runs every load of every member once, in a new random order.
+   * Runs the given number of rounds. Each round runs every load of every member once, in a new
+   * random order.
    */
   public void inRounds(int rounds, Function<T, List<StepWork>> loads) throws InterruptedException {
     List<Map.Entry<T, StepWork>> turns = new ArrayList<>();

@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Polls the state of a topic's only partition, bypassing the links that faults are injected into. A poll lasts until the slowest node has responded. Observations are only as precise as the time between polls.
+ * Polls the state of a topic's only partition, bypassing the links that faults are injected into. A
+ * poll lasts until the slowest node has responded. Observations are only as precise as the time
+ * between polls.
  */
 public final class PartitionPoller implements AutoCloseable {
   private static final long END_MAX_MS = 15_000;

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares acknowledged records with what a cluster serves.
- * <p>A record counts as lost only if there is evidence: its offset contains different bytes, the log provably ends before it, or it was deleted in violation of the retention policy. Failed reads prove nothing, and neither does an incomplete response from a stale leader.
+ *
+ * <p>A record counts as lost only if there is evidence: its offset contains different bytes, the
+ * log provably ends before it, or it was deleted in violation of the retention policy. Failed reads
+ * prove nothing, and neither does an incomplete response from a stale leader.
  */
 final class ReadBack {
   private static final int READ_BYTES = 1 << 20;
@@ -53,9 +56,7 @@ final class ReadBack {
     this.giveUpNs = System.nanoTime() + patience.toNanos();
   }
 
-  /**
-   * Checks the acknowledged records of one partition. {@code acks} must be sorted by offset.
-   */
+  /** Checks the acknowledged records of one partition. {@code acks} must be sorted by offset. */
   void check(ReplicatedLog log, List<Ack> acks) throws InterruptedException {
     int next = 0;
     while (next < acks.size() && System.nanoTime() - giveUpNs < 0) {
@@ -78,7 +79,8 @@ final class ReadBack {
   }
 
   /**
-   * Checks the records at the start of the list, and returns how many were found to be intact, lost or expired.
+   * Checks the records at the start of the list, and returns how many were found to be intact, lost
+   * or expired.
    */
   private int settle(ReplicatedLog log, List<Ack> acks) throws InterruptedException {
     long offset = acks.get(0).offset();
@@ -105,7 +107,8 @@ final class ReadBack {
   }
 
   /**
-   * Returns a read size that covers only the first range of consecutive offsets, so that the gaps in a sample are not read.
+   * Returns a read size that covers only the first range of consecutive offsets, so that the gaps
+   * in a sample are not read.
    */
   private int bytesToRead(List<Ack> acks) {
     int each = Math.max(1, records.apply(acks.get(0).stamp()).length);
@@ -152,7 +155,9 @@ final class ReadBack {
   }
 
   /**
-   * Whether retention may have deleted records. No record is older than the load, so the load's age is used as the age of every record. The log's size is treated as unbounded, because it cannot be derived from the records: Raft also logs every resent batch.
+   * Whether retention may have deleted records. No record is older than the load, so the load's age
+   * is used as the age of every record. The log's size is treated as unbounded, because it cannot
+   * be derived from the records: Raft also logs every resent batch.
    */
   private boolean mayHaveExpired() {
     long ageNs = System.nanoTime() - beganNs;
@@ -162,7 +167,8 @@ final class ReadBack {
   }
 
   /**
-   * Whether the log provably ends before an offset. If the backend has no linearizable reads, the proof requires the log end offset of every replica.
+   * Whether the log provably ends before an offset. If the backend has no linearizable reads, the
+   * proof requires the log end offset of every replica.
    */
   private boolean endsBefore(ReplicatedLog log, long offset)
       throws TrialException, InterruptedException {

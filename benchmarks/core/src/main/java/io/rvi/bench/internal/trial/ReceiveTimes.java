@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
- * The times at which consumers received the records of one round. Records are identified by the round and index in their payload. Offsets cannot be used, because the producer may learn an offset after the consumer has received the record, or never.
+ * The times at which consumers received the records of one round. Records are identified by the
+ * round and index in their payload. Offsets cannot be used, because the producer may learn an
+ * offset after the consumer has received the record, or never.
  */
 final class ReceiveTimes {
   /** The placeholder for loads that are not timed end to end. */

@@ -9,9 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs tasks on several clusters concurrently, so that their waiting times overlap.
- */
+/** Runs tasks on several clusters concurrently, so that their waiting times overlap. */
 public final class SideBySide {
   /** Two cores can run this many lightly loaded clusters in one JVM. */
   public static final int CLUSTERS_MAX = 8;
@@ -19,7 +17,8 @@ public final class SideBySide {
   private SideBySide() {}
 
   /**
-   * Runs the tasks concurrently and returns their results in task order. Each task must catch its cluster's failures and return them as a result.
+   * Runs the tasks concurrently and returns their results in task order. Each task must catch its
+   * cluster's failures and return them as a result.
    */
   public static <T> List<T> run(List<Callable<T>> tasks) throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(CLUSTERS_MAX);

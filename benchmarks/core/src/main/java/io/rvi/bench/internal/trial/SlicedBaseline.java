@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SlicedBaseline {
   /**
-   * The minimum slice length that is assumed when judging whether the baseline sustained the rate. In a shorter slice, even a real overload would cause no more queueing delay than a single fsync does.
+   * The minimum slice length that is assumed when judging whether the baseline sustained the rate.
+   * In a shorter slice, even a real overload would cause no more queueing delay than a single fsync
+   * does.
    */
   private static final Duration JUDGED_MIN = Duration.ofMillis(500);
 
@@ -50,7 +52,8 @@ public final class SlicedBaseline {
    * Creates the baseline without starting its processes.
    *
    * @param specs one spec for each acknowledgement rule, as returned by {@link BaselineSpecs#rules}
-   * @param hasJitter whether the links are delayed by {@link BaselineSpecs#JITTER} instead of by the shape's link delay
+   * @param hasJitter whether the links are delayed by {@link BaselineSpecs#JITTER} instead of by
+   *     the shape's link delay
    */
   public SlicedBaseline(List<FloorSpec> specs, Shape shape, boolean hasJitter, long seed) {
     this.specs = List.copyOf(specs);
@@ -78,9 +81,7 @@ public final class SlicedBaseline {
     setUpDivisor = 3;
   }
 
-  /**
-   * Returns the spec of the acknowledgement rule that waits for all followers.
-   */
+  /** Returns the spec of the acknowledgement rule that waits for all followers. */
   public FloorSpec widest() {
     return specs.get(0);
   }
@@ -134,9 +135,7 @@ public final class SlicedBaseline {
     faults.delay(links, delay);
   }
 
-  /**
-   * Returns one task for each acknowledgement rule. Each run of a task measures one slice.
-   */
+  /** Returns one task for each acknowledgement rule. Each run of a task measures one slice. */
   public List<StepWork> slices() {
     return rules.stream().<StepWork>map(rule -> () -> slice(rule)).toList();
   }

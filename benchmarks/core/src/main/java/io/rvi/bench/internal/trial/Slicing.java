@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Calculates the number and length of the slices (short measurement periods) into which a load is divided.
+ * Calculates the number and length of the slices (short measurement periods) into which a load is
+ * divided.
  */
 public final class Slicing {
   private static final int SLICE_APPENDS_MIN = 10;
@@ -17,14 +18,16 @@ public final class Slicing {
   private static final int ROUNDS_MIN = 3;
 
   /**
-   * The minimum unmeasured lead-in of a slice, in round trips. A slice starts with an empty pipeline, which must fill before appends are measured.
+   * The minimum unmeasured lead-in of a slice, in round trips. A slice starts with an empty
+   * pipeline, which must fill before appends are measured.
    */
   private static final int LEAD_IN_ROUND_TRIPS = 3;
 
   private Slicing() {}
 
   /**
-   * Shortens a load so that each slice has just enough appends for a median. The number of rounds does not change.
+   * Shortens a load so that each slice has just enough appends for a median. The number of rounds
+   * does not change.
    */
   public static Shape forMedians(Shape shape) {
     double appends = (double) MEDIAN_APPENDS * Loads.rounds(shape);
@@ -33,7 +36,8 @@ public final class Slicing {
   }
 
   /**
-   * Returns the largest number of rounds, up to {@code wanted}, that leaves each slice enough appends and enough lead-in time. The result is never below {@code ROUNDS_MIN}.
+   * Returns the largest number of rounds, up to {@code wanted}, that leaves each slice enough
+   * appends and enough lead-in time. The result is never below {@code ROUNDS_MIN}.
    *
    * @param leadIn the total unmeasured lead-in time of all slices
    */

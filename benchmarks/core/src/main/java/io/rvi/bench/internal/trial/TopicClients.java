@@ -32,7 +32,8 @@ public final class TopicClients implements AutoCloseable {
   private final List<List<ReplicatedLog>> logs = new ArrayList<>();
 
   /**
-   * The round-robin counter. It is not reset between loads, so that a series of very short loads still reaches every partition.
+   * The round-robin counter. It is not reset between loads, so that a series of very short loads
+   * still reaches every partition.
    */
   private final AtomicLong turn = new AtomicLong();
 
@@ -112,7 +113,8 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /**
-   * Appends a record with a unique stamp. If records were identical, a read-back would not notice that the next record had taken a lost record's offset.
+   * Appends a record with a unique stamp. If records were identical, a read-back would not notice
+   * that the next record had taken a lost record's offset.
    */
   private CompletableFuture<Appended> appendStamped(
       int producer, int partition, long index, long number) {
@@ -140,16 +142,12 @@ public final class TopicClients implements AutoCloseable {
     tracked = acks;
   }
 
-  /**
-   * Returns the first producer's handle on each partition.
-   */
+  /** Returns the first producer's handle on each partition. */
   public List<ReplicatedLog> partitions() {
     return logs.get(0);
   }
 
-  /**
-   * Appends the given record, and makes the partition's consumer read it.
-   */
+  /** Appends the given record, and makes the partition's consumer read it. */
   public CompletableFuture<Appended> append(int producer, int partition, byte[] record) {
     CompletableFuture<Appended> append = logs.get(producer).get(partition).append(record);
     return consumers == null ? append : consumers.expect(partition, append);
@@ -164,18 +162,14 @@ public final class TopicClients implements AutoCloseable {
     return layout;
   }
 
-  /**
-   * Spreads the partition leaders evenly over the nodes, if the topic has several partitions.
-   */
+  /** Spreads the partition leaders evenly over the nodes, if the topic has several partitions. */
   public void spreadLeaders() throws TrialException, InterruptedException {
     if (layout.partitions() > 1) {
       Topics.spreadLeaders(cluster, first, topic());
     }
   }
 
-  /**
-   * Starts recording the times at which consumers receive newly appended records.
-   */
+  /** Starts recording the times at which consumers receive newly appended records. */
   void startTiming() {
     latest = latest.next();
     receipts = latest;
@@ -189,7 +183,8 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /**
-   * Waits up to {@code patience} for the consumers to catch up. A timeout is not an error, because records that were not received show up in the consumers' results.
+   * Waits up to {@code patience} for the consumers to catch up. A timeout is not an error, because
+   * records that were not received show up in the consumers' results.
    */
   void awaitConsumers(Duration patience) throws InterruptedException {
     if (consumers != null) {

@@ -21,12 +21,12 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Creates topics on a cluster that has just started. Failed requests are retried, because the nodes may still be discovering each other, and on a busy machine that takes longer than one request's deadline. Retrying is harmless.
+ * Creates topics on a cluster that has just started. Failed requests are retried, because the nodes
+ * may still be discovering each other, and on a busy machine that takes longer than one request's
+ * deadline. Retrying is harmless.
  */
 public final class Topics {
-  /**
-   * How long to retry a request. A cluster that needs longer is broken rather than slow.
-   */
+  /** How long to retry a request. A cluster that needs longer is broken rather than slow. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private Topics() {}
@@ -51,7 +51,9 @@ public final class Topics {
   }
 
   /**
-   * Moves the leadership of each partition back to its preferred leader. This corrects the imbalance caused by elections on cold JVMs. Does nothing if the backend does not support reassignment.
+   * Moves the leadership of each partition back to its preferred leader. This corrects the
+   * imbalance caused by elections on cold JVMs. Does nothing if the backend does not support
+   * reassignment.
    */
   public static void spreadLeaders(Cluster cluster, LogClient client, String topic)
       throws TrialException, InterruptedException {
@@ -70,7 +72,10 @@ public final class Topics {
   }
 
   /**
-   * Sets the interval of automatic leader balancing, unless the user has set it. This applies only to backends that do not support reassignment. If a leader of such a backend moves during the warm-up, the harness cannot move it back. The backend's balancing timer would then move it in the middle of a measurement.
+   * Sets the interval of automatic leader balancing, unless the user has set it. This applies only
+   * to backends that do not support reassignment. If a leader of such a backend moves during the
+   * warm-up, the harness cannot move it back. The backend's balancing timer would then move it in
+   * the middle of a measurement.
    *
    * @param interval the balancing interval; zero disables balancing
    */
@@ -93,7 +98,9 @@ public final class Topics {
   }
 
   /**
-   * Creates a topic on the first {@code replicas} nodes of the topic {@code other}, and gives both topics the same leader. Warming up either topic then warms up both. A backend that does not support reassignment chooses the placement itself.
+   * Creates a topic on the first {@code replicas} nodes of the topic {@code other}, and gives both
+   * topics the same leader. Warming up either topic then warms up both. A backend that does not
+   * support reassignment chooses the placement itself.
    */
   public static void createBeside(
       Cluster cluster, LogClient client, String topic, int replicas, String other)
@@ -104,7 +111,8 @@ public final class Topics {
   }
 
   /**
-   * Creates a topic. If the backend supports reassignment, the topic is placed on the given nodes, with the first node as its leader.
+   * Creates a topic. If the backend supports reassignment, the topic is placed on the given nodes,
+   * with the first node as its leader.
    */
   public static void createOn(Cluster cluster, LogClient client, String topic, List<NodeId> nodes)
       throws TrialException, InterruptedException {
@@ -112,7 +120,9 @@ public final class Topics {
   }
 
   /**
-   * Creates several topics. If the backend supports reassignment, each topic is placed on its listed nodes, with the first node as its leader. The topics are handled concurrently, because each step spends most of its time waiting.
+   * Creates several topics. If the backend supports reassignment, each topic is placed on its
+   * listed nodes, with the first node as its leader. The topics are handled concurrently, because
+   * each step spends most of its time waiting.
    */
   public static void createOn(Cluster cluster, LogClient client, Map<String, List<NodeId>> topics)
       throws TrialException, InterruptedException {
@@ -140,9 +150,7 @@ public final class Topics {
         what + " topic " + String.join(", ", topics.keySet()));
   }
 
-  /**
-   * Returns the replicas of a topic's first partition, starting with the preferred leader.
-   */
+  /** Returns the replicas of a topic's first partition, starting with the preferred leader. */
   public static List<NodeId> placement(LogClient client, String topic)
       throws TrialException, InterruptedException {
     return retry(() -> client.describe(topic), "describing topic " + topic)

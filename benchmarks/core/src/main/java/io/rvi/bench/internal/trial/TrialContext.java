@@ -31,23 +31,17 @@ public record TrialContext(
     long seed,
     FindingsLog found,
     Consumer<String> phases) {
-  /**
-   * Returns the spec of the cluster to start for a cell.
-   */
+  /** Returns the spec of the cluster to start for a cell. */
   public ClusterSpec spec(Cell cell) {
     return tuning.apply(CellCluster.spec(cell));
   }
 
-  /**
-   * Returns the cluster spec for a cell whose leaders must not move during the load.
-   */
+  /** Returns the cluster spec for a cell whose leaders must not move during the load. */
   public ClusterSpec steadySpec(Cell cell) {
     return Topics.withOwnBalancing(spec(cell), Duration.ZERO);
   }
 
-  /**
-   * Returns the path of one of a trial's raw files.
-   */
+  /** Returns the path of one of a trial's raw files. */
   public Path file(Plan.Extra trial, String name) {
     try {
       return raw.file(new Step.CellStep(trial.cell(), trial.fork()), name);

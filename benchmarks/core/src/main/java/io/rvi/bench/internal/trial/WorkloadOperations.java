@@ -39,7 +39,8 @@ record WorkloadOperations(Operation operation, Runnable end) implements Operatio
   }
 
   /**
-   * Returns operations that each start {@code size} appends at once. An operation completes when all of its appends have completed.
+   * Returns operations that each start {@code size} appends at once. An operation completes when
+   * all of its appends have completed.
    */
   static WorkloadOperations groups(int size, TopicClients clients) {
     return new WorkloadOperations(

@@ -10,9 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the output formats that are generated from one declaration of columns.
- */
+/** Tests the output formats that are generated from one declaration of columns. */
 final class ColumnsTest {
   private record Trial(String cell, Figure time, @Nullable Integer lost) {}
 

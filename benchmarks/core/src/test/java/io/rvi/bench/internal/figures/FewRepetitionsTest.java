@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests how often confidence intervals from few repetitions contain the true value.
- */
+/** Tests how often confidence intervals from few repetitions contain the true value. */
 class FewRepetitionsTest {
   private static final int RUNS = 200;
   private static final long COVERED_MIN = 184;

@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the intervals of medians that are computed from few repetitions.
- */
+/** Tests the intervals of medians that are computed from few repetitions. */
 final class LoadFiguresTest {
   private static final LoadFigures FROM_FIVE = new LoadFigures(1, true, 5);
 

@@ -7,11 +7,13 @@ import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * Simulates the median latencies of slices on a shared host. The host's speed drifts, clusters differ from each other, and some slices hit a stall.
+ * Simulates the median latencies of slices on a shared host. The host's speed drifts, clusters
+ * differ from each other, and some slices hit a stall.
  */
 public final class NoisyHost {
   /**
-   * The standard deviations of the log latency for the host, the cluster and the slice. They are close to the values in the published runs.
+   * The standard deviations of the log latency for the host, the cluster and the slice. They are
+   * close to the values in the published runs.
    */
   private static final double HOST = 0.15;
 
@@ -23,9 +25,7 @@ public final class NoisyHost {
   private final Random random;
   private final double[] host;
 
-  /**
-   * Simulates the host's speed during one repetition.
-   */
+  /** Simulates the host's speed during one repetition. */
   public NoisyHost(Random random, int rounds) {
     this.random = random;
     this.host = new double[rounds];

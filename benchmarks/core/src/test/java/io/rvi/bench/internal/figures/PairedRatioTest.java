@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the interval coverage and statistical power of paired ratios, using seeded series from a simulated noisy host.
+ * Tests the interval coverage and statistical power of paired ratios, using seeded series from a
+ * simulated noisy host.
  */
 final class PairedRatioTest {
   private static final int RUNS = 500;

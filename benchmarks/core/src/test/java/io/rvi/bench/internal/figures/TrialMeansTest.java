@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the intervals of means that are computed from few trials.
- */
+/** Tests the intervals of means that are computed from few trials. */
 class TrialMeansTest {
 
   private static final TrialMeans WIDENED = new TrialMeans(1, true);
@@ -28,7 +26,8 @@ class TrialMeansTest {
   private final Random random = new Random(1);
 
   /**
-   * Checks the coverage percentages that the manual states. Combining these intervals with the bootstrap can only increase their coverage.
+   * Checks the coverage percentages that the manual states. Combining these intervals with the
+   * bootstrap can only increase their coverage.
    */
   @ParameterizedTest
   @CsvSource({

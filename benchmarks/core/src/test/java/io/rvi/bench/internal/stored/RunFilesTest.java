@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the layout of a bundle's findings file.
- */
+/** Tests the layout of a bundle's findings file. */
 final class RunFilesTest {
   @Test
   void shouldStoreEachFindingWholeOnOneLine() throws IOException {

@@ -8,9 +8,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests which acknowledged records of a throughput load are read back.
- */
+/** Tests which acknowledged records of a throughput load are read back. */
 final class AckedOffsetsTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})

@@ -10,9 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests which response times count as keeping up with the load.
- */
+/** Tests which response times count as keeping up with the load. */
 class BacklogCheckTest {
   @ParameterizedTest
   @CsvSource({

@@ -41,9 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests reading records back and repeating rounds, using in-memory backends.
- */
+/** Tests reading records back and repeating rounds, using in-memory backends. */
 final class LoadAuditTest {
   private static final Duration BRIEF = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -184,9 +182,7 @@ final class LoadAuditTest {
     return new Cell(backend, 3, Flush.NONE, 64, Topology.EMBEDDED, Map.of(), false);
   }
 
-  /**
-   * A log whose start offset and read results are supplied by the test.
-   */
+  /** A log whose start offset and read results are supplied by the test. */
   private record Reads(ReplicatedLog log, long start, LongFunction<CompletableFuture<Batch>> reads)
       implements ReplicatedLog {
     @Override

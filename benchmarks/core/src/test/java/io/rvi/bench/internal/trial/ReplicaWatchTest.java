@@ -16,9 +16,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests which descriptions of a topic show that a replica dropped out.
- */
+/** Tests which descriptions of a topic show that a replica dropped out. */
 final class ReplicaWatchTest {
   private static final NodeId LEADER = new NodeId(1);
   private static final NodeId FOLLOWER = new NodeId(2);

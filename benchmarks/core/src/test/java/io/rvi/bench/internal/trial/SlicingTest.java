@@ -8,9 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests how many rounds a load can be divided into.
- */
+/** Tests how many rounds a load can be divided into. */
 class SlicingTest {
   @ParameterizedTest
   @CsvSource({"600, , 30", "100, , 10", "5, , 3", "600, 1ms, 30", "600, 10ms, 10", "600, 100ms, 3"})

@@ -30,9 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests how appends are spread over partitions and clients, using the in-memory backend.
- */
+/** Tests how appends are spread over partitions and clients, using the in-memory backend. */
 final class TopicClientsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -10,11 +10,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Counts the trials that could have contradicted an "always" or "never" claim, and gives a verdict by the rule in this package's documentation. The trials of all cells of a protocol are added up, because the claim covers every such cell. Trials of one protocol are not evidence for the other protocol.
+ * Counts the trials that could have contradicted an "always" or "never" claim, and gives a verdict
+ * by the rule in this package's documentation. The trials of all cells of a protocol are added up,
+ * because the claim covers every such cell. Trials of one protocol are not evidence for the other
+ * protocol.
  */
 final class ClaimTally {
   /**
-   * The number of trials without a contradiction that are needed to confirm a claim. That number rules out a failure rate above 9.5% with 95% confidence.
+   * The number of trials without a contradiction that are needed to confirm a claim. That number
+   * rules out a failure rate above 9.5% with 95% confidence.
    */
   static final int CONFIRMING = 30;
 
@@ -64,9 +68,7 @@ final class ClaimTally {
         : Status.INCONCLUSIVE;
   }
 
-  /**
-   * Describes the trial counts and the failure rates that they rule out.
-   */
+  /** Describes the trial counts and the failure rates that they rule out. */
   public String words() {
     if (against > 0) {
       return String.format(Locale.ROOT, "contradicted in %d of %s", against, trials(trials()));

@@ -68,7 +68,8 @@ final class DurabilityClaims {
   }
 
   /**
-   * Builds a claim. Its observation is a description of the rows in {@code seen}, followed by {@code more}.
+   * Builds a claim. Its observation is a description of the rows in {@code seen}, followed by
+   * {@code more}.
    */
   private static Claim claim(
       String id,
@@ -92,7 +93,8 @@ final class DurabilityClaims {
   }
 
   /**
-   * Whether the row shows lost records. A loss counts only if the checker and the independent payload comparison agree on it.
+   * Whether the row shows lost records. A loss counts only if the checker and the independent
+   * payload comparison agree on it.
    */
   private static boolean isLost(DurabilityTable.Row row) {
     return row.lost() > 0 && row.countsAgree();

@@ -23,7 +23,11 @@ import java.util.Set;
 
 /**
  * Judges claims per backend, so that one implementation's trials never count for another.
- * <p>A claim id without a suffix refers to the first backend of each protocol. For this purpose, rvi's backends are ordered before other products. The claims are then judged again with each additional backend in place of the first one. Claims that are affected by that backend's data get ids like {@code C01@kafka}.
+ *
+ * <p>A claim id without a suffix refers to the first backend of each protocol. For this purpose,
+ * rvi's backends are ordered before other products. The claims are then judged again with each
+ * additional backend in place of the first one. Claims that are affected by that backend's data get
+ * ids like {@code C01@kafka}.
  */
 public final class FrozenClaims implements ClaimJudge {
   @Override
@@ -62,7 +66,8 @@ public final class FrozenClaims implements ClaimJudge {
   }
 
   /**
-   * Judges all claims on the run's combined data. The run must have at most one backend per protocol, unless it uses a version of the rules that does not judge claims per backend.
+   * Judges all claims on the run's combined data. The run must have at most one backend per
+   * protocol, unless it uses a version of the rules that does not judge claims per backend.
    */
   private static List<Claim> pooled(RunData run) {
     Plan plan = run.plan();

@@ -35,9 +35,7 @@ record LinkClaims(Plan plan, Findings findings) {
   /** With fewer repetitions than this, a latency claim is inconclusive. */
   private static final int REPETITIONS_MIN = 3;
 
-  /**
-   * The largest relative deviation of a p99 from its prediction that still counts as a match.
-   */
+  /** The largest relative deviation of a p99 from its prediction that still counts as a match. */
   private static final double TOLERANCE = 0.15;
 
   /** The largest relative difference between two latencies that count as equal. */
@@ -58,9 +56,7 @@ record LinkClaims(Plan plan, Findings findings) {
         .findFirst();
   }
 
-  /**
-   * Returns one cell with this replica count for each protocol that has such a cell.
-   */
+  /** Returns one cell with this replica count for each protocol that has such a cell. */
   private List<Cell> cells(int replicas) {
     return Arrays.stream(Replication.values())
         .flatMap(replication -> cell(replication, replicas).stream())
@@ -75,7 +71,8 @@ record LinkClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * Returns the reason why the run cannot be used for these claims, or empty if it can. The run must measure one append at a time over delayed links.
+   * Returns the reason why the run cannot be used for these claims, or empty if it can. The run
+   * must measure one append at a time over delayed links.
    */
   private Optional<String> unfit() {
     if (Loads.delay(plan.shape()).isEmpty()) {
@@ -143,7 +140,8 @@ record LinkClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * Whether the two cells' percentiles differ by no more than {@code BAND}, for every pair of repetitions.
+   * Whether the two cells' percentiles differ by no more than {@code BAND}, for every pair of
+   * repetitions.
    */
   private static boolean areEqual(List<UndisturbedPercentile> two) {
     return two.get(0).least() / two.get(1).most() >= 1 - BAND

@@ -74,7 +74,8 @@ public final class OutageClaims {
   }
 
   /**
-   * Returns the claim, or marks it as not run if the backends' failure detection times differ. Use it for claims whose limits are multiples of the detection time.
+   * Returns the claim, or marks it as not run if the backends' failure detection times differ. Use
+   * it for claims whose limits are multiples of the detection time.
    */
   private Claim ofDetection(Claim claim) {
     return !detectsUnequally
@@ -84,7 +85,8 @@ public final class OutageClaims {
   }
 
   /**
-   * Returns the matching cells. Backends whose detection time cannot be set are left out, because their outages are not comparable.
+   * Returns the matching cells. Backends whose detection time cannot be set are left out, because
+   * their outages are not comparable.
    */
   private List<Cell> cells(Predicate<Cell> which) {
     return plan.outages() == null
@@ -102,7 +104,8 @@ public final class OutageClaims {
   }
 
   /**
-   * Returns a protocol's row for this event with three replicas, or null if no such row has enough trials.
+   * Returns a protocol's row for this event with three replicas, or null if no such row has enough
+   * trials.
    */
   private OutageTable.@Nullable Row row(boolean inSync, OutageEvent event) {
     return cells(cell -> cell.replicas() == REPLICAS && isInSync(cell) == inSync).stream()
@@ -212,7 +215,8 @@ public final class OutageClaims {
   }
 
   /**
-   * The outages after leader kills for one protocol with three replicas, in milliseconds, grouped by cluster. If an outage never ended, the time for which it was observed is used.
+   * The outages after leader kills for one protocol with three replicas, in milliseconds, grouped
+   * by cluster. If an outage never ended, the time for which it was observed is used.
    */
   private double[][] killsMs(boolean inSync, Predicate<OutageFinding.Trial> which) {
     List<String> names =

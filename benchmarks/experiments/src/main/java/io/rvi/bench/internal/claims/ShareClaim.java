@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Judges claim C40, that replication does not dominate append latency within one data centre. The measured share of replication is reported, but the verdict is at best inconclusive, for two reasons. First, the claim covers both a low rate and a rate near saturation, whereas a run has only one rate. Second, on a single host, the latency that two more replicas add includes their contention for CPU.
+ * Judges claim C40, that replication does not dominate append latency within one data centre. The
+ * measured share of replication is reported, but the verdict is at best inconclusive, for two
+ * reasons. First, the claim covers both a low rate and a rate near saturation, whereas a run has
+ * only one rate. Second, on a single host, the latency that two more replicas add includes their
+ * contention for CPU.
  */
 record ShareClaim(Plan plan, Findings findings) {
   private static final String ID = "C40";
@@ -100,9 +104,7 @@ record ShareClaim(Plan plan, Findings findings) {
     return added;
   }
 
-  /**
-   * The same percentile, measured with one replica and with three replicas.
-   */
+  /** The same percentile, measured with one replica and with three replicas. */
   private record Added(UndisturbedPercentile one, UndisturbedPercentile three) {
     boolean isSeen() {
       return one.isSeen() && three.isSeen();

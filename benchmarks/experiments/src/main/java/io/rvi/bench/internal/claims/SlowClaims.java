@@ -31,27 +31,31 @@ final class SlowClaims {
   private static final List<String> DATA = List.of("derived/slow.csv", "derived/slow-trials.csv");
 
   /**
-   * The minimum number of repetitions for a verdict on a latency claim. With fewer, the claim is inconclusive.
+   * The minimum number of repetitions for a verdict on a latency claim. With fewer, the claim is
+   * inconclusive.
    */
   private static final int TRIALS_MIN = 3;
 
-  /**
-   * The minimum number of different delays needed to show that latency depends on the delay.
-   */
+  /** The minimum number of different delays needed to show that latency depends on the delay. */
   private static final int DELAYS_MIN = 2;
 
   /**
-   * The expected increase in ISR's median latency, as a multiple of the added round-trip time. The multiple is 1, or up to 1.5 if a record has to wait for a fetch in flight. Each bound has a tolerance of 0.1.
+   * The expected increase in ISR's median latency, as a multiple of the added round-trip time. The
+   * multiple is 1, or up to 1.5 if a record has to wait for a fetch in flight. Each bound has a
+   * tolerance of 0.1.
    */
   private static final Bounds WHOLE = new Bounds(0.9, 1.6);
 
   /**
-   * An increase in median latency within these bounds shows that appends wait for the slow followers.
+   * An increase in median latency within these bounds shows that appends wait for the slow
+   * followers.
    */
   private static final Bounds WAITS = new Bounds(0.5, Double.POSITIVE_INFINITY);
 
   /**
-   * An increase in median latency within these bounds shows that appends do not wait for the slow followers. Appends may still slow down a little, because a follower that used to be fast is now slow.
+   * An increase in median latency within these bounds shows that appends do not wait for the slow
+   * followers. Appends may still slow down a little, because a follower that used to be fast is now
+   * slow.
    */
   private static final Bounds PROCEEDS = new Bounds(Double.NEGATIVE_INFINITY, WAITS.low());
 
@@ -61,7 +65,10 @@ final class SlowClaims {
   private static final Bounds HIDDEN = new Bounds(Double.NEGATIVE_INFINITY, 0.05);
 
   /**
-   * A delay is used only if its added round-trip time is at least this many times the median latency. The median of a steady load varies by a quarter, and a majority protocol's median changes about as much when its faster follower is delayed. With a shorter delay, that noise would exceed {@link #HIDDEN}.
+   * A delay is used only if its added round-trip time is at least this many times the median
+   * latency. The median of a steady load varies by a quarter, and a majority protocol's median
+   * changes about as much when its faster follower is delayed. With a shorter delay, that noise
+   * would exceed {@link #HIDDEN}.
    */
   private static final int MEDIANS_MIN = 5;
 
@@ -69,7 +76,8 @@ final class SlowClaims {
   private static final double NEVER_S = 600;
 
   /**
-   * C20 needs delays near half of the lag limit. A delay qualifies if its added round-trip time is at least this fraction of the limit.
+   * C20 needs delays near half of the lag limit. A delay qualifies if its added round-trip time is
+   * at least this fraction of the limit.
    */
   private static final double NEAR_HALF = 0.4;
 
@@ -92,7 +100,8 @@ final class SlowClaims {
   }
 
   /**
-   * Returns the rows that have a link delay and match the predicate, for the cells of one protocol and replica count.
+   * Returns the rows that have a link delay and match the predicate, for the cells of one protocol
+   * and replica count.
    */
   private List<SlowTable.Row> delays(boolean inSync, int replicas, Predicate<SlowTable.Row> which) {
     List<String> names =
@@ -126,7 +135,8 @@ final class SlowClaims {
   }
 
   /**
-   * Returns the increase in median latency in each repetition, as a multiple of the added round-trip time.
+   * Returns the increase in median latency in each repetition, as a multiple of the added
+   * round-trip time.
    */
   private double[] added(SlowTable.Row row) {
     return findings.stream()
@@ -139,7 +149,8 @@ final class SlowClaims {
   }
 
   /**
-   * Returns the increase in median latency in milliseconds. Returns an empty stream if the median before or during the delay is unknown because too many appends were not acknowledged.
+   * Returns the increase in median latency in milliseconds. Returns an empty stream if the median
+   * before or during the delay is unknown because too many appends were not acknowledged.
    */
   private static DoubleStream addedMs(SlowFinding.Level level) {
     Long before = level.before().p50Ns();
@@ -150,7 +161,8 @@ final class SlowClaims {
   }
 
   /**
-   * Returns the median over the repetitions, with its confidence interval. If there are too few repetitions for an interval, their range is used instead.
+   * Returns the median over the repetitions, with its confidence interval. If there are too few
+   * repetitions for an interval, their range is used instead.
    */
   private Figure median(double[] added) {
     Figure median = LoadFigures.medianOf(added, plan.seed(), "x");

@@ -79,7 +79,8 @@ record ToleranceClaims(Plan plan, Findings findings) {
   private record Shown(String figure, boolean holds) {}
 
   /**
-   * Checks a claim against one repetition. The result is empty if the repetition could not have contradicted the claim.
+   * Checks a claim against one repetition. The result is empty if the repetition could not have
+   * contradicted the claim.
    */
   private interface Reading {
     Optional<Shown> of(Cell cell, CellFinding found);
@@ -119,7 +120,8 @@ record ToleranceClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * Returns the cells that use one of these protocols and have more than one replica. A single replica says nothing about any of these claims.
+   * Returns the cells that use one of these protocols and have more than one replica. A single
+   * replica says nothing about any of these claims.
    */
   private List<Cell> cellsOfSeveral(Replication... protocols) {
     return plan.cells().stream()
@@ -186,7 +188,8 @@ record ToleranceClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * The numbers of crashes (W) and disk losses (L) that a cluster survived, in a repetition that determined both.
+   * The numbers of crashes (W) and disk losses (L) that a cluster survived, in a repetition that
+   * determined both.
    */
   private record Survived(int crashes, int losses) {
     static Optional<Survived> of(CellFinding found) {

@@ -70,7 +70,8 @@ public record UndisturbedPercentile(
   }
 
   /**
-   * Returns why the repetition's percentile cannot be trusted, or an empty string if it can be trusted.
+   * Returns why the repetition's percentile cannot be trusted, or an empty string if it can be
+   * trusted.
    */
   private static String disturbance(Plan plan, LoadFinding load, Percentile percentile) {
     if (!percentile.carried()) {

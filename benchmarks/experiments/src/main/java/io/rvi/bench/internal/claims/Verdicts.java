@@ -12,15 +12,14 @@ import java.util.Set;
 /** Builds and combines verdicts on claims. */
 final class Verdicts {
   /**
-   * The claims that state the size of an effect. An effect in the right direction is not enough to confirm them.
+   * The claims that state the size of an effect. An effect in the right direction is not enough to
+   * confirm them.
    */
   private static final Set<String> STATE_A_SIZE = Set.of("C16", "C34", "C36");
 
   private Verdicts() {}
 
-  /**
-   * Returns the verdict for a claim on which the run has no data.
-   */
+  /** Returns the verdict for a claim on which the run has no data. */
   public static Claim notRun(String id, String claim, String why) {
     return new Claim(id, claim, Status.NOT_RUN, "", why, 0, List.of());
   }
@@ -36,7 +35,8 @@ final class Verdicts {
   }
 
   /**
-   * Judges an interval against the given bounds. The result is confirmed if the interval lies within them, refuted if it lies outside them, and otherwise inconclusive.
+   * Judges an interval against the given bounds. The result is confirmed if the interval lies
+   * within them, refuted if it lies outside them, and otherwise inconclusive.
    */
   public static Status within(double low, double high, double min, double max) {
     return low >= min && high <= max
@@ -45,7 +45,8 @@ final class Verdicts {
   }
 
   /**
-   * Adds a verdict on the effect's direction to a claim that has been judged by the effect's size. Returns the claim unchanged if the plan's rules version predates verdicts on direction.
+   * Adds a verdict on the effect's direction to a claim that has been judged by the effect's size.
+   * Returns the claim unchanged if the plan's rules version predates verdicts on direction.
    */
   public static Claim withDirection(Plan plan, Claim bySize, Status direction, String expected) {
     if (!Rules.of(plan).separatesDirectionAndSize()) {

@@ -33,7 +33,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that the latency claims are confirmed or refuted according to the findings over delayed links.
+ * Tests that the latency claims are confirmed or refuted according to the findings over delayed
+ * links.
  */
 final class LinkClaimsTest {
   private static final String LOGNORMAL = "lognormal(10ms, 0.6)";

@@ -55,7 +55,8 @@ final class ShareClaimTest {
   }
 
   /**
-   * Returns the findings of three repetitions, each with a one-replica cell and a three-replica cell.
+   * Returns the findings of three repetitions, each with a one-replica cell and a three-replica
+   * cell.
    */
   private static List<CellFinding> found(double oneMs, double threeMs) {
     List<CellFinding> cells = new ArrayList<>();

@@ -103,7 +103,8 @@ final class SlowClaimsTest {
   }
 
   /**
-   * A least-squares fit would miss this case. It would give the 100 ms delay 25 times the weight of the 20 ms delay, and so would still find a slope of 1.1.
+   * A least-squares fit would miss this case. It would give the 100 ms delay 25 times the weight of
+   * the 20 ms delay, and so would still find a slope of 1.1.
    */
   @Test
   void shouldNotLetALongDelayOutweighAShortOne() {

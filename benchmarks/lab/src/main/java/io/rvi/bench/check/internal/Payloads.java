@@ -6,8 +6,14 @@ import java.nio.ByteOrder;
 import java.util.SplittableRandom;
 
 /**
- * Generates seeded, fixed-size records that are incompressible, both individually and in batches. This class is thread-safe.
- * <p>A record consists of a stamp, which is a number that the caller chooses, followed by a shared random block, in which every word is XORed with a key derived from the stamp. An audit can therefore regenerate any record, and no batch contains repeated data, however large it is. A precomputed pool of records would have to be larger than the largest batch, and would evict the nodes' data from the shared CPU caches.
+ * Generates seeded, fixed-size records that are incompressible, both individually and in batches.
+ * This class is thread-safe.
+ *
+ * <p>A record consists of a stamp, which is a number that the caller chooses, followed by a shared
+ * random block, in which every word is XORed with a key derived from the stamp. An audit can
+ * therefore regenerate any record, and no batch contains repeated data, however large it is. A
+ * precomputed pool of records would have to be larger than the largest batch, and would evict the
+ * nodes' data from the shared CPU caches.
  */
 public final class Payloads {
   /** Uses the native byte order of x86 and ARM, so that the JIT can vectorize the loop. */
@@ -30,7 +36,9 @@ public final class Payloads {
   }
 
   /**
-   * Returns the record for a stamp. The record starts with the stamp in big-endian order, or with only the stamp's low bytes if the record is shorter than the stamp. The array is valid until the calling thread's next call.
+   * Returns the record for a stamp. The record starts with the stamp in big-endian order, or with
+   * only the stamp's low bytes if the record is shorter than the stamp. The array is valid until
+   * the calling thread's next call.
    */
   public byte[] stamped(long stamp) {
     byte[] record = buffer.get();

@@ -14,7 +14,8 @@ import java.util.Optional;
  */
 public interface Host extends Remote {
   /**
-   * Returns a free port on the host's data address. The port stays reserved while the host is in use.
+   * Returns a free port on the host's data address. The port stays reserved while the host is in
+   * use.
    */
   Endpoint takePort() throws StartException;
 
@@ -22,7 +23,8 @@ public interface Host extends Remote {
   Relays relays(long seed);
 
   /**
-   * Runs a harness class in a new JVM, which never outlives the harness. The class must depend only on the JDK.
+   * Runs a harness class in a new JVM, which never outlives the harness. The class must depend only
+   * on the JDK.
    */
   Child startJvm(List<String> flags, String mainClass, List<String> arguments) throws IOException;
 
@@ -36,7 +38,8 @@ public interface Host extends Remote {
   boolean isStopped(long pid);
 
   /**
-   * Returns the thread times of a process, or empty if the process has exited or the kernel does not report them.
+   * Returns the thread times of a process, or empty if the process has exited or the kernel does
+   * not report them.
    */
   Optional<ThreadTimes> threadTimes(long pid);
 

@@ -7,9 +7,7 @@ import io.rvi.spi.Endpoint;
 
 /** Controls a {@link io.rvi.bench.lab.link.Link} on any host. That class documents each action. */
 public interface Relay extends Remote {
-  /**
-   * Returns the address on which the proxy accepts connections.
-   */
+  /** Returns the address on which the proxy accepts connections. */
   Endpoint listen();
 
   /** Sets the delay and the bandwidth limit of one direction. */

@@ -42,9 +42,11 @@ public record Aim(Role role, int number) {
   }
 
   /**
-   * Reads an aim: {@code n2}, {@code leader}, {@code controller}, {@code all}, {@code follower}, {@code follower(2)}, {@code any}, {@code any(2)}.
+   * Reads an aim: {@code n2}, {@code leader}, {@code controller}, {@code all}, {@code follower},
+   * {@code follower(2)}, {@code any}, {@code any(2)}.
    *
-   * @throws IllegalArgumentException if the text is invalid; the message quotes it and says what is expected
+   * @throws IllegalArgumentException if the text is invalid; the message quotes it and says what is
+   *     expected
    */
   public static Aim parse(String text) {
     Matcher node = NODE.matcher(text);
@@ -69,7 +71,8 @@ public record Aim(Role role, int number) {
   }
 
   /**
-   * Returns the reason why a cluster cannot provide these targets even when all of its nodes are running, or empty if it can.
+   * Returns the reason why a cluster cannot provide these targets even when all of its nodes are
+   * running, or empty if it can.
    */
   Optional<String> unavailable(ClusterSpec spec) {
     int candidates =

@@ -5,7 +5,8 @@ import io.rvi.bench.lab.LabException;
 import java.util.Optional;
 
 /**
- * A jump of one node's wall clock. This fault is never available, because the nodes share the host's clock.
+ * A jump of one node's wall clock. This fault is never available, because the nodes share the
+ * host's clock.
  */
 record ClockStepFault() implements Fault {
   private static final String REASON =

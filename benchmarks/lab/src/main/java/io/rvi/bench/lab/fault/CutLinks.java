@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A set of links that have been cut. The cut counts as effective if no byte has passed since it was made. Healing delivers the bytes that were held back.
+ * A set of links that have been cut. The cut counts as effective if no byte has passed since it was
+ * made. Healing delivers the bytes that were held back.
  */
 final class CutLinks implements Injected {
   private final String what;
@@ -22,7 +23,8 @@ final class CutLinks implements Injected {
   }
 
   /**
-   * Cuts the given directions, and skips any direction that has no link. If the style resets connections, the opposite directions are cut too.
+   * Cuts the given directions, and skips any direction that has no link. If the style resets
+   * connections, the opposite directions are cut too.
    */
   static CutLinks of(String what, Connections links, Set<OneWay> ways, CutStyle style) {
     CutLinks cuts = new CutLinks(what, links);

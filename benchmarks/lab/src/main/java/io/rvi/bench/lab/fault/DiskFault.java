@@ -177,7 +177,8 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
     }
 
     /**
-     * Waits for a node to recover from a stall by itself. An immediate restart would hide a failure to recover.
+     * Waits for a node to recover from a stall by itself. An immediate restart would hide a failure
+     * to recover.
      */
     private void awaitRecovery(NodeId node) {
       long deadline = System.nanoTime() + RECOVERY_MAX.toNanos();
@@ -188,7 +189,8 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
     }
 
     /**
-     * Restarts a node that has failed, as an operator would. A node may legitimately take itself out of service after a disk fault.
+     * Restarts a node that has failed, as an operator would. A node may legitimately take itself
+     * out of service after a disk fault.
      */
     private void restartIfFailed(NodeId node) throws StartException {
       if (cluster.status(node).state() == NodeStatus.State.FAILED) {

@@ -9,14 +9,16 @@ public interface Fault {
   String name();
 
   /**
-   * Returns the reason why a cluster does not support this fault, or empty if it does. The cluster need not have started.
+   * Returns the reason why a cluster does not support this fault, or empty if it does. The cluster
+   * need not have started.
    */
   Optional<String> unavailable(ClusterSpec spec);
 
   /**
    * Injects the fault and returns when it is in effect.
    *
-   * @throws io.rvi.bench.lab.LabException if there is no target or the host refuses the operation. In that case, no part of the fault remains in effect
+   * @throws io.rvi.bench.lab.LabException if there is no target or the host refuses the operation.
+   *     In that case, no part of the fault remains in effect
    */
   Injected inject(Scene scene);
 }

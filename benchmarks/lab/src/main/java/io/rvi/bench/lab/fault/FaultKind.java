@@ -66,9 +66,7 @@ public enum FaultKind {
   ZOOKEEPER_QUORUM_LOSS("zookeeper-quorum-loss", Set.of(), p -> new ZooKeeperFault(true)),
   /** Lets a node's ZooKeeper session expire. */
   SESSION_EXPIRY("session-expiry", Set.of(Names.AIM), p -> new SessionExpiryFault(aim(p))),
-  /**
-   * Makes a node's wall clock jump. No topology supports this fault.
-   */
+  /** Makes a node's wall clock jump. No topology supports this fault. */
   CLOCK_STEP("clock-step", Set.of(), p -> new ClockStepFault());
 
   private final String text;
@@ -102,7 +100,8 @@ public enum FaultKind {
   /**
    * Creates a fault. Omitted parameters take their defaults.
    *
-   * @throws IllegalArgumentException if a parameter is invalid; the message quotes it and says what is expected
+   * @throws IllegalArgumentException if a parameter is invalid; the message quotes it and says what
+   *     is expected
    */
   Fault make(Map<String, String> parameters) {
     return maker.apply(parameters);
@@ -113,9 +112,7 @@ public enum FaultKind {
     return Arrays.stream(values()).filter(kind -> kind.text.equals(text)).findFirst();
   }
 
-  /**
-   * Returns the names of all fault kinds, as used in configuration files.
-   */
+  /** Returns the names of all fault kinds, as used in configuration files. */
   static List<String> texts() {
     return Arrays.stream(values()).map(FaultKind::text).toList();
   }
@@ -132,7 +129,8 @@ public enum FaultKind {
   }
 
   /**
-   * Checks whether the cluster supports the fault that is configured at {@code key}. Returns empty if it does, and otherwise an error that names the offending key.
+   * Checks whether the cluster supports the fault that is configured at {@code key}. Returns empty
+   * if it does, and otherwise an error that names the offending key.
    */
   static Optional<SettingException> unavailable(String key, FaultSpec spec, ClusterSpec cluster) {
     Optional<SettingException> fault =

@@ -15,7 +15,8 @@ public final class FaultRunner {
   private static final String NOT_LOOKED_AT = "not looked at: too close to another fault";
 
   /**
-   * How long before a fault the health check starts. A check can take this long, because faulty nodes may not answer.
+   * How long before a fault the health check starts. A check can take this long, because faulty
+   * nodes may not answer.
    */
   private static final long LOOK_AHEAD_NS = 1_000_000_000;
 
@@ -23,15 +24,14 @@ public final class FaultRunner {
   private final String topic;
   private final Duration patience;
 
-  /**
-   * Whether the last fault was healed or the schedule was abandoned. It never reverts to false.
-   */
+  /** Whether the last fault was healed or the schedule was abandoned. It never reverts to false. */
   private volatile boolean over;
 
   /**
    * Creates a runner.
    *
-   * @param topic the topic under load; its partition 0 determines which nodes are the leader and the followers
+   * @param topic the topic under load; its partition 0 determines which nodes are the leader and
+   *     the followers
    * @param patience how long to wait for a healthy cluster before and after the faults
    */
   public FaultRunner(Cluster cluster, String topic, Duration patience) {
@@ -41,7 +41,8 @@ public final class FaultRunner {
   }
 
   /**
-   * Returns the reason why this cluster cannot run the schedule, or empty if it can. Call this before the load starts.
+   * Returns the reason why this cluster cannot run the schedule, or empty if it can. Call this
+   * before the load starts.
    */
   public Optional<String> unavailable(FaultSchedule schedule) {
     return schedule.unavailable(cluster.spec()).map(Throwable::getMessage);
@@ -62,7 +63,9 @@ public final class FaultRunner {
   }
 
   /**
-   * Whether the last fault has been healed or the schedule was abandoned. This becomes true while {@link #run} is still waiting for the cluster to recover. A load that runs until this is true covers every fault.
+   * Whether the last fault has been healed or the schedule was abandoned. This becomes true while
+   * {@link #run} is still waiting for the cluster to recover. A load that runs until this is true
+   * covers every fault.
    */
   public boolean isOver() {
     return over;

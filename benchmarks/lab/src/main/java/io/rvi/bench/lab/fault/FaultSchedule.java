@@ -88,9 +88,7 @@ public record FaultSchedule(List<Entry> entries, long seed) {
         : entries.get(entries.size() - 1).at().plus(entries.get(entries.size() - 1).lasting());
   }
 
-  /**
-   * Whether the schedule contains a disk fault. Disk faults need loop-mounted volumes.
-   */
+  /** Whether the schedule contains a disk fault. Disk faults need loop-mounted volumes. */
   public boolean needsVolumes() {
     return entries.stream()
         .flatMap(entry -> FaultKind.of(entry.spec().kind()).stream())
@@ -108,7 +106,9 @@ public record FaultSchedule(List<Entry> entries, long seed) {
   }
 
   /**
-   * Reads the {@code faults:} list of a configuration. Each entry is a map with {@code fault} (the kind), {@code at} (the time since the load's start), {@code for} (the time until it is healed) and the kind's own parameters.
+   * Reads the {@code faults:} list of a configuration. Each entry is a map with {@code fault} (the
+   * kind), {@code at} (the time since the load's start), {@code for} (the time until it is healed)
+   * and the kind's own parameters.
    *
    * @param list the parsed list; null is treated as an empty list
    * @param seed chooses among equally eligible targets
@@ -186,7 +186,8 @@ public record FaultSchedule(List<Entry> entries, long seed) {
   }
 
   /**
-   * Generates a random schedule. It divides the load into equal parts, and places one fault in every part except the last. The same arguments give the same schedule.
+   * Generates a random schedule. It divides the load into equal parts, and places one fault in
+   * every part except the last. The same arguments give the same schedule.
    *
    * @param menu the faults to choose from; not empty
    * @param length the duration of the load

@@ -5,9 +5,7 @@ import java.util.TreeMap;
 
 /** A configured fault: its kind, such as {@code kill}, and its valid parameters by name. */
 public record FaultSpec(String kind, Map<String, String> parameters) {
-  /**
-   * Copies the parameters, sorted by key.
-   */
+  /** Copies the parameters, sorted by key. */
   public FaultSpec {
     parameters = java.util.Collections.unmodifiableMap(new TreeMap<>(parameters));
   }

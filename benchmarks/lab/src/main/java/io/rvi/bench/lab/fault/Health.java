@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Checks that a cluster is healthy. This means that every node is running, each partition of a topic has a leader, and all replicas are in sync. Each replica must also have reached the high watermark that an earlier poll reported.
+ * Checks that a cluster is healthy. This means that every node is running, each partition of a
+ * topic has a leader, and all replicas are in sync. Each replica must also have reached the high
+ * watermark that an earlier poll reported.
  */
 public final class Health {
   private static final long POLL_MS = 100;

@@ -22,24 +22,20 @@ import java.util.Set;
 record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements Fault {
   /** Which links are cut. */
   enum Shape {
-    /**
-     * Cuts all links between the targets and the other side.
-     */
+    /** Cuts all links between the targets and the other side. */
     CUT,
-    /**
-     * Cuts only the traffic from the targets to the other side.
-     */
+    /** Cuts only the traffic from the targets to the other side. */
     CUT_ONE_WAY,
-    /**
-     * Cuts the targets off from the other nodes, ZooKeeper and clients, in both directions.
-     */
+    /** Cuts the targets off from the other nodes, ZooKeeper and clients, in both directions. */
     ISOLATE,
     /**
-     * Cuts all links except those between neighbours in a ring, so each node reaches only two others.
+     * Cuts all links except those between neighbours in a ring, so each node reaches only two
+     * others.
      */
     RING,
     /**
-     * Splits the nodes into two halves that cannot reach each other, and one bridge node that reaches both halves.
+     * Splits the nodes into two halves that cannot reach each other, and one bridge node that
+     * reaches both halves.
      */
     BRIDGE
   }
@@ -64,9 +60,7 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
     return unavailable(name(), least, spec);
   }
 
-  /**
-   * Returns the reason why a cluster does not support a link fault, or empty if it does.
-   */
+  /** Returns the reason why a cluster does not support a link fault, or empty if it does. */
   static Optional<String> unavailable(String name, int nodesMin, ClusterSpec spec) {
     if (spec.wiring() == Wiring.DIRECT) {
       return Optional.of("the cluster is wired directly; start it with links");

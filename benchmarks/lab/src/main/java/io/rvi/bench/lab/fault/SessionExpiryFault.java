@@ -74,7 +74,8 @@ record SessionExpiryFault(Aim aim) implements Fault {
   }
 
   /**
-   * Waits until the node has a ZooKeeper session. The node may still be re-registering after an earlier fault.
+   * Waits until the node has a ZooKeeper session. The node may still be re-registering after an
+   * earlier fault.
    */
   private static OptionalLong awaitSession(ZooKeeperEnsemble ensemble, NodeId node) {
     long deadline = System.nanoTime() + REGISTRATION_WAIT_MS * 1_000_000;

@@ -11,7 +11,8 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * A fault that has stopped some nodes. It took effect if their processes are gone, and it is healed by restarting them.
+ * A fault that has stopped some nodes. It took effect if their processes are gone, and it is healed
+ * by restarting them.
  */
 final class StoppedNodes implements Injected {
   private final String what;

@@ -7,17 +7,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks over successive polls that each partition has a leader, and that all replicas are in sync and have reached the high watermark of an earlier poll.
- * <p>A single poll is not enough. When a majority commits records under load, the slowest replica nearly always trails the high watermark by the records in flight. The replica matches the current high watermark only by chance, and less often on a busy machine.
+ * Checks over successive polls that each partition has a leader, and that all replicas are in sync
+ * and have reached the high watermark of an earlier poll.
+ *
+ * <p>A single poll is not enough. When a majority commits records under load, the slowest replica
+ * nearly always trails the high watermark by the records in flight. The replica matches the current
+ * high watermark only by chance, and less often on a busy machine.
  */
 final class TopicPoller {
-  /**
-   * The largest high watermark that was seen for each partition while it had a leader.
-   */
+  /** The largest high watermark that was seen for each partition while it had a leader. */
   private final Map<Integer, Long> highWatermarks = new HashMap<>();
 
   /**
-   * Returns the problem that this poll shows, if any. The first poll of a partition always reports a problem, because there is no earlier high watermark to compare with.
+   * Returns the problem that this poll shows, if any. The first poll of a partition always reports
+   * a problem, because there is no earlier high watermark to compare with.
    */
   Optional<String> next(TopicDescription topic) {
     Map<Integer, Long> before = Map.copyOf(highWatermarks);

@@ -23,7 +23,8 @@ record ZooKeeperFault(boolean quorum) implements Fault {
   }
 
   /**
-   * Returns the reason why the lab runs no ZooKeeper ensemble for a cluster, or empty if it runs one.
+   * Returns the reason why the lab runs no ZooKeeper ensemble for a cluster, or empty if it runs
+   * one.
    */
   static Optional<String> unavailableEnsemble(ClusterSpec spec) {
     if (!Lab.backend(spec.backend()).services().contains(Service.ZOOKEEPER)) {

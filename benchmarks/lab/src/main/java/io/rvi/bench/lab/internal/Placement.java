@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Assigns each server of a cluster to a host. Node i runs on host i, and coordinators run on the remaining hosts. If there are too few hosts for the coordinators, the assignment wraps around to the first host.
+ * Assigns each server of a cluster to a host. Node i runs on host i, and coordinators run on the
+ * remaining hosts. If there are too few hosts for the coordinators, the assignment wraps around to
+ * the first host.
  *
  * @param places the cluster's directory on each host
  */
@@ -59,9 +61,7 @@ public record Placement(List<Place> places, int nodes, Testbed testbed) {
     return of(Party.node(node));
   }
 
-  /**
-   * Returns the path of a file or directory inside the cluster's directory on a server's host.
-   */
+  /** Returns the path of a file or directory inside the cluster's directory on a server's host. */
   public Path path(Party server, String name) {
     return of(server).directory().resolve(name);
   }

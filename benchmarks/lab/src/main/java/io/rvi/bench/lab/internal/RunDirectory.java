@@ -77,7 +77,8 @@ public final class RunDirectory implements AutoCloseable {
   /** Identifies a process by its pid and start time, because pids are reused. */
   public record ProcessRecord(long pid, Instant start) {
     /**
-     * The tolerance for comparing start times. The kernel stores them as ticks since boot, so adjusting the system clock shifts them a little.
+     * The tolerance for comparing start times. The kernel stores them as ticks since boot, so
+     * adjusting the system clock shifts them a little.
      */
     private static final long TOLERANCE_MS = 2_000;
 

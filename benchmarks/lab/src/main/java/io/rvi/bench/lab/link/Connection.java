@@ -7,7 +7,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection through a link. It consists of two channels: one from the dialer (the side that opened the connection) to the link, and one from the link to the target. The second channel is opened after the first.
+ * One connection through a link. It consists of two channels: one from the dialer (the side that
+ * opened the connection) to the link, and one from the link to the target. The second channel is
+ * opened after the first.
  */
 // Futures can be ignored: a failed write closes its channel, a close cannot fail, and timers are
 // never canceled.
@@ -119,7 +121,8 @@ final class Connection {
   }
 
   /**
-   * The handler for the channel to the target. It counts each read as a response, so that the link can be cut at a chosen response.
+   * The handler for the channel to the target. It counts each read as a response, so that the link
+   * can be cut at a chosen response.
    */
   private final class BackwardEnd extends End {
     BackwardEnd(Flow out, Flow in) {

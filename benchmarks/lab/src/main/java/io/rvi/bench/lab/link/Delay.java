@@ -67,7 +67,8 @@ public sealed interface Delay {
    */
   record Lognormal(long medianNs, double sigma) implements Delay {
     /**
-     * The maximum sigma. With a larger sigma, the mean would be thousands of times the median, and no experiment would finish.
+     * The maximum sigma. With a larger sigma, the mean would be thousands of times the median, and
+     * no experiment would finish.
      */
     static final double SIGMA_MAX = 4;
 

@@ -9,7 +9,10 @@ import java.util.ArrayDeque;
 
 /**
  * Forwards one direction of one connection, from a source channel to a sink channel.
- * <p>Order is preserved, because a burst (the bytes of one read) is never due before the previous burst. The source is not read while more than {@link #QUEUED_BYTES_MAX} bytes are queued or the sink is unwritable. This bounds memory use, and makes TCP apply backpressure to the sender.
+ *
+ * <p>Order is preserved, because a burst (the bytes of one read) is never due before the previous
+ * burst. The source is not read while more than {@link #QUEUED_BYTES_MAX} bytes are queued or the
+ * sink is unwritable. This bounds memory use, and makes TCP apply backpressure to the sender.
  */
 // Futures can be ignored: a failed write closes its channel, a close cannot fail, and timers are
 // never canceled.

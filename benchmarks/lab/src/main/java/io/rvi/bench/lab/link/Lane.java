@@ -38,7 +38,8 @@ final class Lane {
   }
 
   /**
-   * Returns the time at which to forward a burst of bytes that arrives now. Earlier bursts on the same connection are not taken into account.
+   * Returns the time at which to forward a burst of bytes that arrives now. Earlier bursts on the
+   * same connection are not taken into account.
    *
    * @param delay the current delay of the burst's connection
    */

@@ -24,14 +24,16 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP proxy between one dialer (the side that opens connections) and one target. It is thread-safe, and each call takes effect before it returns.
+ * A TCP proxy between one dialer (the side that opens connections) and one target. It is
+ * thread-safe, and each call takes effect before it returns.
  */
 // Futures can be ignored: a failed write closes its channel, a close cannot fail, and timers are
 // never canceled.
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class Link implements AutoCloseable {
   /**
-   * The timeout for a call to the event loop. A loop that does not run a task within this time is stuck.
+   * The timeout for a call to the event loop. A loop that does not run a task within this time is
+   * stuck.
    */
   private static final long CALL_WAIT_SECONDS = 10;
 
@@ -50,7 +52,8 @@ public final class Link implements AutoCloseable {
   private boolean targetDown;
 
   /**
-   * The number of responses left until a {@link #cutOnReply} is triggered, or 0 if no such cut is pending.
+   * The number of responses left until a {@link #cutOnReply} is triggered, or 0 if no such cut is
+   * pending.
    */
   private int repliesToCut;
 
@@ -135,7 +138,8 @@ public final class Link implements AutoCloseable {
   }
 
   /**
-   * Removes all cuts, including a pending {@link #cutOnReply}. Delays and bandwidth limits stay in effect.
+   * Removes all cuts, including a pending {@link #cutOnReply}. Delays and bandwidth limits stay in
+   * effect.
    */
   public void heal() {
     awaitBound(

@@ -19,11 +19,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * All links of a cluster. Their delays derive from one seed, so creating the same links in the same order gives the same delays.
+ * All links of a cluster. Their delays derive from one seed, so creating the same links in the same
+ * order gives the same delays.
  */
 public final class Network implements AutoCloseable {
   /**
-   * The number of event loops. A single loop could handle the traffic, but then a busy link would delay all the other links.
+   * The number of event loops. A single loop could handle the traffic, but then a busy link would
+   * delay all the other links.
    */
   private static final int LOOPS = 2;
 

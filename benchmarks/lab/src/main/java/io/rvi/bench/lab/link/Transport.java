@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param loop the event loop for all of the link's channels
  * @param serverChannel the channel type of the listener
  * @param channel the channel type of the connections
- * @param timer a precise timer for use with NIO, whose event loop rounds delays up to milliseconds; null with epoll
+ * @param timer a precise timer for use with NIO, whose event loop rounds delays up to milliseconds;
+ *     null with epoll
  */
 record Transport(
     EventLoop loop,

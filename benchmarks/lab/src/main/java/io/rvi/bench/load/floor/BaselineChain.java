@@ -80,7 +80,8 @@ final class BaselineChain implements AutoCloseable {
   }
 
   /**
-   * Like {@link #start}, but with {@link PipelinedLeader}, a leader that blocks when a follower is slow.
+   * Like {@link #start}, but with {@link PipelinedLeader}, a leader that blocks when a follower is
+   * slow.
    */
   static BaselineChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
     if (spec.acks() != spec.replicas() - 1 || spec.syncs()) {
@@ -135,7 +136,8 @@ final class BaselineChain implements AutoCloseable {
   }
 
   /**
-   * Waits, for a limited time, until no node is using CPU time. Without load, only JIT compilation uses CPU time, so idle nodes have finished compiling.
+   * Waits, for a limited time, until no node is using CPU time. Without load, only JIT compilation
+   * uses CPU time, so idle nodes have finished compiling.
    */
   void awaitIdle() throws InterruptedException {
     for (int poll = 0; poll < IDLE_POLLS_MAX; poll++) {
@@ -172,7 +174,8 @@ final class BaselineChain implements AutoCloseable {
   }
 
   /**
-   * Guards against a hang by killing the baseline after the given time, unless the caller completes the returned future first.
+   * Guards against a hang by killing the baseline after the given time, unless the caller completes
+   * the returned future first.
    */
   CompletableFuture<Void> killAfter(Duration longest) {
     CompletableFuture<Void> watchdog = new CompletableFuture<>();
@@ -213,7 +216,8 @@ final class BaselineChain implements AutoCloseable {
   }
 
   /**
-   * Reduces the number of followers that the leader waits for. From now on, it is the number in the spec minus {@code followers}.
+   * Reduces the number of followers that the leader waits for. From now on, it is the number in the
+   * spec minus {@code followers}.
    */
   void spare(int followers) {
     spared = (byte) followers;

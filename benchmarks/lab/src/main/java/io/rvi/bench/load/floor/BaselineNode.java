@@ -10,11 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A baseline node that receives records, forwards them to its followers and writes them. It acknowledges each record once enough followers have acknowledged it. The required number of followers is the only difference between waiting for a majority and waiting for all replicas. The node never blocks on a socket, so neither a round trip nor a stalled follower delays the next record.
+ * A baseline node that receives records, forwards them to its followers and writes them. It
+ * acknowledges each record once enough followers have acknowledged it. The required number of
+ * followers is the only difference between waiting for a majority and waiting for all replicas. The
+ * node never blocks on a socket, so neither a round trip nor a stalled follower delays the next
+ * record.
  */
 final class BaselineNode {
   /**
-   * The maximum number of records in a group commit. Without a limit, a continuous stream of records would never be acknowledged.
+   * The maximum number of records in a group commit. Without a limit, a continuous stream of
+   * records would never be acknowledged.
    */
   private static final int GROUP_MAX = 1_024;
 
@@ -117,7 +122,8 @@ final class BaselineNode {
     private long received;
 
     /**
-     * The number of follower acknowledgements to subtract from the required number. It comes from the first byte of this peer's latest message.
+     * The number of follower acknowledgements to subtract from the required number. It comes from
+     * the first byte of this peer's latest message.
      */
     private int spared;
 

@@ -10,11 +10,13 @@ import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures a baseline in both a closed loop and an open loop. The two results differ, because the pauses in an open loop let caches go cold and cores sleep.
+ * Measures a baseline in both a closed loop and an open loop. The two results differ, because the
+ * pauses in an open loop let caches go cold and cores sleep.
  */
 public final class Floor {
   /**
-   * How long a baseline may stall before it is killed. A stall this long never occurs on a healthy machine.
+   * How long a baseline may stall before it is killed. A stall this long never occurs on a healthy
+   * machine.
    */
   static final Duration STALL_MAX = Duration.ofSeconds(30);
 

@@ -7,7 +7,13 @@ import java.util.List;
 
 /**
  * Runs a baseline's node. It uses only the JDK, for a short class path and a quick start.
- * <p>Arguments: {@code follower RECORD_BYTES SYNC FILE ADDRESS}, or {@code leader RECORD_BYTES SYNC FILE ADDRESS ACKS FOLLOWER...}, or the leader's arguments with {@code pipelined-leader} in place of {@code leader}. SYNC is {@code true}, {@code false} or {@code group}. The node listens on a free port of ADDRESS, prints {@code ready PORT} on standard output, serves one connection, and exits when that connection or its standard input closes. It thus never outlives the process that started it.
+ *
+ * <p>Arguments: {@code follower RECORD_BYTES SYNC FILE ADDRESS}, or {@code leader RECORD_BYTES SYNC
+ * FILE ADDRESS ACKS FOLLOWER...}, or the leader's arguments with {@code pipelined-leader} in place
+ * of {@code leader}. SYNC is {@code true}, {@code false} or {@code group}. The node listens on a
+ * free port of ADDRESS, prints {@code ready PORT} on standard output, serves one connection, and
+ * exits when that connection or its standard input closes. It thus never outlives the process that
+ * started it.
  */
 public final class FloorMain {
   static final String READY = "ready ";

@@ -65,7 +65,8 @@ public final class RunningFloor implements AutoCloseable {
   }
 
   /**
-   * Starts the processes on the testbed's remote hosts, or at {@code local} if the testbed has none.
+   * Starts the processes on the testbed's remote hosts, or at {@code local} if the testbed has
+   * none.
    */
   public RunningFloor(FloorSpec spec, Testbed testbed, Place local, Route route)
       throws IOException {
@@ -81,9 +82,7 @@ public final class RunningFloor implements AutoCloseable {
 
   /** Chooses the address at which a node is dialed. */
   public interface Route {
-    /**
-     * Returns either the node's endpoint or the endpoint of a proxy in front of the node.
-     */
+    /** Returns either the node's endpoint or the endpoint of a proxy in front of the node. */
     Endpoint to(Host host, Endpoint node);
   }
 
@@ -120,7 +119,8 @@ public final class RunningFloor implements AutoCloseable {
   }
 
   /**
-   * Runs a closed loop and returns its latencies in nanoseconds. Before returning, it also warms up the code that open loops use.
+   * Runs a closed loop and returns its latencies in nanoseconds. Before returning, it also warms up
+   * the code that open loops use.
    */
   public Histogram closed(Duration length) throws IOException, InterruptedException {
     Histogram latencies = backToBack(length);

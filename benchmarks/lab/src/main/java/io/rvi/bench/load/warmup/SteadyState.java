@@ -5,16 +5,21 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Decides whether a warm-up curve has reached a steady state. Flat latency alone does not prove that, because latency stays on a plateau while the C2 JIT compiler works through its queue, and then falls again.
+ * Decides whether a warm-up curve has reached a steady state. Flat latency alone does not prove
+ * that, because latency stays on a plateau while the C2 JIT compiler works through its queue, and
+ * then falls again.
  */
 public final class SteadyState {
   /**
-   * The limit on the fraction of time that a JVM spends compiling. It applies to the median over the latest windows. It is not zero, because rarely used methods keep reaching their compilation thresholds, which causes isolated bursts of compilation.
+   * The limit on the fraction of time that a JVM spends compiling. It applies to the median over
+   * the latest windows. It is not zero, because rarely used methods keep reaching their compilation
+   * thresholds, which causes isolated bursts of compilation.
    */
   private static final double COMPILATION_SHARE_MAX = 0.10;
 
   /**
-   * Latency counts as still falling if the median of the latest span (a group of consecutive windows) is below this fraction of the median of the previous span.
+   * Latency counts as still falling if the median of the latest span (a group of consecutive
+   * windows) is below this fraction of the median of the previous span.
    */
   private static final double FALLING_BELOW = 0.9;
 
@@ -24,7 +29,8 @@ public final class SteadyState {
   private static final int SPAN_MIN = 4;
 
   /**
-   * The number of spans into which the curve is divided. Spans thus get longer as the curve grows, which is needed because slower warm-ups have longer plateaus.
+   * The number of spans into which the curve is divided. Spans thus get longer as the curve grows,
+   * which is needed because slower warm-ups have longer plateaus.
    */
   private static final int SPANS = 12;
 

@@ -23,17 +23,21 @@ public final class WarmUp {
   private static final long FIRST_LOAD_OPERATIONS = 60_000;
 
   /**
-   * The number of operations that warm JVMs must run after their nodes were replaced. The new nodes' settings can exercise code that has not run before, and that code still has to reach C2's highest threshold.
+   * The number of operations that warm JVMs must run after their nodes were replaced. The new
+   * nodes' settings can exercise code that has not run before, and that code still has to reach
+   * C2's highest threshold.
    */
   private static final long RENEWED_NODES_OPERATIONS = 15_000;
 
   /**
-   * The minimum number of windows per load if the warm-up ends by operation count. A new load shape deoptimizes some code, and recompiling it takes this many windows.
+   * The minimum number of windows per load if the warm-up ends by operation count. A new load shape
+   * deoptimizes some code, and recompiling it takes this many windows.
    */
   private static final int COUNTED_WINDOWS_MIN = 3;
 
   /**
-   * The fraction of a fixed-length warm-up that is spent on priming, which is the initial closed loop on cold JVMs.
+   * The fraction of a fixed-length warm-up that is spent on priming, which is the initial closed
+   * loop on cold JVMs.
    */
   private static final double PRIMING_SHARE = 0.75;
 
@@ -74,7 +78,8 @@ public final class WarmUp {
   }
 
   /**
-   * Applies a load that has already reached a steady state at a different rate, until JIT compilation has subsided. This takes one window if the new rate runs no new code.
+   * Applies a load that has already reached a steady state at a different rate, until JIT
+   * compilation has subsided. This takes one window if the new rate runs no new code.
    */
   public WarmUpCurve applyWhileCompiling(WarmUpLoad load) throws InterruptedException {
     boolean quiet =
@@ -82,9 +87,7 @@ public final class WarmUp {
     return new WarmUpCurve(windows, quiet && !cold);
   }
 
-  /**
-   * Runs a closed loop on cold JVMs, to prepare them for the load that is applied next.
-   */
+  /** Runs a closed loop on cold JVMs, to prepare them for the load that is applied next. */
   public void prime(WarmUpLoad load, WarmUpLoad closedLoop) throws InterruptedException {
     double share = limits.min().equals(limits.max()) ? PRIMING_SHARE : 1;
     cold = !run(load.primedBy(closedLoop), Math.round(share * limits.max().toMillis()));
@@ -130,7 +133,9 @@ public final class WarmUp {
   }
 
   /**
-   * Reduces the required number of operations to account for an earlier warm-up. That warm-up must have run in the same JVMs with the same roles, on nodes that have since been replaced. All stages and conditions of this warm-up still apply. Call this before any load.
+   * Reduces the required number of operations to account for an earlier warm-up. That warm-up must
+   * have run in the same JVMs with the same roles, on nodes that have since been replaced. All
+   * stages and conditions of this warm-up still apply. Call this before any load.
    */
   public void continueFrom(WarmUp earlier) {
     operationsNeeded =

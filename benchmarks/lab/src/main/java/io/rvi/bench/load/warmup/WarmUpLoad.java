@@ -19,7 +19,8 @@ import org.HdrHistogram.Histogram;
  */
 public record WarmUpLoad(String name, Driver driver) {
   /**
-   * The load that will be measured runs for 1/n of each priming window, where n is this value. Priming is the first phase of a warm-up on cold JVMs.
+   * The load that will be measured runs for 1/n of each priming window, where n is this value.
+   * Priming is the first phase of a warm-up on cold JVMs.
    */
   private static final int MEASURED_SHAPE_PART = 10;
 
@@ -30,7 +31,8 @@ public record WarmUpLoad(String name, Driver driver) {
   @FunctionalInterface
   public interface Driver {
     /**
-     * Applies the load for about the given length of time, and waits for its last operations to complete.
+     * Applies the load for about the given length of time, and waits for its last operations to
+     * complete.
      */
     Sample run(Duration length) throws InterruptedException;
   }
@@ -91,15 +93,14 @@ public record WarmUpLoad(String name, Driver driver) {
         });
   }
 
-  /**
-   * Returns a copy of this load whose windows last at least {@code min}.
-   */
+  /** Returns a copy of this load whose windows last at least {@code min}. */
   public WarmUpLoad lasting(Duration min) {
     return new WarmUpLoad(name, length -> driver.run(length.compareTo(min) < 0 ? min : length));
   }
 
   /**
-   * Returns a load that divides each window equally among the given loads, which have the same shape. It reports the mean of their median latencies.
+   * Returns a load that divides each window equally among the given loads, which have the same
+   * shape. It reports the mean of their median latencies.
    */
   public static WarmUpLoad inTurn(List<WarmUpLoad> loads) {
     return new WarmUpLoad(
@@ -117,9 +118,12 @@ public record WarmUpLoad(String name, Driver driver) {
   }
 
   /**
-   * Returns the priming load, which runs before this load on cold JVMs. A paced or batched load makes too few requests to reach the thresholds of the C2 compiler, so the JVMs would seem to have finished compiling while they are still cold. The closed loop supplies enough requests.
+   * Returns the priming load, which runs before this load on cold JVMs. A paced or batched load
+   * makes too few requests to reach the thresholds of the C2 compiler, so the JVMs would seem to
+   * have finished compiling while they are still cold. The closed loop supplies enough requests.
    *
-   * <p>Each priming window also runs this load briefly. That keeps this load's branches in the JIT profile, so that the later switch to this load does not deoptimize the code.
+   * <p>Each priming window also runs this load briefly. That keeps this load's branches in the JIT
+   * profile, so that the later switch to this load does not deoptimize the code.
    */
   WarmUpLoad primedBy(WarmUpLoad closedLoop) {
     return new WarmUpLoad(

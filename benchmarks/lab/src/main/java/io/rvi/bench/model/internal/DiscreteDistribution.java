@@ -10,18 +10,18 @@ import java.util.function.DoubleBinaryOperator;
  * the exact ones.
  */
 final class DiscreteDistribution {
-  /**
-   * The table size. It gives 125 steps each time the tail probability falls by a factor of e.
-   */
+  /** The table size. It gives 125 steps each time the tail probability falls by a factor of e. */
   private static final int STEPS = 1_500;
 
   /**
-   * The table size for each operand of a sum. It is smaller than {@code STEPS}, because a sum must sort all pairs of points.
+   * The table size for each operand of a sum. It is smaller than {@code STEPS}, because a sum must
+   * sort all pairs of points.
    */
   private static final int SUMMAND_STEPS = 400;
 
   /**
-   * The table extends to a tail probability of exp(-DEPTH). Its last step covers the remaining tail.
+   * The table extends to a tail probability of exp(-DEPTH). Its last step covers the remaining
+   * tail.
    */
   private static final double DEPTH = 12;
 
@@ -34,7 +34,8 @@ final class DiscreteDistribution {
   private final double[] cumulated;
 
   /**
-   * Builds the table from unsorted values and their probabilities, and merges equal values. Both arrays are overwritten.
+   * Builds the table from unsorted values and their probabilities, and merges equal values. Both
+   * arrays are overwritten.
    */
   private DiscreteDistribution(double[] points, double[] shares) {
     sort(points, shares, 0, points.length);
@@ -101,7 +102,10 @@ final class DiscreteDistribution {
   }
 
   /**
-   * Adds the wait for an operation that is already in flight. This models a server that runs one operation at a time, with durations from this distribution. The server batches all requests that arrive during an operation into the next operation. A request that finds the server busy first waits for the remaining time, which is uniformly distributed.
+   * Adds the wait for an operation that is already in flight. This models a server that runs one
+   * operation at a time, with durations from this distribution. The server batches all requests
+   * that arrive during an operation into the next operation. A request that finds the server busy
+   * first waits for the remaining time, which is uniformly distributed.
    *
    * @param rate the arrival rate of requests
    */

@@ -12,11 +12,17 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A Markov chain that models a continuously written log whose machines fail and are repaired independently. Elections and ISR changes take no time here; {@link Forecast} adds failovers and common-cause failures.
- * <p>It is enough to track which replicas have the newest acknowledged record: replicas hold prefixes of the log, so that record is the first to be lost. Under ISR, the replicas that have it are the ones that can be elected.
+ * A Markov chain that models a continuously written log whose machines fail and are repaired
+ * independently. Elections and ISR changes take no time here; {@link Forecast} adds failovers and
+ * common-cause failures.
+ *
+ * <p>It is enough to track which replicas have the newest acknowledged record: replicas hold
+ * prefixes of the log, so that record is the first to be lost. Under ISR, the replicas that have it
+ * are the ones that can be elected.
  *
  * @param machines all machines, in their healthy state
- * @param write the number of running replicas needed to write: the write quorum, or {@code min.insync.replicas}
+ * @param write the number of running replicas needed to write: the write quorum, or {@code
+ *     min.insync.replicas}
  * @param election the number of running replicas needed to elect a leader; 1 under ISR
  */
 record FailureChain(List<Machine> machines, int write, int election) {
@@ -50,9 +56,7 @@ record FailureChain(List<Machine> machines, int write, int election) {
 
   private record Transition(State to, double rate) {}
 
-  /**
-   * The rate of each kind of event, per machine. A restart is a crash with immediate recovery.
-   */
+  /** The rate of each kind of event, per machine. A restart is a crash with immediate recovery. */
   private record Rates(
       double failure, double repair, double restart, double diskLoss, double rebuild) {}
 
@@ -67,7 +71,9 @@ record FailureChain(List<Machine> machines, int write, int election) {
   }
 
   /**
-   * Models ISR. The replicas run on the first machines and the ZooKeeper servers on the last ones, so they share machines only if there are too few machines to separate them. A server count of zero models a ZooKeeper that never fails.
+   * Models ISR. The replicas run on the first machines and the ZooKeeper servers on the last ones,
+   * so they share machines only if there are too few machines to separate them. A server count of
+   * zero models a ZooKeeper that never fails.
    */
   static FailureChain ofIsr(int machines, int replicas, int minInSync, int servers) {
     return new FailureChain(
@@ -109,7 +115,8 @@ record FailureChain(List<Machine> machines, int write, int election) {
   }
 
   /**
-   * Returns the long-run mean of a function of the state. After a loss of records, the chain restarts from the healthy state.
+   * Returns the long-run mean of a function of the state. After a loss of records, the chain
+   * restarts from the healthy state.
    */
   private double mean(Rates rates, ToDoubleFunction<State> value) {
     List<State> states = new ArrayList<>(List.of(new State(machines, true)));
@@ -184,7 +191,8 @@ record FailureChain(List<Machine> machines, int write, int election) {
   }
 
   /**
-   * Applies the protocol's reaction to an event: a leader is elected, and the running replicas catch up. If writes continue, the replicas that are down fall behind.
+   * Applies the protocol's reaction to an event: a leader is elected, and the running replicas
+   * catch up. If writes continue, the replicas that are down fall behind.
    */
   private State settle(State state) {
     if (state.lacksZooKeeper() || state.count(Machine::isInSync) == 0) {

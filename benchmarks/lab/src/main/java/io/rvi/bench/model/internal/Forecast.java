@@ -72,7 +72,8 @@ public record Forecast(
   public record Bounds(@Nullable Double minutesPerYear, double yearlyLoss) {}
 
   /**
-   * Returns a forecast for each way to deploy the outlook's protocol. Raft has one, and ISR has two: with dedicated and with co-located ZooKeeper servers.
+   * Returns a forecast for each way to deploy the outlook's protocol. Raft has one, and ISR has
+   * two: with dedicated and with co-located ZooKeeper servers.
    */
   public static List<Forecast> of(Scenario scenario, Outlook outlook) {
     if (outlook.protocol() == Protocol.IN_SYNC_SET) {
@@ -90,16 +91,15 @@ public record Forecast(
   }
 
   /**
-   * Forecasts a model-only design, which no backend implements. As in Raft, the leader pushes records to all followers, including witnesses.
+   * Forecasts a model-only design, which no backend implements. As in Raft, the leader pushes
+   * records to all followers, including witnesses.
    */
   public static Forecast of(Scenario scenario, Quorums quorums) {
     Outlook.Latency latency = pushed(scenario.load(), scenario.delays(), quorums);
     return quorums(Design.CUSTOM_QUORUMS, scenario, quorums, latency, null);
   }
 
-  /**
-   * Returns the latency of this design under a different load and different delays.
-   */
+  /** Returns the latency of this design under a different load and different delays. */
   public Outlook.Latency latencyUnder(Scenario.Load load, Scenario.Delays delays) {
     return quorums == null
         ? Outlook.latency(load, delays, Protocol.IN_SYNC_SET, replicas)
@@ -192,9 +192,7 @@ public record Forecast(
     return scenario.load().persistence() != Scenario.Persistence.NONE;
   }
 
-  /**
-   * Adds common-cause failures and failovers to the unavailability from independent failures.
-   */
+  /** Adds common-cause failures and failovers to the unavailability from independent failures. */
   public static Outlook.Writes writes(Failures failures, double independent, double failovers) {
     double common =
         new Availability(1 / failures.mttf(), 1 / failures.mttr())

@@ -18,7 +18,8 @@ record Machine(Role role, boolean runsZooKeeper, Condition condition, boolean ha
   }
 
   /**
-   * The machine's health. {@code REBUILDING} means that the machine is a full replica that has lost its disk.
+   * The machine's health. {@code REBUILDING} means that the machine is a full replica that has lost
+   * its disk.
    */
   enum Condition {
     UP,
@@ -51,7 +52,8 @@ record Machine(Role role, boolean runsZooKeeper, Condition condition, boolean ha
   }
 
   /**
-   * Returns this machine after the loss of its disk. A full replica must rebuild its copy, whereas any other machine needs only an ordinary repair.
+   * Returns this machine after the loss of its disk. A full replica must rebuild its copy, whereas
+   * any other machine needs only an ordinary repair.
    */
   Machine withoutDisk() {
     return with(role == Role.FULL ? Condition.REBUILDING : Condition.DOWN).withNewestRecord(false);

@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Solves a continuous-time Markov chain by state elimination (Grassmann, Taksar and Heyman, 1985). The method never subtracts, so it computes even a probability of 1e-27 accurately, where a general linear solver would lose precision.
+ * Solves a continuous-time Markov chain by state elimination (Grassmann, Taksar and Heyman, 1985).
+ * The method never subtracts, so it computes even a probability of 1e-27 accurately, where a
+ * general linear solver would lose precision.
  */
 public final class MarkovChain {
   private MarkovChain() {}
@@ -12,7 +14,8 @@ public final class MarkovChain {
   /**
    * Returns the long-run fraction of time spent in each state.
    *
-   * @param rates the transition rates, indexed as {@code [from][to]}. The array is overwritten, and its diagonal is ignored. State 0 must be reachable from every state.
+   * @param rates the transition rates, indexed as {@code [from][to]}. The array is overwritten, and
+   *     its diagonal is ignored. State 0 must be reachable from every state.
    */
   public static double[] stationary(double[][] rates) {
     int states = rates.length;

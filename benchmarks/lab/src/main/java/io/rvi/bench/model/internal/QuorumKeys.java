@@ -27,7 +27,9 @@ public final class QuorumKeys {
   private QuorumKeys() {}
 
   /**
-   * Returns the quorums for a replica count, or empty if all three keys have their default values. A quorum size of {@code auto} means the smallest quorum that always intersects the other quorum. If both sizes are {@code auto}, both quorums are majorities.
+   * Returns the quorums for a replica count, or empty if all three keys have their default values.
+   * A quorum size of {@code auto} means the smallest quorum that always intersects the other
+   * quorum. If both sizes are {@code auto}, both quorums are majorities.
    *
    * @param texts the configured values, by key
    * @throws SettingException if no safe protocol has these sizes

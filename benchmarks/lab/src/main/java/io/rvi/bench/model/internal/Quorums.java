@@ -3,7 +3,9 @@ package io.rvi.bench.model.internal;
 import io.rvi.bench.model.Tolerance;
 
 /**
- * A leader-based quorum protocol. As in Flexible Paxos, the only requirement is that every election quorum intersects every write quorum. As in Spanner, a witness votes in both kinds of quorum, but cannot lead and keeps no full copy.
+ * A leader-based quorum protocol. As in Flexible Paxos, the only requirement is that every election
+ * quorum intersects every write quorum. As in Spanner, a witness votes in both kinds of quorum, but
+ * cannot lead and keeps no full copy.
  *
  * @param replicas the number of voters, including witnesses
  * @param witnesses the number of witnesses, less than {@code replicas}
@@ -20,14 +22,18 @@ public record Quorums(int replicas, int witnesses, int write, int election) {
   }
 
   /**
-   * Returns how many replicas may lose power without the loss of an acknowledged record, if replicas do not fsync. Unlike a replica that lost its disk, a replica that lost power still votes. Every election quorum must therefore include a replica that has the record and did not lose power.
+   * Returns how many replicas may lose power without the loss of an acknowledged record, if
+   * replicas do not fsync. Unlike a replica that lost its disk, a replica that lost power still
+   * votes. Every election quorum must therefore include a replica that has the record and did not
+   * lose power.
    */
   int unsyncedPowerLosses() {
     return Math.min(write + election - replicas, fullReplicas()) - 1;
   }
 
   /**
-   * Returns the number of failures that these quorums tolerate. The result takes into account that the leader may be among the crashed nodes, and that witnesses do not keep old records.
+   * Returns the number of failures that these quorums tolerate. The result takes into account that
+   * the leader may be among the crashed nodes, and that witnesses do not keep old records.
    */
   Tolerance tolerance() {
     int spareCopies = fullReplicas() - 1;

@@ -17,7 +17,9 @@ import java.util.stream.IntStream;
  */
 public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync, int coordinators) {
   /**
-   * Returns the smallest cluster that survives the given failures. The result is empty if a zone loss must be survived with fewer than three zones, because the largest zone then has at least half of the voters.
+   * Returns the smallest cluster that survives the given failures. The result is empty if a zone
+   * loss must be survived with fewer than three zones, because the largest zone then has at least
+   * half of the voters.
    */
   public static Optional<Sizing> smallest(Protocol protocol, Survival wanted) {
     if (wanted.losesZone() && wanted.zones() < 3) {
@@ -51,7 +53,8 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
   }
 
   /**
-   * Spreads servers evenly over the zones, and returns the number of servers in each zone. Zones without a server are omitted.
+   * Spreads servers evenly over the zones, and returns the number of servers in each zone. Zones
+   * without a server are omitted.
    */
   public static List<Integer> placement(int servers, int zones) {
     return IntStream.range(0, Math.min(servers, zones))

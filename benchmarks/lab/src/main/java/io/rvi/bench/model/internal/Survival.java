@@ -42,14 +42,16 @@ public record Survival(int crashes, int disks, int zones, ZoneLoss zoneLoss, Pow
   }
 
   /**
-   * Returns how many servers can be down at once if the given number of servers is spread evenly over the zones.
+   * Returns how many servers can be down at once if the given number of servers is spread evenly
+   * over the zones.
    */
   int down(int servers) {
     return Math.max(crashes, inLostZone(servers) + (zoneLoss == ZoneLoss.ZONE_AND_CRASH ? 1 : 0));
   }
 
   /**
-   * Returns how many replicas can be destroyed at once if the given number of replicas is spread evenly over the zones.
+   * Returns how many replicas can be destroyed at once if the given number of replicas is spread
+   * evenly over the zones.
    */
   int destroyed(int replicas) {
     return Math.max(disks, inLostZone(replicas));

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that load records are reproducible for audits, and incompressible. */
 final class PayloadsTest {
   /**
-   * Looks for a repeated 8-byte word in the largest batch, 16 MiB. This stands in for a compression codec whose window spans the whole batch.
+   * Looks for a repeated 8-byte word in the largest batch, 16 MiB. This stands in for a compression
+   * codec whose window spans the whole batch.
    */
   @Test
   void shouldRepeatNoWordWithinTheLargestBatchOfOnePartition() {

@@ -67,7 +67,8 @@ final class EchoServer implements AutoCloseable {
   }
 
   /**
-   * Closes the listener and waits for the acceptor thread, because a pending accept could otherwise still take a connection.
+   * Closes the listener and waits for the acceptor thread, because a pending accept could otherwise
+   * still take a connection.
    */
   @Override
   public void close() throws IOException {

@@ -29,9 +29,7 @@ import org.junit.jupiter.api.Test;
 class LinkTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /**
-   * How long a test waits to check that no bytes pass through a link that is cut.
-   */
+  /** How long a test waits to check that no bytes pass through a link that is cut. */
   private static final int SILENCE_MS = 200;
 
   private EchoServer echo;

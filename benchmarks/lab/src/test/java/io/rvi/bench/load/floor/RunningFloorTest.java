@@ -43,7 +43,8 @@ final class RunningFloorTest {
   }
 
   /**
-   * Delays the link to the follower. If the appends were sent one at a time, they would take 80 s, far beyond the load's deadline.
+   * Delays the link to the follower. If the appends were sent one at a time, they would take 80 s,
+   * far beyond the load's deadline.
    */
   @Test
   void shouldKeepManyAppendsInFlight() throws Exception {
@@ -56,9 +57,7 @@ final class RunningFloorTest {
     }
   }
 
-  /**
-   * One follower never reads, and the records are large enough to fill its socket buffer.
-   */
+  /** One follower never reads, and the records are large enough to fill its socket buffer. */
   @Test
   void shouldCommitByMajorityWhileAFollowerIsStalled() throws Exception {
     AtomicInteger routed = new AtomicInteger();

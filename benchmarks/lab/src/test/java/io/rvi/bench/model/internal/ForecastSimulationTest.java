@@ -95,7 +95,8 @@ final class ForecastSimulationTest {
   }
 
   /**
-   * The loss model assumes that dedicated ZooKeeper servers never fail, and so does this simulation.
+   * The loss model assumes that dedicated ZooKeeper servers never fail, and so does this
+   * simulation.
    */
   @ParameterizedTest
   @CsvSource({"1, 1", "2, 1", "3, 1", "3, 2", "3, 3", "4, 2"})
@@ -210,7 +211,9 @@ final class ForecastSimulationTest {
   }
 
   /**
-   * Applies a random event to a machine: a failure, repair, restart, disk loss or rebuild, chosen in proportion to its rate. An event that is impossible in the machine's current state has no effect.
+   * Applies a random event to a machine: a failure, repair, restart, disk loss or rebuild, chosen
+   * in proportion to its rate. An event that is impossible in the machine's current state has no
+   * effect.
    */
   private void step(SimulatedCluster cluster, int machine, double[] rates) {
     double draw = random.nextDouble(rates[0] + rates[1] + rates[2] + rates[3] + rates[4]);
@@ -232,7 +235,8 @@ final class ForecastSimulationTest {
   }
 
   /**
-   * Returns the rate of brief crashes, or zero for a quorum protocol. Under such a protocol, brief crashes cause only failovers, which are not simulated.
+   * Returns the rate of brief crashes, or zero for a quorum protocol. Under such a protocol, brief
+   * crashes cause only failovers, which are not simulated.
    */
   private static double restarts(SimulatedCluster cluster, Failures failures) {
     double rate = 1 / failures.crashInterval() - 1 / failures.mttf();

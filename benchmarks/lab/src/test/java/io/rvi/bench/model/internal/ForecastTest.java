@@ -252,7 +252,9 @@ final class ForecastTest {
   }
 
   /**
-   * Returns the number of faults that a cluster tolerates, which is one less than the size of the smallest set of faults that breaks it. Faults are injected from the last machine to the first. This is the worst order, because ZooKeeper fails first and the leader last.
+   * Returns the number of faults that a cluster tolerates, which is one less than the size of the
+   * smallest set of faults that breaks it. Faults are injected from the last machine to the first.
+   * This is the worst order, because ZooKeeper fails first and the leader last.
    */
   private static int tolerated(
       Supplier<SimulatedCluster> start,

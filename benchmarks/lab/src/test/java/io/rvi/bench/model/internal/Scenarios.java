@@ -17,9 +17,7 @@ final class Scenarios {
 
   private Scenarios() {}
 
-  /**
-   * Returns the failure and repair times that a scenario file has by default.
-   */
+  /** Returns the failure and repair times that a scenario file has by default. */
   static Failures usual(int servers) {
     return new Failures(
         1_000 * HOUR, HOUR, 0.01, HOUR, 720 * HOUR, 0.6, 0.1, servers, 50 * YEAR, 6 * HOUR, 30);

@@ -112,9 +112,7 @@ final class SizingTest {
     return Optional.empty();
   }
 
-  /**
-   * Returns every way to divide the servers among the zones, ignoring the order of the zones.
-   */
+  /** Returns every way to divide the servers among the zones, ignoring the order of the zones. */
   private static List<List<Integer>> placements(int servers, int zones, int most) {
     if (zones == 0) {
       return servers == 0 ? List.of(List.of()) : List.of();

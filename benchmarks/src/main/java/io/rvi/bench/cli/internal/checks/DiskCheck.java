@@ -26,7 +26,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the work directory is writable and has enough free space. The estimate of the required space is a lower bound, because warm-ups and full-speed loads write more on a faster machine.
+ * Checks that the work directory is writable and has enough free space. The estimate of the
+ * required space is a lower bound, because warm-ups and full-speed loads write more on a faster
+ * machine.
  */
 final class DiskCheck {
   /** The space reserved for logs, metadata and unpacked native libraries. */

@@ -127,9 +127,7 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
             .collect(Collectors.joining("; ")));
   }
 
-  /**
-   * Returns the properties of a host's environment that would distort the figures.
-   */
+  /** Returns the properties of a host's environment that would distort the figures. */
   static List<String> flaws(JsonNode found, List<Flush> flushes, @Nullable Pod pod) {
     List<String> flaws = new ArrayList<>();
     if (flushes.stream().anyMatch(flush -> flush != Flush.NONE)

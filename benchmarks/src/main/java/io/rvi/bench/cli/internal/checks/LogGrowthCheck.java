@@ -28,7 +28,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns if a fixed-rate load would exhaust the heap or the disk. The check applies only to backends that keep an index of their log in the heap. It warns instead of failing because the estimate is uncertain: batching and warm-ups depend on the machine, and a rate sweep may stop early.
+ * Warns if a fixed-rate load would exhaust the heap or the disk. The check applies only to backends
+ * that keep an index of their log in the heap. It warns instead of failing because the estimate is
+ * uncertain: batching and warm-ups depend on the machine, and a rate sweep may stop early.
  */
 public record LogGrowthCheck(PlannedRun run) {
   private static final String LOAD_KEYS = "ratePerSecond, duration or warmup";
@@ -48,7 +50,8 @@ public record LogGrowthCheck(PlannedRun run) {
   }
 
   /**
-   * Returns a warning if a load would exhaust a node's heap, or empty if every load fits. {@code ownHeapBytes} is the heap size of this JVM, which embedded nodes share.
+   * Returns a warning if a load would exhaust a node's heap, or empty if every load fits. {@code
+   * ownHeapBytes} is the heap size of this JVM, which embedded nodes share.
    */
   Optional<Result> heap(long ownHeapBytes) {
     return loads()
@@ -117,7 +120,8 @@ public record LogGrowthCheck(PlannedRun run) {
   }
 
   /**
-   * Plans a load at the run's rate. Topics that share JVMs are warmed up alternately, so each topic gets only a part of the warm-up time.
+   * Plans a load at the run's rate. Topics that share JVMs are warmed up alternately, so each topic
+   * gets only a part of the warm-up time.
    */
   private PlannedLoad atRunRate(List<Cell> cells, double seconds, boolean isInOneJvm) {
     Cell widest = cells.get(0);

@@ -21,14 +21,17 @@ import org.jspecify.annotations.Nullable;
 /** Calibrates the machine before a run: fsync time, loopback round trip and scheduling hiccups. */
 public final class MachineCheck {
   /**
-   * The maximum length of each of the three measurements in a short calibration, which all presets except {@code standard} and {@code full} use. Including the harness's overhead, the three measurements take 2 s in total.
+   * The maximum length of each of the three measurements in a short calibration, which all presets
+   * except {@code standard} and {@code full} use. Including the harness's overhead, the three
+   * measurements take 2 s in total.
    */
   private static final Duration SHORT = Duration.ofMillis(300);
 
   private static final Duration LONG = Duration.ofSeconds(3);
 
   /**
-   * Limits a short calibration: each measurement lasts at most the configured load duration divided by this value.
+   * Limits a short calibration: each measurement lasts at most the configured load duration divided
+   * by this value.
    */
   private static final int CELL_SHARE = 10;
 

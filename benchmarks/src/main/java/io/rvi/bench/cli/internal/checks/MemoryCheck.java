@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that there is enough memory for a run. A run requires enough memory for one cluster. Preferably there is also enough for each set of paired clusters, which run at the same time so that they can be compared.
+ * Checks that there is enough memory for a run. A run requires enough memory for one cluster.
+ * Preferably there is also enough for each set of paired clusters, which run at the same time so
+ * that they can be compared.
  */
 public record MemoryCheck(PlannedRun run) {
-  /**
-   * The memory that a host needs in addition to its node, for the host agent and a coordinator.
-   */
+  /** The memory that a host needs in addition to its node, for the host agent and a coordinator. */
   private static final long BESIDE_NODE_BYTES = 400L << 20;
 
   /** Checks that the largest cluster fits on one machine. */
@@ -83,7 +83,8 @@ public record MemoryCheck(PlannedRun run) {
   }
 
   /**
-   * Returns a note that states how much memory each host needs to run paired clusters at the same time, or empty if the run has no paired clusters.
+   * Returns a note that states how much memory each host needs to run paired clusters at the same
+   * time, or empty if the run has no paired clusters.
    */
   public Optional<String> neededOfHosts(int hosts) {
     long needed = mostNeeded(machines(hosts));
@@ -95,9 +96,7 @@ public record MemoryCheck(PlannedRun run) {
                 + " MiB per host, paired clusters may be measured apart; rvi doctor checks that");
   }
 
-  /**
-   * Returns a memory budget for {@code count} machines of unknown memory size.
-   */
+  /** Returns a memory budget for {@code count} machines of unknown memory size. */
   private static MemoryBudget machines(int count) {
     return new MemoryBudget(
         IntStream.range(0, count).mapToObj(i -> new Host.Kernel("" + i, 1, 0)).toList(), 0);

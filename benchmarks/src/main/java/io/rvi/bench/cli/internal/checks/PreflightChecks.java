@@ -60,7 +60,8 @@ public final class PreflightChecks {
   private final Fleet fleet;
 
   /**
-   * Creates the checks. {@code fleet} contains the hosts to check, and is empty unless the topology is remote.
+   * Creates the checks. {@code fleet} contains the hosts to check, and is empty unless the topology
+   * is remote.
    */
   public PreflightChecks(RunConfig config, Context context, Fleet fleet) {
     this.fleet = fleet;

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that the external programs for a run's backends are installed, and downloads missing ones if possible.
+ * Checks that the external programs for a run's backends are installed, and downloads missing ones
+ * if possible.
  */
 final class ProgramCheck {
   private static final String NAME = "programs";

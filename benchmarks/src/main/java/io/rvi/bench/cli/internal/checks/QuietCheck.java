@@ -10,7 +10,8 @@ import java.util.OptionalDouble;
 import java.util.function.Supplier;
 
 /**
- * Checks whether other processes are keeping this machine busy. The load average alone is not enough, because it stays high for a minute after the launcher has built rvi.
+ * Checks whether other processes are keeping this machine busy. The load average alone is not
+ * enough, because it stays high for a minute after the launcher has built rvi.
  */
 final class QuietCheck {
   private static final long SAMPLE_MS = 500;
@@ -27,7 +28,9 @@ final class QuietCheck {
   }
 
   /**
-   * Grades the machine's load. {@code othersShare} supplies the fraction of CPU time that other processes use, or empty if that is unknown. The supplier is called only if the load average is high.
+   * Grades the machine's load. {@code othersShare} supplies the fraction of CPU time that other
+   * processes use, or empty if that is unknown. The supplier is called only if the load average is
+   * high.
    */
   static Result result(double load, int processors, Supplier<OptionalDouble> othersShare) {
     String text = String.format(Locale.ROOT, "load average %.2f", load);
@@ -40,16 +43,15 @@ final class QuietCheck {
             "quiet", Grade.POOR, text + "; other work on this machine will distort the results");
   }
 
-  /**
-   * Returns the fraction of CPU time that other processes use or spend waiting for a disk.
-   */
+  /** Returns the fraction of CPU time that other processes use or spend waiting for a disk. */
   static OptionalDouble othersShare(CpuTicks span, long ownNs) {
     double others = span.busy() + span.ioWait() - ownNs / TICK_NS;
     return span.total() <= 0 ? OptionalDouble.empty() : OptionalDouble.of(others / span.total());
   }
 
   /**
-   * Samples the CPU use of other processes. This JVM is still busy with JIT compilation, so its CPU time is measured and subtracted.
+   * Samples the CPU use of other processes. This JVM is still busy with JIT compilation, so its CPU
+   * time is measured and subtracted.
    */
   private static OptionalDouble sample(OperatingSystemMXBean system) {
     try {

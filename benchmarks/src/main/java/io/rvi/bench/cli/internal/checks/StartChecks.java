@@ -13,9 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * Tries the first steps of a run on this machine, using the same code as a real run.
- */
+/** Tries the first steps of a run on this machine, using the same code as a real run. */
 final class StartChecks {
   static final String EPHEMERAL =
       "ip_local_port_range leaves no port from 10000 up, so an outgoing connection may take the"

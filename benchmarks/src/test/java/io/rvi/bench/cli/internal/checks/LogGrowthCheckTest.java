@@ -25,16 +25,15 @@ final class LogGrowthCheckTest {
   private static final long GIB = 1L << 30;
 
   /**
-   * Settings for a run that makes a million appends of 1 KiB, including the preset's warm-up of 1 s.
+   * Settings for a run that makes a million appends of 1 KiB, including the preset's warm-up of 1
+   * s.
    */
   private static final String MILLION =
       "preset=smoke backend=raft experiment=latency replicas=3 ratePerSecond=500 duration=1999s";
 
   @TempDir private Path temp;
 
-  /**
-   * At 440 bytes per entry, a million entries fill two thirds of a heap of 629.4 MiB.
-   */
+  /** At 440 bytes per entry, a million entries fill two thirds of a heap of 629.4 MiB. */
   @ParameterizedTest
   @CsvSource({
     "nodeHeap=629MiB, '1,000,000', 630",

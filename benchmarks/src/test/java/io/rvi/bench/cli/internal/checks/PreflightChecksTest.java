@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tests what {@code doctor} and {@code plan} report about machines. Real remote hosts are covered by {@code .ci/hosts}.
+ * Tests what {@code doctor} and {@code plan} report about machines. Real remote hosts are covered
+ * by {@code .ci/hosts}.
  */
 final class PreflightChecksTest {
   private static final long GIB = 1L << 30;

@@ -180,9 +180,7 @@ final class AttachFaultsTest {
     }
   }
 
-  /**
-   * Wraps the real cluster so that its next {@code timeouts} placement requests fail.
-   */
+  /** Wraps the real cluster so that its next {@code timeouts} placement requests fail. */
   private static ExistingCluster withPlacementTimeouts(
       ExistingCluster real, AtomicInteger timeouts) {
     InvocationHandler handler =

@@ -8,9 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Attaches to a broker that supports only older request versions.
- */
+/** Attaches to a broker that supports only older request versions. */
 @Tag("clusters")
 final class AttachOldKafkaTest {
   @Test

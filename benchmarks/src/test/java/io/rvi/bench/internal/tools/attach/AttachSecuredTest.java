@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init") // JUnit's static set-up assigns the clusters.
 final class AttachSecuredTest {
   /**
-   * A topic that this run did not create. Its name has rvi's prefix, so the ACL would allow rvi to change it.
+   * A topic that this run did not create. Its name has rvi's prefix, so the ACL would allow rvi to
+   * change it.
    */
   private static final String FOREIGN = "rvi-0123456789abcdef0123-old-1";
 

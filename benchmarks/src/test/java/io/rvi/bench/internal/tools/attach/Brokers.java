@@ -41,7 +41,9 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Real Kafka servers on the loopback interface. They are started as a user would start them, not through rvi's lab. Their directory contains the scripts {@code start.sh} and {@code stop.sh}. Each server exits when this JVM does.
+ * Real Kafka servers on the loopback interface. They are started as a user would start them, not
+ * through rvi's lab. Their directory contains the scripts {@code start.sh} and {@code stop.sh}.
+ * Each server exits when this JVM does.
  */
 final class Brokers {
   static final String PASSWORD = "planted-Pw-7391";
@@ -284,9 +286,7 @@ final class Brokers {
     assertThat(process.exitValue()).as("%s: %s", List.of(command), Files.readString(log)).isZero();
   }
 
-  /**
-   * Returns an admin client with superuser rights.
-   */
+  /** Returns an admin client with superuser rights. */
   Admin admin() {
     if (admin == null) {
       admin =
@@ -313,9 +313,7 @@ final class Brokers {
     return ports.take().toString();
   }
 
-  /**
-   * Returns the client properties with which a user logs in to a secured broker.
-   */
+  /** Returns the client properties with which a user logs in to a secured broker. */
   String login(String user) {
     return """
         bootstrap.servers=%s
@@ -332,9 +330,7 @@ final class Brokers {
     await(count + " brokers", () -> admin().describeCluster().nodes().get().size() == count);
   }
 
-  /**
-   * Waits for a condition, and tolerates a cluster that fails to respond in the meantime.
-   */
+  /** Waits for a condition, and tolerates a cluster that fails to respond in the meantime. */
   static void await(String what, Waits.Condition condition) throws Exception {
     Waits.until(
         what,

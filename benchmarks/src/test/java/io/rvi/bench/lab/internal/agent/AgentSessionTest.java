@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs the agent's script in a local shell, preceded by commands that imitate ssh or a login. The tests with a real sshd are in {@code .ci/hosts}.
+ * Runs the agent's script in a local shell, preceded by commands that imitate ssh or a login. The
+ * tests with a real sshd are in {@code .ci/hosts}.
  */
 @EnabledOnOs(OS.LINUX)
 final class AgentSessionTest {

@@ -8,7 +8,10 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 
 /**
- * Converts client replies to and from protobuf messages. A successful reply omits Ratis's ids, because the frame's id already identifies the request. It also omits the commit indexes of the replicas, because the client does not read them. The omitted fields make up most of Ratis's own message.
+ * Converts client replies to and from protobuf messages. A successful reply omits Ratis's ids,
+ * because the frame's id already identifies the request. It also omits the commit indexes of the
+ * replicas, because the client does not read them. The omitted fields make up most of Ratis's own
+ * message.
  */
 public final class ClientReplies {
   private static final RaftRpcReplyProto SUCCESS =

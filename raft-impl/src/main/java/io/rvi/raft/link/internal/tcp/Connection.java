@@ -42,7 +42,8 @@ public final class Connection {
   private static final int PENDING_MAX = 65_536;
 
   /**
-   * The connect timeout. It is short because a fresh attempt avoids the growing retransmission backoff of the old one. It is still long enough for one retransmission on a slow link.
+   * The connect timeout. It is short because a fresh attempt avoids the growing retransmission
+   * backoff of the old one. It is still long enough for one retransmission on a slow link.
    */
   private static final Duration CONNECT_MAX = Duration.ofSeconds(4);
 
@@ -57,14 +58,10 @@ public final class Connection {
 
   /** Is notified when the state of the connection changes. Must not block. */
   public interface Listener {
-    /**
-     * Called when the connection {@link #hasRoom has room} again.
-     */
+    /** Called when the connection {@link #hasRoom has room} again. */
     default void drained() {}
 
-    /**
-     * Called when the connection has ended, just before all its requests fail.
-     */
+    /** Called when the connection has ended, just before all its requests fail. */
     default void ended(Connection connection, IOException cause) {}
   }
 
@@ -100,7 +97,8 @@ public final class Connection {
   /**
    * Sends a request. If the network thread has ended, the caller's thread reports the failure.
    *
-   * @param timeout how long to wait for the reply, or null to wait for as long as the connection lasts
+   * @param timeout how long to wait for the reply, or null to wait for as long as the connection
+   *     lasts
    */
   public void call(
       Frame.Kind kind, MessageLite request, @Nullable Duration timeout, Callback callback) {

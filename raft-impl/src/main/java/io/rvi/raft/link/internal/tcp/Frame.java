@@ -38,16 +38,15 @@ public record Frame(Kind kind, long id, MessageLite body) {
   public static final String BODY_BYTES_MAX_KEY = "raft.tcp.frame.size.max";
 
   /**
-   * The first byte of every frame. It differs from the first byte that an HTTP/2 client or server sends, so a gRPC peer can be recognized.
+   * The first byte of every frame. It differs from the first byte that an HTTP/2 client or server
+   * sends, so a gRPC peer can be recognized.
    */
   static final byte MAGIC = 'r';
 
   static final byte VERSION = 1;
   static final int HEADER_BYTES = 3 + Long.BYTES + Integer.BYTES;
 
-  /**
-   * The type of message in a frame. The numeric code of each kind is part of the wire format.
-   */
+  /** The type of message in a frame. The numeric code of each kind is part of the wire format. */
   public enum Kind {
     /**
      * The reply to any request that the receiver could not handle. Its body is the cause, as text.

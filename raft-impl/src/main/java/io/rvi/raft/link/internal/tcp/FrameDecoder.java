@@ -10,7 +10,8 @@ import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the bytes of one connection into frames. At the first malformed frame, the decoder reports an {@link IOException} to the pipeline and discards all further bytes.
+ * Splits the bytes of one connection into frames. At the first malformed frame, the decoder reports
+ * an {@link IOException} to the pipeline and discards all further bytes.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
   /** The start of HTTP/2's preface, which a gRPC client sends first. */
@@ -45,7 +46,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
   }
 
   /**
-   * Decodes the next frame, or returns null if it is incomplete. The frame's length is checked without waiting for the body.
+   * Decodes the next frame, or returns null if it is incomplete. The frame's length is checked
+   * without waiting for the body.
    */
   private @Nullable Frame next(ChannelHandlerContext context, ByteBuf in) throws IOException {
     int start = in.readerIndex();

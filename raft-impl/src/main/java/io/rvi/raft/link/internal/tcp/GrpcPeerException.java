@@ -3,7 +3,8 @@ package io.rvi.raft.link.internal.tcp;
 import java.io.IOException;
 
 /**
- * Signals that the other end of a TCP connection has sent the first bytes of gRPC instead of a frame.
+ * Signals that the other end of a TCP connection has sent the first bytes of gRPC instead of a
+ * frame.
  */
 public final class GrpcPeerException extends IOException {
   private static final long serialVersionUID = 1;

@@ -2,9 +2,7 @@ package io.rvi.raft.link.internal.tcp;
 
 import java.io.IOException;
 
-/**
- * Signals that a frame violates the format or its limits. Such a frame ends its connection.
- */
+/** Signals that a frame violates the format or its limits. Such a frame ends its connection. */
 public final class MalformedFrameException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -35,11 +35,15 @@ import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Netty event loop, with a pool for the work that may block. A node or client uses a single loop for all its connections, so that a request and the messages that it causes need no handoff between threads. The loop uses NIO, because other threads may safely write to NIO sockets. An instance is reference-counted, and shuts down when its last reference is released. Thread-safe.
+ * One Netty event loop, with a pool for the work that may block. A node or client uses a single
+ * loop for all its connections, so that a request and the messages that it causes need no handoff
+ * between threads. The loop uses NIO, because other threads may safely write to NIO sockets. An
+ * instance is reference-counted, and shuts down when its last reference is released. Thread-safe.
  */
 public final class NetworkThread {
   /**
-   * The limits on a connection's unsent bytes. A connection counts as full from when its unsent bytes exceed the upper limit until they have drained to the lower limit.
+   * The limits on a connection's unsent bytes. A connection counts as full from when its unsent
+   * bytes exceed the upper limit until they have drained to the lower limit.
    */
   private static final WriteBufferWaterMark UNSENT_BYTES =
       new WriteBufferWaterMark(512 << 10, 1 << 20);
@@ -161,7 +165,8 @@ public final class NetworkThread {
   }
 
   /**
-   * Starts listening on an endpoint, and blocks until the port is bound. Each accepted connection delivers its frames to a new handler.
+   * Starts listening on an endpoint, and blocks until the port is bound. Each accepted connection
+   * delivers its frames to a new handler.
    */
   public void listen(
       Endpoint endpoint, int bodyBytesMax, Function<Channel, ChannelHandler> handlers)

@@ -19,7 +19,9 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds one appender's messages. They are the same as Ratis's messages, except that most of them omit the followers' addresses and commit indexes, which would otherwise make up most of a message's fields. Not thread-safe.
+ * Builds one appender's messages. They are the same as Ratis's messages, except that most of them
+ * omit the followers' addresses and commit indexes, which would otherwise make up most of a
+ * message's fields. Not thread-safe.
  */
 final class AppendMessages {
   /**
@@ -52,8 +54,10 @@ final class AppendMessages {
   /**
    * Builds a message from entries that were read from the log before this call.
    *
-   * @param announced the commit index to announce to the follower. The index must have been read before this call.
-   * @throws IllegalStateException if the term has ended. A later leader may then have replaced the entries or raised the commit index.
+   * @param announced the commit index to announce to the follower. The index must have been read
+   *     before this call.
+   * @throws IllegalStateException if the term has ended. A later leader may then have replaced the
+   *     entries or raised the commit index.
    */
   AppendEntriesRequestProto build(
       long callId,

@@ -21,9 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the requests that arrive on one connection. Only the network thread accesses this object's state.
+ * Handles the requests that arrive on one connection. Only the network thread accesses this
+ * object's state.
  *
- * <p>The network thread handles routine appends itself. Every other request joins its group's queue, called a <i>lane</i>, and later requests of that group queue behind it. A thread pool processes each lane in order. A group that waits for its disk thus delays no other group and no other connection. The connection stops reading while its lanes are full or its peer is not reading the replies.
+ * <p>The network thread handles routine appends itself. Every other request joins its group's
+ * queue, called a <i>lane</i>, and later requests of that group queue behind it. A thread pool
+ * processes each lane in order. A group that waits for its disk thus delays no other group and no
+ * other connection. The connection stops reading while its lanes are full or its peer is not
+ * reading the replies.
  */
 final class InboundRequests extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(InboundRequests.class);
@@ -115,9 +120,7 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * Continues with a lane's remaining requests after the pool has handled the first one.
-   */
+  /** Continues with a lane's remaining requests after the pool has handled the first one. */
   private void advance(ChannelHandlerContext context, ByteString group) {
     Queue<Frame> lane = Objects.requireNonNull(lanes.get(group));
     do {

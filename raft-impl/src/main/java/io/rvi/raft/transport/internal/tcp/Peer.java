@@ -13,8 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 
 /**
- * The two connections from a node to one peer, which all groups share. One carries entries. The other carries heartbeats and votes, which therefore never queue behind entries.
- * <p>If either connection ends, both are closed. This is needed because a connection notices a restart of the peer's host only when it sends something, and the connection for entries may just be waiting for replies. Thread-safe.
+ * The two connections from a node to one peer, which all groups share. One carries entries. The
+ * other carries heartbeats and votes, which therefore never queue behind entries.
+ *
+ * <p>If either connection ends, both are closed. This is needed because a connection notices a
+ * restart of the peer's host only when it sends something, and the connection for entries may just
+ * be waiting for replies. Thread-safe.
  */
 final class Peer implements Connection.Listener {
   private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(20);
@@ -25,9 +29,7 @@ final class Peer implements Connection.Listener {
   private final ReplicaChecks checks;
   private final Set<TcpAppender> appenders = ConcurrentHashMap.newKeySet();
 
-  /**
-   * The current pair of connections. Only the network thread replaces it.
-   */
+  /** The current pair of connections. Only the network thread replaces it. */
   private volatile Connections connections;
 
   // The next two fields are accessed only on the network thread.
@@ -67,9 +69,7 @@ final class Peer implements Connection.Listener {
     control().close();
   }
 
-  /**
-   * Registers an appender, which then receives every timer tick until it stops.
-   */
+  /** Registers an appender, which then receives every timer tick until it stops. */
   void add(TcpAppender appender) {
     appenders.add(appender);
   }

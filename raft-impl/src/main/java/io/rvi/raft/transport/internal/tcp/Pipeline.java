@@ -3,9 +3,18 @@ package io.rvi.raft.transport.internal.tcp;
 import java.util.function.IntToLongFunction;
 
 /**
- * What a leader knows of the messages in flight to one follower, and what it may send next. Not thread-safe.
- * <p>While it is <i>streaming</i>, the leader sends entries without waiting for replies, up to the window. A refusal or a failure ends that. The leader then waits until no entries are in flight, and <i>probes</i> with heartbeats until the follower confirms the entry before the next index. So no entries are wasted on a follower that is down or has diverged.
- * <p>No timer resends anything: a connection delivers in order or fails, and the follower answers every request. Each refusal or failure begins a new <i>generation</i>. A reply to a message of an older generation still acknowledges entries. A refusal of such a message is ignored, because its cause has already been handled.
+ * What a leader knows of the messages in flight to one follower, and what it may send next. Not
+ * thread-safe.
+ *
+ * <p>While it is <i>streaming</i>, the leader sends entries without waiting for replies, up to the
+ * window. A refusal or a failure ends that. The leader then waits until no entries are in flight,
+ * and <i>probes</i> with heartbeats until the follower confirms the entry before the next index. So
+ * no entries are wasted on a follower that is down or has diverged.
+ *
+ * <p>No timer resends anything: a connection delivers in order or fails, and the follower answers
+ * every request. Each refusal or failure begins a new <i>generation</i>. A reply to a message of an
+ * older generation still acknowledges entries. A refusal of such a message is ignored, because its
+ * cause has already been handled.
  */
 final class Pipeline {
   /**
@@ -35,14 +44,16 @@ final class Pipeline {
   private boolean probing;
 
   /**
-   * The number of in-flight messages that contain entries, across all generations. Invariant: {@code 0 <= batchesInFlight <= window}.
+   * The number of in-flight messages that contain entries, across all generations. Invariant:
+   * {@code 0 <= batchesInFlight <= window}.
    */
   private int batchesInFlight;
 
   private int heartbeatsInFlight;
 
   /**
-   * The number of backoffs since the follower last accepted entries. A backoff follows a failure, or a refusal that does not move the next index.
+   * The number of backoffs since the follower last accepted entries. A backoff follows a failure,
+   * or a refusal that does not move the next index.
    */
   private int failures;
 
@@ -105,7 +116,9 @@ final class Pipeline {
   }
 
   /**
-   * Records that a snapshot is being sent, and stops streaming. The snapshot counts as a batch, so that no probe is sent before its reply arrives. The caller passes that reply to {@link #refused} if it moves the next index, and otherwise to {@link #failed}.
+   * Records that a snapshot is being sent, and stops streaming. The snapshot counts as a batch, so
+   * that no probe is sent before its reply arrives. The caller passes that reply to {@link
+   * #refused} if it moves the next index, and otherwise to {@link #failed}.
    */
   Sent sendSnapshot(long firstIndex, long nowNanos) {
     restart(nowNanos);

@@ -28,7 +28,8 @@ final class ReplyWriter {
   private final ByteBuffer small = ByteBuffer.allocate(SMALL_BYTES_MAX);
 
   /**
-   * The number of writes that Netty has yet to finish. This class may write directly to the socket only while this number is 0.
+   * The number of writes that Netty has yet to finish. This class may write directly to the socket
+   * only while this number is 0.
    */
   private int queued;
 

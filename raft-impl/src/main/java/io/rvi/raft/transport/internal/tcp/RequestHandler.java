@@ -59,7 +59,8 @@ final class RequestHandler {
   }
 
   /**
-   * Returns the id of the group that a request is addressed to. The id is empty if the request is not addressed to a group.
+   * Returns the id of the group that a request is addressed to. The id is empty if the request is
+   * not addressed to a group.
    */
   static ByteString group(MessageLite request) {
     return header(request).getRaftGroupId().getId();

@@ -40,11 +40,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a leader's log to one follower, as its {@link Pipeline} allows. Ratis still decides which entries are committed.
+ * Sends a leader's log to one follower, as its {@link Pipeline} allows. Ratis still decides which
+ * entries are committed.
  *
- * <p>The appender has no thread of its own, and only the node's network thread accesses its state. That thread has usually just appended the client's entry, so it can send the entry without a thread handoff. Only the newest entry is sure to be in memory, so a thread pool reads any backlog. A follower whose backlog has been deleted gets the snapshot.
+ * <p>The appender has no thread of its own, and only the node's network thread accesses its state.
+ * That thread has usually just appended the client's entry, so it can send the entry without a
+ * thread handoff. Only the newest entry is sure to be in memory, so a thread pool reads any
+ * backlog. A follower whose backlog has been deleted gets the snapshot.
  *
- * <p>Ratis sends a message after each commit to announce it. This appender advances the announced commit index only once per timer tick, so that followers apply entries in batches. The index is sent with the next entries, or with a heartbeat if no entries are sent for a whole tick.
+ * <p>Ratis sends a message after each commit to announce it. This appender advances the announced
+ * commit index only once per timer tick, so that followers apply entries in batches. The index is
+ * sent with the next entries, or with a heartbeat if no entries are sent for a whole tick.
  */
 final class TcpAppender extends LogAppenderBase {
   private static final Logger LOG = LoggerFactory.getLogger(TcpAppender.class);

@@ -35,7 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages a node's listening port, its connections to its peers, and the timer that all its appenders share.
+ * Manages a node's listening port, its connections to its peers, and the timer that all its
+ * appenders share.
  */
 public final class TcpServer implements RaftServerRpc {
   /**

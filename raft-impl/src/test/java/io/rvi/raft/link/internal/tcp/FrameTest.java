@@ -126,7 +126,8 @@ final class FrameTest {
   }
 
   /**
-   * Creates random frames. Each message's random content is stored in an unknown field, which Protobuf preserves.
+   * Creates random frames. Each message's random content is stored in an unknown field, which
+   * Protobuf preserves.
    */
   private static List<Frame> randomFrames(Random random) throws IOException {
     List<Frame> made = new ArrayList<>();

@@ -45,7 +45,8 @@ import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Implements the log API on top of {@link RaftClient}. RaftClient finds the leader, orders writes and retries them.
+ * Implements the log API on top of {@link RaftClient}. RaftClient finds the leader, orders writes
+ * and retries them.
  */
 final class Client implements LogClient {
   static final String CLOSED = "the client is closed";
@@ -75,7 +76,8 @@ final class Client implements LogClient {
   final ScheduledExecutorService sender;
 
   /**
-   * The client for status requests. It is separate so that a failed status request cannot reset the connections that appends use.
+   * The client for status requests. It is separate so that a failed status request cannot reset the
+   * connections that appends use.
    */
   private final RaftClient observer;
 
@@ -127,7 +129,8 @@ final class Client implements LogClient {
   }
 
   /**
-   * Creates a single-thread executor that discards tasks after shutdown. The requests of discarded tasks are failed by {@link #close}.
+   * Creates a single-thread executor that discards tasks after shutdown. The requests of discarded
+   * tasks are failed by {@link #close}.
    */
   private static ScheduledExecutorService thread(String name) {
     return new ScheduledThreadPoolExecutor(
@@ -197,7 +200,8 @@ final class Client implements LogClient {
   }
 
   /**
-   * Repeats an idempotent request until the leader gives a reply that is not stale, or the deadline passes.
+   * Repeats an idempotent request until the leader gives a reply that is not stale, or the deadline
+   * passes.
    */
   @SuppressWarnings("CollectionUndefinedEquality") // A future is equal only to itself.
   CompletableFuture<Reply> ask(String what, Request request, Predicate<Reply> isCurrent) {

@@ -24,11 +24,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one partition. It keeps up to {@code inFlight} batches outstanding, and submits each batch to RaftClient exactly once. A batch that misses the deadline has an unknown outcome, because RaftClient keeps retrying it.
+ * The log of one partition. It keeps up to {@code inFlight} batches outstanding, and submits each
+ * batch to RaftClient exactly once. A batch that misses the deadline has an unknown outcome,
+ * because RaftClient keeps retrying it.
  */
 final class Log implements ReplicatedLog {
   /**
-   * The maximum number of records in a batch. It limits the size of an entry that consists of empty records.
+   * The maximum number of records in a batch. It limits the size of an entry that consists of empty
+   * records.
    */
   private static final int BATCH_RECORDS_MAX = 16_384;
 
@@ -44,9 +47,7 @@ final class Log implements ReplicatedLog {
   private final int inFlightMax;
   private final AtomicLong highWatermark = new AtomicLong();
 
-  /**
-   * The batch sequence number. Used only on the client's sender thread.
-   */
+  /** The batch sequence number. Used only on the client's sender thread. */
   private long sequence;
 
   // Guarded by this. Both collections hold appends in call order, and {@code waiting} is a suffix

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogMachine extends BaseStateMachine {
   /**
-   * The byte limit of one read. Together with the record limit below, it keeps a reply under gRPC's maximum message size.
+   * The byte limit of one read. Together with the record limit below, it keeps a reply under gRPC's
+   * maximum message size.
    */
   private static final int READ_BYTES_MAX = 8 << 20;
 
@@ -61,7 +62,9 @@ final class LogMachine extends BaseStateMachine {
   }
 
   /**
-   * Applies an append, unless its sequence number shows that it is a duplicate or out of order. Ratis's retry cache is not enough for this: its entries expire, and a later request can overtake a rejected one.
+   * Applies an append, unless its sequence number shows that it is a duplicate or out of order.
+   * Ratis's retry cache is not enough for this: its entries expire, and a later request can
+   * overtake a rejected one.
    */
   private Reply append(Request request, LogEntryProto entry) {
     Partition partition = find(request);
@@ -110,7 +113,8 @@ final class LogMachine extends BaseStateMachine {
   }
 
   /**
-   * Reads records from a partition. The reply has no records if the offset is outside the partition, or if the byte limit is 0.
+   * Reads records from a partition. The reply has no records if the offset is outside the
+   * partition, or if the byte limit is 0.
    */
   private Reply read(Request request, RaftLog log) throws IOException {
     Partition partition = find(request);
@@ -149,7 +153,8 @@ final class LogMachine extends BaseStateMachine {
   /** One partition's offset index and producer state. */
   private static final class Partition {
     /**
-     * Maps the first offset of each batch to the batch's Raft log index. The map covers every offset below {@code end}.
+     * Maps the first offset of each batch to the batch's Raft log index. The map covers every
+     * offset below {@code end}.
      */
     final NavigableMap<Long, Long> indexes = new ConcurrentSkipListMap<>();
 

@@ -18,7 +18,8 @@ import org.apache.ratis.server.storage.RaftStorage;
 /** A Ratis server with one group, which runs until the JVM is asked to exit. */
 final class Server {
   /**
-   * Starts the server. The arguments are {@code CLUSTER SELF}, followed by any number of {@code --peer ID ADDRESS} and {@code --set KEY VALUE} options.
+   * Starts the server. The arguments are {@code CLUSTER SELF}, followed by any number of {@code
+   * --peer ID ADDRESS} and {@code --set KEY VALUE} options.
    */
   Server(String[] arguments) throws IOException {
     List<RaftPeer> peers = new ArrayList<>();

@@ -36,11 +36,14 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Calls etcd through jetcd's gRPC stubs, with one connection per server. The {@code Client} class of jetcd is unsuitable, because it has no deadlines and opens a connection for each status request.
+ * Calls etcd through jetcd's gRPC stubs, with one connection per server. The {@code Client} class
+ * of jetcd is unsuitable, because it has no deadlines and opens a connection for each status
+ * request.
  */
 public final class EtcdStore implements Store {
   /**
-   * A strong reference to gRPC's logger. The JDK forgets the level of a logger that nothing references.
+   * A strong reference to gRPC's logger. The JDK forgets the level of a logger that nothing
+   * references.
    */
   private static final Logger GRPC_LOG = Logger.getLogger("io.grpc");
 

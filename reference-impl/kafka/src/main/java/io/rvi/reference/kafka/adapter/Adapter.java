@@ -23,7 +23,9 @@ import org.apache.kafka.server.config.AbstractKafkaConfig;
 /** The entry point into Kafka's class loader. */
 public final class Adapter implements KafkaAdapter {
   /**
-   * Matches the keys that name classes but are declared as strings, which means that Kafka loads those classes only at startup. Remote storage keys are excluded, because their classes have separate class paths.
+   * Matches the keys that name classes but are declared as strings, which means that Kafka loads
+   * those classes only at startup. Remote storage keys are excluded, because their classes have
+   * separate class paths.
    */
   private static final String NAMES_CLASSES =
       ".*metrics?\\.reporters|interceptor\\.classes|(?!remote\\.).*\\.class(\\.name)?";
@@ -82,7 +84,8 @@ public final class Adapter implements KafkaAdapter {
   }
 
   /**
-   * Reads Kafka's table of config synonyms. It uses reflection, because the table's class is only a run-time dependency.
+   * Reads Kafka's table of config synonyms. It uses reflection, because the table's class is only a
+   * run-time dependency.
    */
   private static Map<String, String> brokerKeysByTopicKey() {
     try {

@@ -35,7 +35,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a client's appends through Kafka's producer. Once the producer has a partition's metadata, an append calls {@code send} directly. That call copies the payload into a batch and cannot block.
+ * Sends a client's appends through Kafka's producer. Once the producer has a partition's metadata,
+ * an append calls {@code send} directly. That call copies the payload into a batch and cannot
+ * block.
  */
 final class Appends implements AutoCloseable {
   private final Map<String, Object> config;
@@ -75,7 +77,9 @@ final class Appends implements AutoCloseable {
   }
 
   /**
-   * Converts the failure of an append into the exception for the caller. Once the producer has accepted a record, the outcome is always unknown, because an earlier attempt may have stored the record.
+   * Converts the failure of an append into the exception for the caller. Once the producer has
+   * accepted a record, the outcome is always unknown, because an earlier attempt may have stored
+   * the record.
    */
   static LogException outcome(Exception failure, boolean wasAccepted, boolean isClosed) {
     ErrorCode code = isClosed ? ErrorCode.CLOSED : code(failure);
@@ -241,7 +245,8 @@ final class Appends implements AutoCloseable {
     private final int bytes;
 
     /**
-     * The thread that is currently in {@code send}, or null. A callback on that thread means that the producer rejected the record.
+     * The thread that is currently in {@code send}, or null. A callback on that thread means that
+     * the producer rejected the record.
      */
     private @Nullable Thread sender;
 

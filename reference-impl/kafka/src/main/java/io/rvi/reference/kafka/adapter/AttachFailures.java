@@ -26,7 +26,9 @@ import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * Explains a failure of Kafka's clients, using only the exception types. The exception messages are not shown, because they quote settings. If the user has misquoted a value, a message can contain fragments of a password that no filter would catch.
+ * Explains a failure of Kafka's clients, using only the exception types. The exception messages are
+ * not shown, because they quote settings. If the user has misquoted a value, a message can contain
+ * fragments of a password that no filter would catch.
  */
 final class AttachFailures {
   private static final int CAUSES_MAX = 10;
@@ -34,7 +36,8 @@ final class AttachFailures {
   private record Known(Class<? extends Throwable> type, Kind kind, String text) {}
 
   /**
-   * The recognized exception types and their explanations. The first entry that matches any cause is used, so subtypes are listed first.
+   * The recognized exception types and their explanations. The first entry that matches any cause
+   * is used, so subtypes are listed first.
    */
   private static final List<Known> KNOWN =
       List.of(

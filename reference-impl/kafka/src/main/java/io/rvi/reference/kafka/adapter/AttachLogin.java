@@ -16,7 +16,8 @@ final class AttachLogin {
   private static final String FILES = "org.apache.kafka.sasl.oauthbearer.allowed.files";
 
   /**
-   * The system properties for OAuth allow-lists that the user has left unset. This class never changes a list that the user has set.
+   * The system properties for OAuth allow-lists that the user has left unset. This class never
+   * changes a list that the user has set.
    */
   private static final List<String> UNSET =
       Stream.of(URLS, FILES).filter(list -> System.getProperty(list) == null).toList();
@@ -63,7 +64,8 @@ final class AttachLogin {
   }
 
   /**
-   * Checks the settings of a key store or trust store. The store must be either a file or PEM text. {@code inline} names the setting that holds the PEM text.
+   * Checks the settings of a key store or trust store. The store must be either a file or PEM text.
+   * {@code inline} names the setting that holds the PEM text.
    */
   private static void checkStore(ProducerConfig settings, String store, String inline)
       throws StartException {
@@ -111,7 +113,8 @@ final class AttachLogin {
   }
 
   /**
-   * Adds an entry to an allow-list, unless the user has set that list. This is safe because the lists guard against untrusted settings, whereas these settings come from the user.
+   * Adds an entry to an allow-list, unless the user has set that list. This is safe because the
+   * lists guard against untrusted settings, whereas these settings come from the user.
    */
   private static void allow(String list, @Nullable String entry) {
     if (entry != null && UNSET.contains(list)) {

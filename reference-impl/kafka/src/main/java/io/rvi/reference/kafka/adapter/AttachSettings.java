@@ -41,7 +41,8 @@ final class AttachSettings {
   private static final int HEADER_BYTES = 88;
 
   /**
-   * The producer settings that rvi uses by default. Lingering is off, because Kafka's default of 5 ms would hide most differences between clusters.
+   * The producer settings that rvi uses by default. Lingering is off, because Kafka's default of 5
+   * ms would hide most differences between clusters.
    */
   private static final Map<String, Object> PRODUCER_DEFAULTS = Map.of("linger.ms", "0");
 
@@ -101,7 +102,8 @@ final class AttachSettings {
   private final ProducerConfig effective;
 
   /**
-   * Derives the configurations. The caller must have set the thread's context class loader to the loader of the plug-ins.
+   * Derives the configurations. The caller must have set the thread's context class loader to the
+   * loader of the plug-ins.
    */
   AttachSettings(ClientConfig given) throws StartException {
     admin = merged(Map.of(), given.common(), Map.of(), Map.of());
@@ -144,7 +146,8 @@ final class AttachSettings {
   }
 
   /**
-   * Keeps only the interceptors of the given type. The producer and the consumer are configured from the same file, and each would reject the other's interceptors.
+   * Keeps only the interceptors of the given type. The producer and the consumer are configured
+   * from the same file, and each would reject the other's interceptors.
    */
   private static void selectInterceptors(Map<String, Object> settings, Class<?> kept)
       throws StartException {

@@ -67,7 +67,8 @@ final class AttachedKafka implements ExistingCluster {
   private static final int TIMED_REQUESTS = 21;
 
   /**
-   * The errors whose messages are safe to show. A broker writes these messages, and a broker never sees the client's settings.
+   * The errors whose messages are safe to show. A broker writes these messages, and a broker never
+   * sees the client's settings.
    */
   private static final Set<Class<?>> REFUSALS =
       Set.of(
@@ -132,7 +133,8 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Builds a Kafka client. Construction contacts no broker, so any failure is reported as an error in the settings.
+   * Builds a Kafka client. Construction contacts no broker, so any failure is reported as an error
+   * in the settings.
    */
   private static <T> T build(ClassLoader loader, String action, AttachFailures.Call<T> constructor)
       throws StartException, InterruptedException {
@@ -162,7 +164,8 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Returns the cluster's feature level, or null if it is unknown. No request returns a broker's Kafka version, so the feature level that KRaft clusters report is used instead.
+   * Returns the cluster's feature level, or null if it is unknown. No request returns a broker's
+   * Kafka version, so the feature level that KRaft clusters report is used instead.
    */
   private static @Nullable String version(Admin admin) throws InterruptedException {
     try {
@@ -337,7 +340,9 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Derives a topic's guarantees from its configuration. Redpanda is a special case: it waits for fsync unless {@code write.caching} is on. Redpanda also ignores Kafka's keys for the minimum ISR and for flushing, even if it reports them.
+   * Derives a topic's guarantees from its configuration. Redpanda is a special case: it waits for
+   * fsync unless {@code write.caching} is on. Redpanda also ignores Kafka's keys for the minimum
+   * ISR and for flushing, even if it reports them.
    */
   static Guarantees guarantees(@Nullable Config config) {
     Boolean unclean =
@@ -437,9 +442,7 @@ final class AttachedKafka implements ExistingCluster {
         () -> new AttachedReader(new KafkaConsumer<>(settings.consumer), topic, partitions));
   }
 
-  /**
-   * Returns a supplier that tells whether the named client metric is currently above zero.
-   */
+  /** Returns a supplier that tells whether the named client metric is currently above zero. */
   static BooleanSupplier isPositive(Map<MetricName, ? extends Metric> metrics, String name) {
     Metric metric =
         metrics.values().stream()

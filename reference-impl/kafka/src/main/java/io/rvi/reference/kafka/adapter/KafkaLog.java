@@ -23,7 +23,8 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * The log of one partition. Reads are sent to the partition's leader, with the leader epoch that the client last saw.
+ * The log of one partition. Reads are sent to the partition's leader, with the leader epoch that
+ * the client last saw.
  */
 final class KafkaLog implements ReplicatedLog {
   private static final int FETCH_BYTES_MAX = 8 << 20;

@@ -18,7 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a client's blocking requests, and retries each until its deadline. Appends do not go through this class.
+ * Runs a client's blocking requests, and retries each until its deadline. Appends do not go through
+ * this class.
  */
 final class Operations implements AutoCloseable {
   private static final int THREADS = 32;
@@ -48,7 +49,8 @@ final class Operations implements AutoCloseable {
   }
 
   /**
-   * Returns a factory for threads that have Kafka's class loader as their context class loader. Kafka and its logger find classes and resources through that loader.
+   * Returns a factory for threads that have Kafka's class loader as their context class loader.
+   * Kafka and its logger find classes and resources through that loader.
    */
   static ThreadFactory threads(String clientId) {
     return task -> {

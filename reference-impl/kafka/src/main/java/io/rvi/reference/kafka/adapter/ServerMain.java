@@ -6,7 +6,9 @@ import kafka.Kafka;
 import kafka.tools.StorageTool;
 
 /**
- * Runs {@code kafka-storage format} if the data directory is new, and then runs Kafka's own main method. Both run in one JVM, because a separate JVM for formatting would spend seconds loading classes that the server also needs.
+ * Runs {@code kafka-storage format} if the data directory is new, and then runs Kafka's own main
+ * method. Both run in one JVM, because a separate JVM for formatting would spend seconds loading
+ * classes that the server also needs.
  */
 public final class ServerMain {
   private ServerMain() {}

@@ -59,7 +59,9 @@ final class StoredPartition implements OfflineLog {
   }
 
   /**
-   * Always returns 0, because Kafka's high watermark checkpoint cannot be trusted. Kafka fsyncs the checkpoint but not the log, so after a power loss the checkpoint can lie beyond the log end. Records that are later written at those offsets are not necessarily committed.
+   * Always returns 0, because Kafka's high watermark checkpoint cannot be trusted. Kafka fsyncs the
+   * checkpoint but not the log, so after a power loss the checkpoint can lie beyond the log end.
+   * Records that are later written at those offsets are not necessarily committed.
    */
   @Override
   public long highWatermark() {
@@ -77,7 +79,8 @@ final class StoredPartition implements OfflineLog {
   }
 
   /**
-   * Reads the next batch into {@code entries}. Returns false if the segment has no more intact batches.
+   * Reads the next batch into {@code entries}. Returns false if the segment has no more intact
+   * batches.
    */
   private boolean readBatch() throws IOException {
     try {

@@ -66,7 +66,8 @@ final class Topics implements AutoCloseable {
   }
 
   /**
-   * Returns how long to wait for a broker's report before treating the broker as silent. The wait is short enough to leave most of the deadline for the request itself.
+   * Returns how long to wait for a broker's report before treating the broker as silent. The wait
+   * is short enough to leave most of the deadline for the request itself.
    */
   static long patienceMs(Settings settings) {
     long detection = settings.get(CommonSettings.FAILURE_DETECTION).toMillis();
@@ -132,7 +133,10 @@ final class Topics implements AutoCloseable {
   }
 
   /**
-   * Returns the node indexes of a partition's replicas, leader first. Kafka's own placement starts at a random broker, whereas this one is deterministic. Partitions are placed in rounds of at most one leader per node. Each round spaces its leaders evenly around the ring of nodes, which also balances the followers.
+   * Returns the node indexes of a partition's replicas, leader first. Kafka's own placement starts
+   * at a random broker, whereas this one is deterministic. Partitions are placed in rounds of at
+   * most one leader per node. Each round spaces its leaders evenly around the ring of nodes, which
+   * also balances the followers.
    */
   static IntStream place(int partition, int partitions, int replicas, int nodes) {
     int inRound = Math.min(nodes, partitions - partition / nodes * nodes);
@@ -189,7 +193,8 @@ final class Topics implements AutoCloseable {
   }
 
   /**
-   * Returns whether a broker still counts as silent, which it does until a probe succeeds. If the last probe failed, this method starts another.
+   * Returns whether a broker still counts as silent, which it does until a probe succeeds. If the
+   * last probe failed, this method starts another.
    */
   private boolean isSilent(Broker broker, String topic) {
     return silent.computeIfPresent(
@@ -217,7 +222,8 @@ final class Topics implements AutoCloseable {
   }
 
   /**
-   * Queries one broker for its view of a topic. The ListOffsets request uses the debugging replica id, which makes followers also report their log end offsets.
+   * Queries one broker for its view of a topic. The ListOffsets request uses the debugging replica
+   * id, which makes followers also report their log end offsets.
    */
   private static Report report(Broker broker, String topic) throws IOException {
     Map<Integer, MetadataResponsePartition> metadata = new HashMap<>();

@@ -17,12 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests the validation of TLS and SASL settings. No test opens a connection.
- */
+/** Tests the validation of TLS and SASL settings. No test opens a connection. */
 final class AttachLoginTest {
   /**
-   * Builds TLS settings from keys that are given without their {@code ssl.} prefix. A key that is listed without a value is set to a dummy secret.
+   * Builds TLS settings from keys that are given without their {@code ssl.} prefix. A key that is
+   * listed without a value is set to a dummy secret.
    */
   private static Map<String, String> tls(String keys) {
     Map<String, String> settings =

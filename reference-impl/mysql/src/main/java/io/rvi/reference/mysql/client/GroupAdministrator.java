@@ -26,7 +26,8 @@ final class GroupAdministrator {
   private static final Duration POLL = Duration.ofMillis(250);
 
   /**
-   * The timeout of a statement. It is long because, if a group has lost its majority, a server that leaves the group must wait for MySQL's own timeouts.
+   * The timeout of a statement. It is long because, if a group has lost its majority, a server that
+   * leaves the group must wait for MySQL's own timeouts.
    */
   private static final Duration STATEMENT_MAX = Duration.ofMinutes(2);
 
@@ -38,7 +39,8 @@ final class GroupAdministrator {
       FROM performance_schema.replication_group_members""";
 
   /**
-   * Queries the GTID set of a server's transactions. The set includes transactions that the server has received but not yet applied, because the server applies them when it bootstraps a group.
+   * Queries the GTID set of a server's transactions. The set includes transactions that the server
+   * has received but not yet applied, because the server applies them when it bootstraps a group.
    */
   private static final String TRANSACTIONS =
       """
@@ -56,7 +58,8 @@ final class GroupAdministrator {
   private int clients;
 
   /**
-   * The servers that have joined the group. If one of them goes offline by itself, it is shutting down. Such a server is not rejoined, because that would delay its exit.
+   * The servers that have joined the group. If one of them goes offline by itself, it is shutting
+   * down. Such a server is not rejoined, because that would delay its exit.
    */
   private final Set<Server> joined = new HashSet<>();
 

@@ -81,7 +81,8 @@ public final class MysqlStore implements Store {
   }
 
   /**
-   * Derives an epoch from a view id, which consists of the group's start time and its number of membership changes.
+   * Derives an epoch from a view id, which consists of the group's start time and its number of
+   * membership changes.
    */
   static long epoch(String viewId) {
     String[] parts = viewId.split(":", 2);

@@ -14,7 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Audits the histories of trials. Every acknowledged record is checked, but only the records acknowledged before the last fault count as evidence of safety. Otherwise a longer outage would look safer, because its larger backlog adds more records.
+ * Audits the histories of trials. Every acknowledged record is checked, but only the records
+ * acknowledged before the last fault count as evidence of safety. Otherwise a longer outage would
+ * look safer, because its larger backlog adds more records.
  */
 public final class Audits {
   /**

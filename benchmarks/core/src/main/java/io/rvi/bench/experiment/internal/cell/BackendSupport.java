@@ -17,12 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Describes what a backend cannot do, and why. A plan skips unsupported work, whereas a JMH benchmark rejects it.
+ * Describes what a backend cannot do, and why. A plan skips unsupported work, whereas a JMH
+ * benchmark rejects it.
  */
 public record BackendSupport(LogBackend backend) {
-  /**
-   * Looks up a backend on the class path by name, and describes what it supports.
-   */
+  /** Looks up a backend on the class path by name, and describes what it supports. */
   public static BackendSupport of(String backend) {
     return new BackendSupport(Lab.backend(backend));
   }
@@ -59,7 +58,8 @@ public record BackendSupport(LogBackend backend) {
   }
 
   /**
-   * Returns empty if the backend can use a flush class. Otherwise returns the reason and the classes that it supports.
+   * Returns empty if the backend can use a flush class. Otherwise returns the reason and the
+   * classes that it supports.
    */
   public Optional<String> lacks(Flush flush) {
     String others =
@@ -72,7 +72,8 @@ public record BackendSupport(LogBackend backend) {
   }
 
   /**
-   * Returns empty if the backend can run in a topology. Otherwise returns the reason and the topology to use instead.
+   * Returns empty if the backend can run in a topology. Otherwise returns the reason and the
+   * topology to use instead.
    */
   public Optional<String> lacks(Topology topology) {
     if (topology.isRemote()) {
@@ -98,15 +99,14 @@ public record BackendSupport(LogBackend backend) {
         : Optional.of("rvi cannot read the log of a stopped node");
   }
 
-  /**
-   * Filters the given flush classes down to those that the backend supports.
-   */
+  /** Filters the given flush classes down to those that the backend supports. */
   public List<Flush> among(Collection<Flush> flushes) {
     return flushes.stream().filter(flush -> lacks(flush).isEmpty()).toList();
   }
 
   /**
-   * Returns empty if the backend's fsyncs can be delayed in a topology. Otherwise returns the reason and a remedy.
+   * Returns empty if the backend's fsyncs can be delayed in a topology. Otherwise returns the
+   * reason and a remedy.
    */
   public Optional<String> lacksFsyncDelay(Topology topology) {
     if (topology != Topology.PROCESSES) {

@@ -13,7 +13,8 @@ public final class LabZooKeeper {
   private LabZooKeeper() {}
 
   /**
-   * Returns the spec of the lab's ZooKeeper. It uses the same tick time from which the backend derives its session timeout.
+   * Returns the spec of the lab's ZooKeeper. It uses the same tick time from which the backend
+   * derives its session timeout.
    */
   public static ServiceSpec services(Map<String, String> settings) {
     String tick = settings.get(TICK);

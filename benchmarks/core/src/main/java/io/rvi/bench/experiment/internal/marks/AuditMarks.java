@@ -47,7 +47,8 @@ public final class AuditMarks {
   }
 
   /**
-   * Returns the marks for the audited load's figures. It omits the mark for a violated guarantee, which applies to the whole cell instead.
+   * Returns the marks for the audited load's figures. It omits the mark for a violated guarantee,
+   * which applies to the whole cell instead.
    */
   public static List<Mark> ofFigures(LoadFinding.@Nullable Audit audit) {
     return warnings(audit, "").stream()
@@ -57,7 +58,8 @@ public final class AuditMarks {
   }
 
   /**
-   * Whether an acknowledged record of the latency load or the throughput load is missing or altered.
+   * Whether an acknowledged record of the latency load or the throughput load is missing or
+   * altered.
    */
   public static boolean hasLoss(LoadFinding load) {
     return warnings(load).stream().anyMatch(warning -> warning.mark() == Mark.PROMISE_BROKEN);

@@ -18,11 +18,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives marks from the conditions under which loads ran. For a group of loads, it gives one warning per mark, with a count and an example.
+ * Derives marks from the conditions under which loads ran. For a group of loads, it gives one
+ * warning per mark, with a count and an example.
  */
 public final class ConditionMarks {
   /**
-   * The limit on steal time as a share of all CPU time. Above it, steal time affects the median latency.
+   * The limit on steal time as a share of all CPU time. Above it, steal time affects the median
+   * latency.
    */
   public static final double STOLEN_MAX = 0.05;
 
@@ -33,7 +35,8 @@ public final class ConditionMarks {
   private static final double STOLEN_OF_BUSY_MAX = 0.20;
 
   /**
-   * The fewest stolen ticks that can cause a warning. The kernel counts in ticks of 10 ms, so a smaller count is too imprecise.
+   * The fewest stolen ticks that can cause a warning. The kernel counts in ticks of 10 ms, so a
+   * smaller count is too imprecise.
    */
   private static final long STOLEN_TICKS_MIN = 5;
 
@@ -45,12 +48,14 @@ public final class ConditionMarks {
   private static final double UTILIZATION_MAX = 0.75;
 
   /**
-   * The limit on the mean number of runnable threads waiting per CPU. This limit also detects when other programs occupy the CPUs.
+   * The limit on the mean number of runnable threads waiting per CPU. This limit also detects when
+   * other programs occupy the CPUs.
    */
   private static final double WAITING_MAX = 1;
 
   /**
-   * The share of the time above which JVM pauses affect the median. Below it, they affect only tail latency.
+   * The share of the time above which JVM pauses affect the median. Below it, they affect only tail
+   * latency.
    */
   private static final double MEDIAN_PAUSES_MAX = 0.10;
 
@@ -70,7 +75,8 @@ public final class ConditionMarks {
    * Returns the warnings for a group of loads.
    *
    * @param what a plural noun for the loads, such as "repetitions"
-   * @param marksFigures the value of {@code Plan.marksFigures}. If it is false, the caller must report latency drift itself
+   * @param marksFigures the value of {@code Plan.marksFigures}. If it is false, the caller must
+   *     report latency drift itself
    */
   public static List<Warning> of(List<LoadFinding> loads, String what, boolean marksFigures) {
     return of(loads, what, marksFigures, true);
@@ -164,9 +170,7 @@ public final class ConditionMarks {
     return List.of(new Warning(Mark.SENDER_LATE, load.conditions() == null ? "" : detail));
   }
 
-  /**
-   * Returns a warning for each condition that exceeded its limit.
-   */
+  /** Returns a warning for each condition that exceeded its limit. */
   public static List<Warning> warnings(LoadConditions seen) {
     List<Warning> warnings = new ArrayList<>();
     starvation(seen, true).or(() -> steal(seen.steal())).ifPresent(warnings::add);
@@ -207,7 +211,8 @@ public final class ConditionMarks {
   }
 
   /**
-   * Returns a warning if a hypervisor, a quota or other programs withheld CPU time. There is no warning if the load's own CPU use explains the shortage.
+   * Returns a warning if a hypervisor, a quota or other programs withheld CPU time. There is no
+   * warning if the load's own CPU use explains the shortage.
    *
    * @param judgesSteal false if the load may cause steal time itself
    */
@@ -226,7 +231,10 @@ public final class ConditionMarks {
   }
 
   /**
-   * Whether the kernel's counters show that other programs on the machine used little CPU time. In that case, the load's threads waited only for each other. One append wakes many threads at once, so they queue long before the CPUs are fully used. The result is false for a load on other hosts, which the counters do not cover.
+   * Whether the kernel's counters show that other programs on the machine used little CPU time. In
+   * that case, the load's threads waited only for each other. One append wakes many threads at
+   * once, so they queue long before the CPUs are fully used. The result is false for a load on
+   * other hosts, which the counters do not cover.
    */
   private static boolean ranAlone(LoadConditions seen) {
     LoadConditions.Steal steal = seen.steal();
@@ -344,7 +352,8 @@ public final class ConditionMarks {
   }
 
   /**
-   * Returns the marks that the load's warm-up, audit and conditions cause for a latency at this quantile.
+   * Returns the marks that the load's warm-up, audit and conditions cause for a latency at this
+   * quantile.
    */
   public static List<Mark> ofConditions(LoadFinding load, double quantile) {
     return Mark.union(

@@ -20,7 +20,8 @@ import org.apache.commons.math3.stat.StatUtils;
 /** Summarizes the slices of a load, and finds the marks that follow from them. */
 public final class SliceMarks {
   /**
-   * The fewest repetitions that can show a trend. Two are not enough, because they drift in the same direction by chance half of the time.
+   * The fewest repetitions that can show a trend. Two are not enough, because they drift in the
+   * same direction by chance half of the time.
    */
   public static final int TREND_REPETITIONS_MIN = 3;
 
@@ -33,19 +34,22 @@ public final class SliceMarks {
   private static final double SAME_SIGN_SHARE = 0.8;
 
   /**
-   * The smallest ratio between the latencies of the first and last slice that counts as a trend. Comparisons treat latencies with a smaller ratio as equal.
+   * The smallest ratio between the latencies of the first and last slice that counts as a trend.
+   * Comparisons treat latencies with a smaller ratio as equal.
    */
   private static final double TREND_FACTOR = 1.1;
 
   private static final int FEW = 2;
 
   /**
-   * The fewest slices needed to look for outliers. With fewer, the two worst slices are too large a share of the load to count as outliers.
+   * The fewest slices needed to look for outliers. With fewer, the two worst slices are too large a
+   * share of the load to count as outliers.
    */
   private static final int SLICES_MIN = 6;
 
   /**
-   * The worst slices determine a percentile only if removing them lowers it by at least this factor.
+   * The worst slices determine a percentile only if removing them lowers it by at least this
+   * factor.
    */
   private static final double TAIL_FACTOR = 1.5;
 
@@ -64,7 +68,8 @@ public final class SliceMarks {
   }
 
   /**
-   * Splits the measured part of one round into consecutive slices of equal size, and summarizes each slice.
+   * Splits the measured part of one round into consecutive slices of equal size, and summarizes
+   * each slice.
    */
   public static List<Slice> parts(LoadResult round, int count) {
     OperationLog log = round.operations();
@@ -161,7 +166,8 @@ public final class SliceMarks {
   }
 
   /**
-   * Counts the operations that took at least this long. The count is approximate, because a slice stores only the times at certain ranks.
+   * Counts the operations that took at least this long. The count is approximate, because a slice
+   * stores only the times at certain ranks.
    */
   private static long reaching(Slice slice, long timeNs) {
     long count = 0;

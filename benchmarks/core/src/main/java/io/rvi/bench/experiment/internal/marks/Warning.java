@@ -15,7 +15,8 @@ public record Warning(Mark mark, String detail) {
   }
 
   /**
-   * Returns the warning as tables store it: the mark's label, followed by a colon and the detail if there is one.
+   * Returns the warning as tables store it: the mark's label, followed by a colon and the detail if
+   * there is one.
    */
   public String text() {
     return detail.isEmpty() ? mark.label() : mark.label() + ": " + detail;

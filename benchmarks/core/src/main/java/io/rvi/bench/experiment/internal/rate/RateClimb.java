@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the rates to offer to one cluster. It first offers the planned rates (the ladder) in ascending order until the cluster misses one. It then bisects for a limited number of steps. Each step offers the geometric mean of the highest sustained rate and the next higher rate that was tried. The choice depends only on the verdicts so far.
+ * Chooses the rates to offer to one cluster. It first offers the planned rates (the ladder) in
+ * ascending order until the cluster misses one. It then bisects for a limited number of steps. Each
+ * step offers the geometric mean of the highest sustained rate and the next higher rate that was
+ * tried. The choice depends only on the verdicts so far.
  */
 public final class RateClimb {
   private final List<Integer> ladder;
@@ -61,7 +64,8 @@ public final class RateClimb {
   }
 
   /**
-   * Returns the highest sustained rate, even if a lower rate was not sustained. Such a failure is treated as noise, because the cluster also sustained a higher rate.
+   * Returns the highest sustained rate, even if a lower rate was not sustained. Such a failure is
+   * treated as noise, because the cluster also sustained a higher rate.
    *
    * @return null if no rate was sustained
    */
@@ -73,9 +77,7 @@ public final class RateClimb {
         .orElse(null);
   }
 
-  /**
-   * Returns the verdict on each offered rate.
-   */
+  /** Returns the verdict on each offered rate. */
   public static NavigableMap<Integer, RungVerdict> verdicts(RateFinding found, RatePlan plan) {
     NavigableMap<Integer, RungVerdict> verdicts = new TreeMap<>();
     found.rungs().forEach(rung -> verdicts.put(rung.rate(), RungVerdict.of(rung.load(), plan)));
@@ -83,7 +85,9 @@ public final class RateClimb {
   }
 
   /**
-   * Whether the recorded rates are exactly those that this search would have offered, given their verdicts. Unless the trial failed, the search must also be complete. This check is needed because an omitted rate could make a higher one look sustained.
+   * Whether the recorded rates are exactly those that this search would have offered, given their
+   * verdicts. Unless the trial failed, the search must also be complete. This check is needed
+   * because an omitted rate could make a higher one look sustained.
    */
   public static boolean isClimb(RateFinding found, RatePlan plan) {
     RateClimb climb = new RateClimb(plan.ladder(), plan.steps());

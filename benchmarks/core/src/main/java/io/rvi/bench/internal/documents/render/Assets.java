@@ -35,7 +35,8 @@ final class Assets {
   }
 
   /**
-   * Returns the named colour from the light colour scheme, which is the first scheme in the style sheet.
+   * Returns the named colour from the light colour scheme, which is the first scheme in the style
+   * sheet.
    */
   static String lightColour(String name) {
     int start = PAGE_STYLE.indexOf('#', PAGE_STYLE.indexOf("--" + name + ":"));
@@ -43,7 +44,8 @@ final class Assets {
   }
 
   /**
-   * Returns CSS rules that replace a chart's hard-coded light colours with dark ones when the viewer prefers a dark colour scheme.
+   * Returns CSS rules that replace a chart's hard-coded light colours with dark ones when the
+   * viewer prefers a dark colour scheme.
    */
   static String darkChartStyle() {
     StringBuilder rules = new StringBuilder("@media screen and (prefers-color-scheme: dark) {");

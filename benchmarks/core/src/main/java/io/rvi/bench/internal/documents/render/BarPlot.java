@@ -12,9 +12,7 @@ public final class BarPlot extends Plot {
   private static final int GAP = 10;
   private static final int TICK_WIDTH = 45;
 
-  /**
-   * The largest number of bars for which a plot uses extra spacing.
-   */
+  /** The largest number of bars for which a plot uses extra spacing. */
   private static final int FEW = 8;
 
   private final String axis;
@@ -23,7 +21,8 @@ public final class BarPlot extends Plot {
   /**
    * One bar.
    *
-   * @param figures the figures shown by the bar's length and text. The first figure provides the bar's id and interval
+   * @param figures the figures shown by the bar's length and text. The first figure provides the
+   *     bar's id and interval
    */
   public record Bar(
       String group,

@@ -55,13 +55,9 @@ public sealed interface Block
     }
   }
 
-  /**
-   * A chart with a question as its heading, and a caveat that may be empty.
-   */
+  /** A chart with a question as its heading, and a caveat that may be empty. */
   record Answer(String caveat, Chart chart) implements Block {
-    /**
-     * Returns the question, which is the chart's heading.
-     */
+    /** Returns the question, which is the chart's heading. */
     public String question() {
       return chart.finding().text();
     }

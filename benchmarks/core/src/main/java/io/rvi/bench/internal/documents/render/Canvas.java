@@ -42,9 +42,7 @@ final class Canvas {
     return isFile ? Assets.lightColour(colour) : "var(--" + colour + ")";
   }
 
-  /**
-   * Adds space at the bottom, and returns the y coordinate at which the new space starts.
-   */
+  /** Adds space at the bottom, and returns the y coordinate at which the new space starts. */
   int grow(int pixels) {
     height += pixels;
     return height - pixels;
@@ -56,16 +54,12 @@ final class Canvas {
     shapes(colour).lines(font, MARGIN, grow(lines.size() * font.height()), "start", lines);
   }
 
-  /**
-   * Adds an SVG group that draws in the named colour of the style sheet.
-   */
+  /** Adds an SVG group that draws in the named colour of the style sheet. */
   Shapes shapes(String colour) {
     return new Shapes(svg.appendText("\n").appendElement("g"), paint(colour), paint("paper"), 0);
   }
 
-  /**
-   * Adds an SVG group that draws with the colour and symbol of a series.
-   */
+  /** Adds an SVG group that draws with the colour and symbol of a series. */
   Shapes series(String name) {
     int index = plot.series.indexOf(name);
     int look = Math.floorMod(plot.palette.indexOf(name), Shapes.SYMBOLS.size());
@@ -73,9 +67,7 @@ final class Canvas {
     return new Shapes(group, paint("s" + look), paint("paper"), look);
   }
 
-  /**
-   * Adds an SVG group that shows one figure, with the figure's id and a tooltip.
-   */
+  /** Adds an SVG group that shows one figure, with the figure's id and a tooltip. */
   Shapes mark(String name, CitedFigure figure, String label) {
     Shapes shapes = series(name);
     Element group = shapes.group();

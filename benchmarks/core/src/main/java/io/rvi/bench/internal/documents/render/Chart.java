@@ -13,7 +13,8 @@ import org.jsoup.parser.Parser;
  * A plot with everything needed to read it on its own.
  *
  * @param id the anchor for links to the chart, and the name of its files
- * @param finding what the chart shows. An SVG file has it as its heading, whereas an HTML page prints it beside the chart
+ * @param finding what the chart shows. An SVG file has it as its heading, whereas an HTML page
+ *     prints it beside the chart
  * @param title what is plotted; empty if the labels already say that
  * @param warning a caveat that restricts the use of the chart; may be empty
  * @param footer paragraphs with the chart's sample size, conditions and id
@@ -36,7 +37,8 @@ public record Chart(
   }
 
   /**
-   * Returns the chart as a standalone SVG file that adapts to a dark colour scheme, because a Markdown viewer may use one.
+   * Returns the chart as a standalone SVG file that adapts to a dark colour scheme, because a
+   * Markdown viewer may use one.
    */
   public String adaptiveSvg() {
     Element svg = standalone();

@@ -8,7 +8,8 @@ import java.util.Set;
  * A whole document.
  *
  * @param header what precedes the first section
- * @param series the names that a reader can hide in tables and charts, in the order of their colours
+ * @param series the names that a reader can hide in tables and charts, in the order of their
+ *     colours
  * @param figures the figure ids that can be cited. Table cells do not show any other id
  */
 public record Document(

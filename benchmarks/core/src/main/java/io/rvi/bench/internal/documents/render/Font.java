@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The text styles of charts. Widths are estimated for a wide typeface (DejaVu Sans), because the viewer's typeface is unknown, and a report must not depend on the fonts of the machine that renders it.
+ * The text styles of charts. Widths are estimated for a wide typeface (DejaVu Sans), because the
+ * viewer's typeface is unknown, and a report must not depend on the fonts of the machine that
+ * renders it.
  */
 enum Font {
   HEADLINE(17, true),
@@ -43,7 +45,8 @@ enum Font {
   }
 
   /**
-   * Wraps text at spaces. A word that is longer than a line, such as an id, is broken after a slash if possible.
+   * Wraps text at spaces. A word that is longer than a line, such as an id, is broken after a slash
+   * if possible.
    */
   List<String> wrap(String text, double pixels) {
     List<String> lines = new ArrayList<>();

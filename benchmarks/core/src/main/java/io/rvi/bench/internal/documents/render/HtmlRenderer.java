@@ -258,7 +258,8 @@ public final class HtmlRenderer extends Renderer {
   }
 
   /**
-   * Adds a region that scrolls sideways when its content is too wide. It can also be scrolled with the keyboard.
+   * Adds a region that scrolls sideways when its content is too wide. It can also be scrolled with
+   * the keyboard.
    */
   private static Element scrolling(Element to, String label) {
     return line(to, "div")

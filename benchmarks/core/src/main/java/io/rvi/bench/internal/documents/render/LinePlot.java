@@ -35,7 +35,8 @@ public final class LinePlot extends Plot {
   public record Axis(String title, boolean isLog) {}
 
   /**
-   * One curve. Curves of the same series share a colour, and {@code variant} selects the dash pattern that tells them apart.
+   * One curve. Curves of the same series share a colour, and {@code variant} selects the dash
+   * pattern that tells them apart.
    */
   record Curve(String panel, String series, String name, int variant, List<Point> points) {}
 
@@ -66,9 +67,7 @@ public final class LinePlot extends Plot {
     ownAxes.put(panel, own);
   }
 
-  /**
-   * Raises the number of curves that one panel may contain.
-   */
+  /** Raises the number of curves that one panel may contain. */
   public void allowCurves(int count) {
     curvesMax = count;
   }

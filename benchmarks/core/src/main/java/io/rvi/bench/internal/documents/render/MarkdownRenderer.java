@@ -19,13 +19,15 @@ import java.util.stream.IntStream;
 /** Renders a document as GitHub-flavoured Markdown. Ids follow the text or table that uses them. */
 public final class MarkdownRenderer extends Renderer {
   /**
-   * Matches the characters that must be escaped: inline markup, and characters that start a heading, a list or a horizontal rule.
+   * Matches the characters that must be escaped: inline markup, and characters that start a
+   * heading, a list or a horizontal rule.
    */
   private static final Pattern SPECIAL =
       Pattern.compile("[\\\\`*_{}\\[\\]|~]|^[#+=-]|(?<=^\\d{1,9})[.)](?= )");
 
   /**
-   * The maximum number of id patterns that are listed for a column. If a column has more patterns, one example id is shown instead.
+   * The maximum number of id patterns that are listed for a column. If a column has more patterns,
+   * one example id is shown instead.
    */
   private static final int ID_FORMS_MAX = 2;
 
@@ -56,9 +58,7 @@ public final class MarkdownRenderer extends Renderer {
     return renderer.text.toString();
   }
 
-  /**
-   * Renders blocks without a title or ids, for pasting into another document.
-   */
+  /** Renders blocks without a title or ids, for pasting into another document. */
   public static String fragment(List<Block> blocks) {
     MarkdownRenderer renderer =
         new MarkdownRenderer(new Document("", List.of(), blocks, List.of(), Set.of()));
@@ -121,7 +121,8 @@ public final class MarkdownRenderer extends Renderer {
   }
 
   /**
-   * Adds the result ids of a row or paragraph to the numbered citations, and returns the reference to them. The reference is a plain number, so that it survives pasting and printing.
+   * Adds the result ids of a row or paragraph to the numbered citations, and returns the reference
+   * to them. The reference is a plain number, so that it survives pasting and printing.
    */
   private String reference(List<Sentence> sentences) {
     List<String> ids =
@@ -164,7 +165,8 @@ public final class MarkdownRenderer extends Renderer {
   }
 
   /**
-   * Returns the name of the benchmark cell (not the table cell) that a row's figures belong to. It is empty if the row compares several benchmark cells or has no citable ids.
+   * Returns the name of the benchmark cell (not the table cell) that a row's figures belong to. It
+   * is empty if the row compares several benchmark cells or has no citable ids.
    */
   private String cellName(Table.Row row) {
     List<String> names =

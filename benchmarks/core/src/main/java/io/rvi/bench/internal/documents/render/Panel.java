@@ -18,9 +18,7 @@ import java.util.function.Predicate;
  * other.
  */
 final class Panel {
-  /**
-   * The margin in pixels that keeps the outermost points and their labels away from the edges.
-   */
+  /** The margin in pixels that keeps the outermost points and their labels away from the edges. */
   private static final int INSET = 24;
 
   /** A label must be this many pixels closer to its own curve than to any other curve. */

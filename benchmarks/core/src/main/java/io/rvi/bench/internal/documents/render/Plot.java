@@ -11,7 +11,8 @@ public abstract sealed class Plot permits LinePlot, BarPlot {
   final List<String> series;
 
   /**
-   * The names of the series in colour order. Up to six series get a distinct colour and symbol, chosen by their position in this list.
+   * The names of the series in colour order. Up to six series get a distinct colour and symbol,
+   * chosen by their position in this list.
    */
   List<String> palette;
 
@@ -45,9 +46,7 @@ public abstract sealed class Plot permits LinePlot, BarPlot {
 
   abstract void draw(Canvas canvas);
 
-  /**
-   * Whether a figure is a lower bound or has marks. Such a figure is drawn hollow.
-   */
+  /** Whether a figure is a lower bound or has marks. Such a figure is drawn hollow. */
   static boolean isQualified(CitedFigure figure) {
     return figure.atLeast() || !figure.marks().isEmpty();
   }

@@ -21,7 +21,8 @@ record Scale(double low, double high, boolean isLog, List<Tick> ticks) {
   /** A labelled value on the axis. */
   record Tick(double value, String label) {
     /**
-     * Creates a tick for a value. Large numbers are abbreviated so that they fit beside a vertical axis.
+     * Creates a tick for a value. Large numbers are abbreviated so that they fit beside a vertical
+     * axis.
      */
     static Tick of(double value) {
       int dropped = value >= 1e6 ? 6 : value >= 1e4 ? 3 : 0;

@@ -85,9 +85,7 @@ public final class Sentence {
     return add(Kind.STRONG, text, "");
   }
 
-  /**
-   * Appends text that an HTML page colours with the given CSS class.
-   */
+  /** Appends text that an HTML page colours with the given CSS class. */
   public Sentence tag(String text, String style) {
     return add(Kind.TAG, text, style);
   }
@@ -106,16 +104,12 @@ public final class Sentence {
     return add(Kind.LABEL, text, brief);
   }
 
-  /**
-   * Appends a link to a file. The address must be relative and already URL-encoded.
-   */
+  /** Appends a link to a file. The address must be relative and already URL-encoded. */
   public Sentence file(String text, String address) {
     return add(Kind.FILE, text, address);
   }
 
-  /**
-   * Appends a link to a section or chart. Only HTML pages show it.
-   */
+  /** Appends a link to a section or chart. Only HTML pages show it. */
   public Sentence link(String text, String id) {
     return add(Kind.LINK, text, id);
   }
@@ -139,7 +133,8 @@ public final class Sentence {
   }
 
   /**
-   * Returns this sentence with one text before it and another after it. An empty sentence stays empty.
+   * Returns this sentence with one text before it and another after it. An empty sentence stays
+   * empty.
    */
   public Sentence between(String before, String after) {
     return isEmpty() ? this : new Sentence().say(before).append(this).say(after);
@@ -150,16 +145,12 @@ public final class Sentence {
     return pieces.isEmpty();
   }
 
-  /**
-   * Returns the plain text, without markup or links to sections and charts.
-   */
+  /** Returns the plain text, without markup or links to sections and charts. */
   public String text() {
     return pieces.stream().map(Piece::plain).collect(Collectors.joining());
   }
 
-  /**
-   * Returns the result ids of the figures that this sentence cites.
-   */
+  /** Returns the result ids of the figures that this sentence cites. */
   public Stream<String> resultIds() {
     return pieces.stream().filter(piece -> piece.kind() == Kind.CITED).map(Piece::target);
   }

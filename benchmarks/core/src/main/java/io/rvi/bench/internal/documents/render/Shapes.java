@@ -12,7 +12,8 @@ import org.jsoup.nodes.Element;
  */
 record Shapes(Element group, String paint, String paper, int symbol) {
   /**
-   * The SVG paths of the point symbols. Each series gets its own symbol, so that series can be told apart without colour.
+   * The SVG paths of the point symbols. Each series gets its own symbol, so that series can be told
+   * apart without colour.
    */
   static final List<String> SYMBOLS =
       List.of(

@@ -13,7 +13,8 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
   /**
    * One row.
    *
-   * @param anchor the id of the figure that the row describes, which is the target of links to the row; may be empty
+   * @param anchor the id of the figure that the row describes, which is the target of links to the
+   *     row; may be empty
    */
   public record Row(String anchor, List<Cell> cells) {}
 

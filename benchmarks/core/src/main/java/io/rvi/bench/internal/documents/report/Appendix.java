@@ -124,9 +124,7 @@ record Appendix(ReportData data, Summary summary) {
     return new Section("limits", "Method, limits and marks", Items.of(lines));
   }
 
-  /**
-   * Whether the decision table has rows. It has none if the run measured existing clusters.
-   */
+  /** Whether the decision table has rows. It has none if the run measured existing clusters. */
   private boolean hasCells() {
     return !data.table().rows().isEmpty();
   }

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A draft decision record with the figures filled in. It uses the headings of MADR 4 (Markdown Architectural Decision Records).
+ * A draft decision record with the figures filled in. It uses the headings of MADR 4 (Markdown
+ * Architectural Decision Records).
  */
 final class DecisionRecord {
 

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the sentences that explain the rows of a summary table, so that they are not misread. The sentences depend only on which rows the table has.
+ * Builds the sentences that explain the rows of a summary table, so that they are not misread. The
+ * sentences depend only on which rows the table has.
  */
 record Definitions(Summary summary) {
   String text() {
@@ -50,7 +51,9 @@ record Definitions(Summary summary) {
   }
 
   /**
-   * Says which replicas the baseline waits for when it is shown beside these backends. For example, {@code for all beside isr and kafka} means that the baseline shown beside isr and kafka waits for all replicas.
+   * Says which replicas the baseline waits for when it is shown beside these backends. For example,
+   * {@code for all beside isr and kafka} means that the baseline shown beside isr and kafka waits
+   * for all replicas.
    */
   private static String rule(List<Reading> alike) {
     Reading first = alike.get(0);

@@ -97,7 +97,8 @@ record Design(
   }
 
   /**
-   * Returns a name that distinguishes this design from the others. The name omits the replica count.
+   * Returns a name that distinguishes this design from the others. The name omits the replica
+   * count.
    */
   String name(List<Design> all) {
     return ConditionsText.join(backend, minIsr(all), storage(all));
@@ -113,7 +114,8 @@ record Design(
   }
 
   /**
-   * Describes the min ISR. If the min ISR is a majority at every replica count, it is called "min ISR majority", so that the designs for all those counts share one column.
+   * Describes the min ISR. If the min ISR is a majority at every replica count, it is called "min
+   * ISR majority", so that the designs for all those counts share one column.
    */
   String minIsr(List<Design> all) {
     List<Design> raised =

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /** Arranges a bundle's summary, status and conditions for a page, a terminal or a quotation. */
 public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summary summary) {
   /**
-   * Creates a first screen with the default summary, which shows most metrics for only two replica counts.
+   * Creates a first screen with the default summary, which shows most metrics for only two replica
+   * counts.
    */
   public FirstScreen(List<ExperimentReport> reports, ReportData data) {
     this(reports, data, Summary.of(data));
@@ -38,7 +39,8 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   /**
-   * Returns the first screen for a terminal. The last lines of a terminal stay in view, so the warnings about lost records come after the table.
+   * Returns the first screen for a terminal. The last lines of a terminal stay in view, so the
+   * warnings about lost records come after the table.
    */
   public List<Block> terminal() {
     List<Block> blocks = new ArrayList<>(results());
@@ -48,9 +50,7 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
     return blocks;
   }
 
-  /**
-   * Returns the blocks that state the run's validity and list its problems.
-   */
+  /** Returns the blocks that state the run's validity and list its problems. */
   public List<Block> status() {
     Caveats caveats = new Caveats(data);
     return List.of(
@@ -58,14 +58,16 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   /**
-   * Returns the summary as Markdown for quoting elsewhere. It contains the table, any losses and problems, the notes, the conditions and the source.
+   * Returns the summary as Markdown for quoting elsewhere. It contains the table, any losses and
+   * problems, the notes, the conditions and the source.
    */
   public String quotation(String source) {
     return MarkdownRenderer.fragment(quoted(notes(), source));
   }
 
   /**
-   * Returns the blocks of a quotation for use in a decision record. They omit the definitions of the rows, because the report already has them.
+   * Returns the blocks of a quotation for use in a decision record. They omit the definitions of
+   * the rows, because the report already has them.
    */
   List<Block> options() {
     return quoted(conditions().differences(), "");

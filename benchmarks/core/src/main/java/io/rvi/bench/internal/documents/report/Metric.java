@@ -34,9 +34,7 @@ final class Metric {
     LATENCY,
     /** A latency at which requests can queue: over slow links, or at a high rate. */
     QUEUED_LATENCY,
-    /**
-     * A latency of the baseline that uses the same acknowledgement rule as the design.
-     */
+    /** A latency of the baseline that uses the same acknowledgement rule as the design. */
     BASELINE,
     STALL,
     /** The longest gap between acknowledgements without a failure. */
@@ -44,7 +42,8 @@ final class Metric {
   }
 
   /**
-   * Matches the suffix of a JMH figure's id. The suffix contains the parameters and the mode that the JMH command varied, or a digest of them.
+   * Matches the suffix of a JMH figure's id. The suffix contains the parameters and the mode that
+   * the JMH command varied, or a digest of them.
    */
   private static final String VARIANT =
       "(?<variant>\\.(?:\\w+=.*|(?:[0-9a-f]{6,}\\.?)?(?:thrpt|avgt|sample|ss)?))?";
@@ -73,8 +72,11 @@ final class Metric {
   /**
    * Creates a metric. It is not shown anywhere until a builder method says where.
    *
-   * @param name the display name, in which {@code #} is replaced by the value that the wildcard in {@code ids} matched
-   * @param ids patterns of figure ids, in the form {@code experiment/metric}. A pattern may have one wildcard: {@code #} for a number or {@code *} for a word. The matched value is called the figure's level. Each design uses the first id for which it has a value.
+   * @param name the display name, in which {@code #} is replaced by the value that the wildcard in
+   *     {@code ids} matched
+   * @param ids patterns of figure ids, in the form {@code experiment/metric}. A pattern may have
+   *     one wildcard: {@code #} for a number or {@code *} for a word. The matched value is called
+   *     the figure's level. Each design uses the first id for which it has a value.
    */
   Metric(String name, String... ids) {
     this.name = name;
@@ -114,16 +116,15 @@ final class Metric {
     return onlyIf(condition);
   }
 
-  /**
-   * Omits the values from this warning, so that it lists only the names of the designs.
-   */
+  /** Omits the values from this warning, so that it lists only the names of the designs. */
   Metric withoutValues() {
     showsValues = false;
     return this;
   }
 
   /**
-   * Makes this metric a warning about lost records. Such metrics also determine whether a report can say that nothing was lost.
+   * Makes this metric a warning about lost records. Such metrics also determine whether a report
+   * can say that nothing was lost.
    */
   Metric lostRecords() {
     countsLostRecords = true;
@@ -131,7 +132,8 @@ final class Metric {
   }
 
   /**
-   * Declares that this warning is about records that could not be read back. It is unknown whether such records were lost.
+   * Declares that this warning is about records that could not be read back. It is unknown whether
+   * such records were lost.
    */
   Metric unreadRecords() {
     countsUnreadRecords = true;
@@ -139,7 +141,8 @@ final class Metric {
   }
 
   /**
-   * Shows this metric for every replica count. By default, it is shown for only the most common counts.
+   * Shows this metric for every replica count. By default, it is shown for only the most common
+   * counts.
    */
   Metric everySize() {
     showsEverySize = true;
@@ -147,7 +150,8 @@ final class Metric {
   }
 
   /**
-   * If the condition is true, keeps this metric in a decision record, which omits other metrics to stay short.
+   * If the condition is true, keeps this metric in a decision record, which omits other metrics to
+   * stay short.
    */
   Metric essentialIf(boolean condition) {
     isEssential = condition;
@@ -171,7 +175,8 @@ final class Metric {
   }
 
   /**
-   * Sets a caveat for a metric whose name alone would mislead. Unlike other caveats, it is also shown in a terminal and in a quotation.
+   * Sets a caveat for a metric whose name alone would mislead. Unlike other caveats, it is also
+   * shown in a terminal and in a quotation.
    */
   Metric definition(String sentence) {
     definition = sentence;

@@ -16,7 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The table of all metrics that a summary, warning or chart shows, in display order. To show another metric, add a row. A caveat must be true whatever the measured result is, so no caveat may name the cause of a result.
+ * The table of all metrics that a summary, warning or chart shows, in display order. To show
+ * another metric, add a row. A caveat must be true whatever the measured result is, so no caveat
+ * may name the cause of a result.
  */
 public final class Metrics {
   /** The definition of a stall in the experiment {@code deployment}. */
@@ -442,7 +444,8 @@ public final class Metrics {
   }
 
   /**
-   * Whether the reading's rate is below every rate that its design missed. Figures at higher rates would be biased, because they would come only from the clusters that performed better.
+   * Whether the reading's rate is below every rate that its design missed. Figures at higher rates
+   * would be biased, because they would come only from the clusters that performed better.
    */
   private static boolean isBelowMissedRates(Reading at) {
     return at.run().all(new Metric("", "rate/#.missed")).stream()

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * A metric's value for one design.
  *
  * @param level the text that the wildcard in the metric's id matched; may be empty
- * @param variant the suffix of the figure's id, which names the JMH parameters that were varied; may be empty
+ * @param variant the suffix of the figure's id, which names the JMH parameters that were varied;
+ *     may be empty
  */
 record Reading(
     Readings run, Metric metric, Design design, CitedFigure figure, String level, String variant) {
@@ -37,16 +38,12 @@ record Reading(
     return companion().filter(other -> Figures.value(other) != value()).isPresent();
   }
 
-  /**
-   * Returns the figures whose values appear in the text of this reading.
-   */
+  /** Returns the figures whose values appear in the text of this reading. */
   List<CitedFigure> figures() {
     return Stream.concat(Stream.of(figure), companion().stream()).toList();
   }
 
-  /**
-   * Describes what was measured, in words that need no legend.
-   */
+  /** Describes what was measured, in words that need no legend. */
   String name() {
     return name(level);
   }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** Matches a run's figures with the rows of {@link Metrics}. */
 final class Readings {
   /**
-   * Orders replica counts by how common they are. Three comes first, because it is the smallest count at which a majority survives a crash. Five comes next.
+   * Orders replica counts by how common they are. Three comes first, because it is the smallest
+   * count at which a majority survives a crash. Five comes next.
    */
   private static final Comparator<Integer> USUAL_FIRST =
       Comparator.comparingInt(replicas -> replicas == 5 ? 1 : 2 * Math.abs(replicas - 3));
@@ -44,7 +45,8 @@ final class Readings {
   private final Map<String, Map<Design, CitedFigure>> measured = new LinkedHashMap<>();
 
   /**
-   * Creates readings of figures that are not in a bundle. {@code reasons} returns the reasons why a figure must not be cited.
+   * Creates readings of figures that are not in a bundle. {@code reasons} returns the reasons why a
+   * figure must not be cited.
    */
   Readings(
       List<Design> designs, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
@@ -52,7 +54,8 @@ final class Readings {
   }
 
   /**
-   * Creates the readings. If {@code designs} is empty, the figures come from existing clusters that rvi did not start. {@code data} is null if there is no bundle.
+   * Creates the readings. If {@code designs} is empty, the figures come from existing clusters that
+   * rvi did not start. {@code data} is null if there is no bundle.
    */
   private Readings(
       List<Design> designs,
@@ -129,9 +132,7 @@ final class Readings {
         .anyMatch(step -> step.compareTo(RateGroups.STEP_MIN) >= 0);
   }
 
-  /**
-   * Returns the readings of a metric that pass the metric's filter.
-   */
+  /** Returns the readings of a metric that pass the metric's filter. */
   List<Reading> shown(Metric metric) {
     return all(metric).stream().filter(metric.filter).toList();
   }
@@ -161,7 +162,8 @@ final class Readings {
   }
 
   /**
-   * Returns the readings for the {@code sizesMax} most common replica counts. If a metric is always shown for every replica count, all of its readings are kept.
+   * Returns the readings for the {@code sizesMax} most common replica counts. If a metric is always
+   * shown for every replica count, all of its readings are kept.
    */
   static List<Reading> ofUsualSizes(List<Reading> all, int sizesMax) {
     List<Integer> sizes =
@@ -182,7 +184,8 @@ final class Readings {
   }
 
   /**
-   * Describes the distinct sample sizes of these readings, such as {@code 5 trials}. The result may be empty.
+   * Describes the distinct sample sizes of these readings, such as {@code 5 trials}. The result may
+   * be empty.
    */
   String samples(List<Reading> readings) {
     return Stream.ofNullable(data)
@@ -198,7 +201,8 @@ final class Readings {
   }
 
   /**
-   * Names the replicas that a design waits for before it acknowledges, such as {@code all}. Returns an empty string if the design's protocol is unknown.
+   * Names the replicas that a design waits for before it acknowledges, such as {@code all}. Returns
+   * an empty string if the design's protocol is unknown.
    */
   String rule(Design design) {
     boolean isKnown =
@@ -206,9 +210,7 @@ final class Readings {
     return !isKnown ? "" : design.waitsForAll() ? "all" : "a majority";
   }
 
-  /**
-   * Returns the reasons why a figure must not be cited, or an empty set if it may be cited.
-   */
+  /** Returns the reasons why a figure must not be cited, or an empty set if it may be cited. */
   Set<Uncitable> against(CitedFigure figure) {
     return reasons.apply(figure);
   }

@@ -36,7 +36,8 @@ public final class ReportDocument {
   private final List<Block.Answer> charts;
 
   /**
-   * Creates the report on a run's data. The parts of the report appear in the order of their experiments.
+   * Creates the report on a run's data. The parts of the report appear in the order of their
+   * experiments.
    */
   public ReportDocument(List<ExperimentReport> reports, ReportData data) {
     this.data = data;
@@ -44,9 +45,7 @@ public final class ReportDocument {
     this.charts = Charts.of(data);
   }
 
-  /**
-   * Returns the contents of all report files, keyed by their paths under {@code report/}.
-   */
+  /** Returns the contents of all report files, keyed by their paths under {@code report/}. */
   public Map<String, String> files() {
     List<Block> head = firstScreen();
     Appendix appendix = new Appendix(data, first.summary());
@@ -67,7 +66,8 @@ public final class ReportDocument {
   }
 
   /**
-   * Returns only the Markdown files and their charts, to be written to a directory outside the bundle.
+   * Returns only the Markdown files and their charts, to be written to a directory outside the
+   * bundle.
    *
    * @param bundle the address of the bundle's directory, relative to the output directory
    */
@@ -103,7 +103,9 @@ public final class ReportDocument {
   }
 
   /**
-   * Returns the run's name, which may be empty. If the user chose the experiments, the name lists them. Otherwise it is the name of the preset or, if there is no preset, the list of JMH benchmarks.
+   * Returns the run's name, which may be empty. If the user chose the experiments, the name lists
+   * them. Otherwise it is the name of the preset or, if there is no preset, the list of JMH
+   * benchmarks.
    */
   private String name() {
     Conditions conditions = data.conditions();

@@ -26,11 +26,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The main table of a run, its caveats and its warnings. They appear in the terminal, in the output of {@code show} and {@code cite}, and in the report.
+ * The main table of a run, its caveats and its warnings. They appear in the terminal, in the output
+ * of {@code show} and {@code cite}, and in the report.
  */
 public final class Summary {
   /**
-   * The maximum number of replica counts shown for most metrics. Three and five replicas are preferred.
+   * The maximum number of replica counts shown for most metrics. Three and five replicas are
+   * preferred.
    */
   private static final int SIZES_MAX = 2;
 
@@ -70,7 +72,8 @@ public final class Summary {
   }
 
   /**
-   * Returns the summary of figures that are not in a bundle. {@code reasons} returns the reasons why a figure must not be cited.
+   * Returns the summary of figures that are not in a bundle. {@code reasons} returns the reasons
+   * why a figure must not be cited.
    */
   public static Summary of(
       List<Cell> cells, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
@@ -102,9 +105,7 @@ public final class Summary {
     return new Summary(run, Integer.MAX_VALUE);
   }
 
-  /**
-   * Returns a summary of only the replica counts that this summary leaves out.
-   */
+  /** Returns a summary of only the replica counts that this summary leaves out. */
   Summary ofOtherSizes() {
     return new Summary(
         run, ofEverySize().shown.stream().filter(one -> !shown.contains(one)).toList());
@@ -131,9 +132,7 @@ public final class Summary {
     return shown;
   }
 
-  /**
-   * Returns the table and its footnotes, or an empty list if no metric was measured.
-   */
+  /** Returns the table and its footnotes, or an empty list if no metric was measured. */
   public List<Block> table() {
     if (shown.isEmpty()) {
       return List.of();
@@ -222,15 +221,14 @@ public final class Summary {
             .orElse("-"));
   }
 
-  /**
-   * Returns definitions for the table rows whose names alone would be misleading.
-   */
+  /** Returns definitions for the table rows whose names alone would be misleading. */
   public String definitions() {
     return new Definitions(this).text();
   }
 
   /**
-   * Returns the fixed caveats of the table's metrics. Metrics that have a chart are left out, because the chart states their caveats.
+   * Returns the fixed caveats of the table's metrics. Metrics that have a chart are left out,
+   * because the chart states their caveats.
    */
   public String caveats() {
     return caveats(shown.stream().filter(one -> one.metric().topics.isEmpty()).toList());
@@ -254,7 +252,8 @@ public final class Summary {
   }
 
   /**
-   * Returns the warnings about lost records, followed by the warnings about all other failures. No warning is ever left out.
+   * Returns the warnings about lost records, followed by the warnings about all other failures. No
+   * warning is ever left out.
    *
    * @param isSound whether the run has no problem that could hide a loss from its figures
    */

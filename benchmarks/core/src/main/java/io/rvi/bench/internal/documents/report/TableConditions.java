@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  */
 record TableConditions(ReportData data, Summary summary) {
   /**
-   * Describes the settings that applied to all backends, followed by the settings specific to each backend.
+   * Describes the settings that applied to all backends, followed by the settings specific to each
+   * backend.
    */
   String settings() {
     ConditionsText text = new ConditionsText(data);
@@ -52,7 +53,8 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Whether the run recorded JMH settings. If so, the notes of the JMH table list the settings for each benchmark, because a command can vary them.
+   * Whether the run recorded JMH settings. If so, the notes of the JMH table list the settings for
+   * each benchmark, because a command can vary them.
    */
   private boolean hasJmhSettings() {
     return data.conditions().value("jmh.settings").filter(text -> !text.isEmpty()).isPresent();
@@ -72,7 +74,8 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Describes the load during failure trials, because it limits the precision of a measured stall and the table's rows do not state it.
+   * Describes the load during failure trials, because it limits the precision of a measured stall
+   * and the table's rows do not state it.
    */
   private String failureLoad() {
     String loads =
@@ -229,7 +232,9 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Whether a difference in this parity item can determine a figure and is not already stated elsewhere. The limit on disk stalls never counts, because no table involves a stalled disk. Leader placement counts only with several partitions.
+   * Whether a difference in this parity item can determine a figure and is not already stated
+   * elsewhere. The limit on disk stalls never counts, because no table involves a stalled disk.
+   * Leader placement counts only with several partitions.
    */
   private boolean decides(ParityRow row) {
     Set<ParityItem> others =
@@ -270,7 +275,8 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Describes each backend's implementation, such as {@code raft is Ratis 3.3.0, modified by rvi, on gRPC}.
+   * Describes each backend's implementation, such as {@code raft is Ratis 3.3.0, modified by rvi,
+   * on gRPC}.
    */
   String implementations() {
     if (row(ParityItem.IMPLEMENTATION).isEmpty()) {

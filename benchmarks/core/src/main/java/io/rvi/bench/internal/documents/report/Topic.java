@@ -43,9 +43,7 @@ enum Topic {
   /** The horizontal axis of a line chart; null for a bar chart. */
   final @Nullable Across across;
 
-  /**
-   * Selects the run settings that apply to a chart. The chart's footer lists these settings.
-   */
+  /** Selects the run settings that apply to a chart. The chart's footer lists these settings. */
   enum Setup {
     OWN,
     WORKLOAD,

@@ -16,7 +16,9 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the code of this process by the names and checksums of the files on its class path: all files in jars, and the class files in directories. Jars already contain the checksums of their files, and rebuilding the same sources does not change them.
+ * Identifies the code of this process by the names and checksums of the files on its class path:
+ * all files in jars, and the class files in directories. Jars already contain the checksums of
+ * their files, and rebuilding the same sources does not change them.
  */
 final class ClassPathDigest {
   private static @Nullable String known;

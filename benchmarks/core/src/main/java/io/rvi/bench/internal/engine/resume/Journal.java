@@ -27,7 +27,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the progress of a run. The journal is kept beside the bundle until every trial has run and the bundle is closed. A trial counts as finished once its journal entry is durable. The trial's files are made durable before that entry is written.
+ * Records the progress of a run. The journal is kept beside the bundle until every trial has run
+ * and the bundle is closed. A trial counts as finished once its journal entry is durable. The
+ * trial's files are made durable before that entry is written.
  */
 public final class Journal implements AutoCloseable {
   /**
@@ -47,7 +49,8 @@ public final class Journal implements AutoCloseable {
   record Start(int version, String started, RunIdentity identity) {}
 
   /**
-   * Any line of the journal after the first. It records a trial's findings, an interruption, or only the files written before the first trial.
+   * Any line of the journal after the first. It records a trial's findings, an interruption, or
+   * only the files written before the first trial.
    */
   record Entry(
       String time,
@@ -61,9 +64,7 @@ public final class Journal implements AutoCloseable {
     this.start = start;
   }
 
-  /**
-   * Returns the path of a bundle's journal, whether or not the journal exists.
-   */
+  /** Returns the path of a bundle's journal, whether or not the journal exists. */
   public static Path path(Path bundle) {
     return bundle.resolveSibling("resume-" + bundle.getFileName() + ".jsonl");
   }
@@ -80,7 +81,8 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Starts the journal of a new bundle. The bundle must already contain its plan, configuration and environment.
+   * Starts the journal of a new bundle. The bundle must already contain its plan, configuration and
+   * environment.
    */
   public static Journal create(BundleWriter writer, RunIdentity identity) throws IOException {
     Path bundle = writer.directory();
@@ -170,9 +172,7 @@ public final class Journal implements AutoCloseable {
     return start.identity().options();
   }
 
-  /**
-   * Returns the findings that each finished trial added, in order.
-   */
+  /** Returns the findings that each finished trial added, in order. */
   public List<Findings> finished() {
     return List.copyOf(finished);
   }
@@ -217,7 +217,9 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Records the interruption, and returns a writer for a bundle with only the finished trials' files. A bundle that was closed after the loss of a host may already have been cited. Such a bundle is left unchanged, and the run continues in a copy.
+   * Records the interruption, and returns a writer for a bundle with only the finished trials'
+   * files. A bundle that was closed after the loss of a host may already have been cited. Such a
+   * bundle is left unchanged, and the run continues in a copy.
    *
    * @param notes receives a note on the files that are removed from the bundle
    */
@@ -257,9 +259,7 @@ public final class Journal implements AutoCloseable {
     return writer;
   }
 
-  /**
-   * Deletes the journal, so that the run can no longer be resumed.
-   */
+  /** Deletes the journal, so that the run can no longer be resumed. */
   public void delete() throws IOException {
     try (file) {
       Files.deleteIfExists(path(bundle));

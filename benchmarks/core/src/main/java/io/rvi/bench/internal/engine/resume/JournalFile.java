@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file of JSON lines to which only one process at a time appends. A line is durable when {@link #append} returns. A last line without a line feed was cut off by a crash, and is ignored.
+ * A file of JSON lines to which only one process at a time appends. A line is durable when {@link
+ * #append} returns. A last line without a line feed was cut off by a crash, and is ignored.
  */
 final class JournalFile implements AutoCloseable {
   private final FileChannel channel;

@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Tracks the bundle files that were written by finished work, together with their hashes. These files are kept when a run is resumed.
+ * Tracks the bundle files that were written by finished work, together with their hashes. These
+ * files are kept when a run is resumed.
  */
 final class KeptFiles {
   /** These files are rewritten by each process, so they belong to no trial. */
@@ -32,9 +33,7 @@ final class KeptFiles {
   /** The directory of one repetition of a step, in which trials write their raw files. */
   private static final Pattern REPETITION = Pattern.compile("raw/[^/]+/f\\d+/");
 
-  /**
-   * Matches the files that record the configuration of a trial's servers.
-   */
+  /** Matches the files that record the configuration of a trial's servers. */
   private static final Pattern SERVERS = Pattern.compile("config/servers-\\d+\\.json(\\.part)?");
 
   private final Map<String, String> hashes = new TreeMap<>();
@@ -76,7 +75,8 @@ final class KeptFiles {
   }
 
   /**
-   * Removes from the bundle every file that does not belong to finished work, and reports the removed files to {@code notes}.
+   * Removes from the bundle every file that does not belong to finished work, and reports the
+   * removed files to {@code notes}.
    */
   void clearOthers(Path bundle, Consumer<String> notes) throws IOException {
     removeUnfinished(bundle, notes);
@@ -95,7 +95,10 @@ final class KeptFiles {
   }
 
   /**
-   * Whether a file certainly belongs to the unfinished trial. Returns false for a file in the directory of a finished trial, because the user may have put it there. Trials share directories, so the unfinished trial may have written such a file too. That is harmless, because the file is then moved out of the bundle instead of being deleted.
+   * Whether a file certainly belongs to the unfinished trial. Returns false for a file in the
+   * directory of a finished trial, because the user may have put it there. Trials share
+   * directories, so the unfinished trial may have written such a file too. That is harmless,
+   * because the file is then moved out of the bundle instead of being deleted.
    */
   private boolean isOfUnfinishedTrial(String path) {
     Matcher repetition = REPETITION.matcher(path);

@@ -34,15 +34,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The properties that must be unchanged for a new process to resume a run. They include no readable path or host name, because users share output directories.
+ * The properties that must be unchanged for a new process to resume a run. They include no readable
+ * path or host name, because users share output directories.
  *
  * @param parts the properties, in the order in which differences are reported
  * @param options the keys to set again when resuming, as {@code key=value}
  */
 public record RunIdentity(List<Part> parts, List<String> options) {
-  /**
-   * The aspect of a run that a part describes.
-   */
+  /** The aspect of a run that a part describes. */
   public enum Kind {
     BUILD,
     CONFIGURATION,
@@ -140,7 +139,8 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   }
 
   /**
-   * Returns the run's assignments except for the key {@code output}. That key is not needed, because the bundle's directory replaces it.
+   * Returns the run's assignments except for the key {@code output}. That key is not needed,
+   * because the bundle's directory replaces it.
    */
   private static Stream<Assignment> assignments(PlannedRun run) {
     return run.config().assignments().stream().filter(given -> !given.key().equals("output"));
@@ -198,7 +198,8 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   }
 
   /**
-   * Throws a {@link StartException} if this identity differs from that of the interrupted run. The message names the first difference.
+   * Throws a {@link StartException} if this identity differs from that of the interrupted run. The
+   * message names the first difference.
    */
   void requireSameAs(RunIdentity interrupted) throws StartException {
     for (Part before : interrupted.parts) {

@@ -47,7 +47,8 @@ public record FleetRecord(
   private static final Duration TRIPS_MAX = Duration.ofMillis(600);
 
   /**
-   * The maximum record size for measuring round trips. The echo server has no flow control, so a record must fit into the socket buffers.
+   * The maximum record size for measuring round trips. The echo server has no flow control, so a
+   * record must fit into the socket buffers.
    */
   private static final int TRIP_BYTES_MAX = 64 << 10;
 
@@ -74,19 +75,19 @@ public record FleetRecord(
   public record Client(boolean inPod, String zone) {}
 
   /**
-   * The round-trip times of a record over TCP, from the machine {@code from} to the data address of the host {@code to}.
+   * The round-trip times of a record over TCP, from the machine {@code from} to the data address of
+   * the host {@code to}.
    */
   public record Trip(String from, String to, int bytes, Calibration.Sample times) {
-    /**
-     * The median round-trip time in microseconds.
-     */
+    /** The median round-trip time in microseconds. */
     public double medianUs() {
       return times.quantileUs(0.5);
     }
   }
 
   /**
-   * Measures all hosts and the round trips between them. Only one measurement runs at a time, because hosts may share a disk or a link.
+   * Measures all hosts and the round trips between them. Only one measurement runs at a time,
+   * because hosts may share a disk or a link.
    */
   public static FleetRecord measure(List<RemoteHost> hosts, int recordBytes, Duration each)
       throws IOException {
@@ -120,7 +121,8 @@ public record FleetRecord(
   /**
    * Measures round trips to the target host, first from the client and then from each other host.
    *
-   * @throws IOException if a machine cannot reach the target; the message names that machine and the remedy
+   * @throws IOException if a machine cannot reach the target; the message names that machine and
+   *     the remedy
    */
   public static List<Trip> tripsTo(
       RemoteHost target, List<RemoteHost> hosts, int bytes, Duration length) throws IOException {
@@ -156,7 +158,8 @@ public record FleetRecord(
   }
 
   /**
-   * Returns the groups of two or more machines that report the same boot id, or that are pods on the same Kubernetes node.
+   * Returns the groups of two or more machines that report the same boot id, or that are pods on
+   * the same Kubernetes node.
    */
   public static List<List<String>> sharedKernels(List<RemoteHost> hosts) {
     Map<String, List<String>> byKernel = new LinkedHashMap<>();
@@ -173,7 +176,8 @@ public record FleetRecord(
   }
 
   /**
-   * Returns a copy of the client's calibration that uses the fsync times of the median host and the round-trip times of the median pair of hosts.
+   * Returns a copy of the client's calibration that uses the fsync times of the median host and the
+   * round-trip times of the median pair of hosts.
    */
   public Calibration calibration(Calibration client) {
     return new Calibration(
@@ -193,9 +197,7 @@ public record FleetRecord(
     return sorted.get(sorted.size() / 2);
   }
 
-  /**
-   * Whether two hosts that represent different zones are known to be in the same real zone.
-   */
+  /** Whether two hosts that represent different zones are known to be in the same real zone. */
   public boolean sharesZone() {
     return sharesZone(machines.stream().map(one -> Objects.toString(one.zone(), "")).toList());
   }
@@ -217,9 +219,7 @@ public record FleetRecord(
     return machines.stream().anyMatch(one -> one.environment().path("machine").has("cpuQuota"));
   }
 
-  /**
-   * Whether any host keeps its data in memory, where fsync costs nothing.
-   */
+  /** Whether any host keeps its data in memory, where fsync costs nothing. */
   public boolean hasDiskInMemory() {
     return machines.stream()
         .anyMatch(machine -> machine.environment().at("/disk/inMemory").asBoolean(false));

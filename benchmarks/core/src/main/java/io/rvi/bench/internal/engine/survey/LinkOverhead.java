@@ -24,9 +24,7 @@ public record LinkOverhead(int version, double medianUs) {
    */
   private static final long DELAY_NS = 400_000;
 
-  /**
-   * Measures the overhead on this machine, which takes about a second.
-   */
+  /** Measures the overhead on this machine, which takes about a second. */
   public static LinkOverhead measure() throws IOException, StartException {
     try (LocalHost host = new LocalHost();
         Relays relays = host.relays(0)) {

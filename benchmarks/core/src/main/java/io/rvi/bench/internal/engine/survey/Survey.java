@@ -7,9 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Measures one machine. The measurements run on that machine.
- */
+/** Measures one machine. The measurements run on that machine. */
 public interface Survey extends Remote {
   /** Describes the machine's hardware, system, JVM and data disk, as in a bundle's environment. */
   JsonNode describe() throws IOException;

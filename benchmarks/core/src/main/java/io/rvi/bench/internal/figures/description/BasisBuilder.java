@@ -37,9 +37,7 @@ public final class BasisBuilder {
   /** The units of times, rates and their ratios, as opposed to counts and sizes. */
   private static final Set<String> SPEEDS = Set.of("ms", "us", "records/s", "x");
 
-  /**
-   * If a cell has more settings than this, they are counted instead of listed.
-   */
+  /** If a cell has more settings than this, they are counted instead of listed. */
   private static final int SETTINGS_MAX = 2;
 
   private final RunData run;
@@ -201,9 +199,7 @@ public final class BasisBuilder {
     return conditions.stream().filter(phrase -> !phrase.isEmpty()).toList();
   }
 
-  /**
-   * Returns the replication conditions, such as min ISR, that are needed to interpret a figure.
-   */
+  /** Returns the replication conditions, such as min ISR, that are needed to interpret a figure. */
   private static List<String> replication(Measurement how, Cell cell) {
     List<String> conditions = new ArrayList<>();
     if (cell.declaration().protocol() == ReplicationProtocol.IN_SYNC_SET
@@ -228,9 +224,7 @@ public final class BasisBuilder {
         : others.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList();
   }
 
-  /**
-   * Returns the distinct Java releases, such as 17, that appear in these host environments.
-   */
+  /** Returns the distinct Java releases, such as 17, that appear in these host environments. */
   public static List<String> javaReleases(List<JsonNode> environments) {
     return environments.stream()
         .map(one -> one.at("/jvm/version").asString("").replaceFirst("\\D.*", ""))

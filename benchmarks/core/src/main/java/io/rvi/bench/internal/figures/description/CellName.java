@@ -23,9 +23,7 @@ public record CellName(String cell, String backend, int replicas, int minInSync,
     return Optional.of(new CellName(cell, name.group(1), replicas, minInSync, name.group(4)));
   }
 
-  /**
-   * Returns the parts of the cell name in a table row.
-   */
+  /** Returns the parts of the cell name in a table row. */
   public static CellName of(Row row) {
     int minInSync = of(row.cell()).map(CellName::minInSync).orElse(1);
     return new CellName(row.cell(), row.backend(), row.replicas(), minInSync, row.flush());

@@ -8,7 +8,8 @@ public final class Deployments {
   private Deployments() {}
 
   /**
-   * Returns the name of a backend's coordination service, whose servers store no records, or an empty string if it has none.
+   * Returns the name of a backend's coordination service, whose servers store no records, or an
+   * empty string if it has none.
    */
   public static String service(Cell.Declaration declared) {
     if (declared.zooKeeper()) {

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A figure together with its meaning and how it was measured. {@link Measurement} creates instances.
+ * A figure together with its meaning and how it was measured. {@link Measurement} creates
+ * instances.
  *
  * @param meaning one sentence that says what the figure is
  * @param size the number of observations that the figure's value is based on
@@ -20,15 +21,14 @@ public record DescribedFigure(
     }
   }
 
-  /**
-   * Returns the figures without their descriptions.
-   */
+  /** Returns the figures without their descriptions. */
   public static List<CitedFigure> figures(List<DescribedFigure> described) {
     return described.stream().map(DescribedFigure::figure).toList();
   }
 
   /**
-   * Returns the number of operations behind each pooled percentile that has a value, keyed by figure id.
+   * Returns the number of operations behind each pooled percentile that has a value, keyed by
+   * figure id.
    */
   public static Map<String, Long> pooled(List<DescribedFigure> described) {
     return described.stream()

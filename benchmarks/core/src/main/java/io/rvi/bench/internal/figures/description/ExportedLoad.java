@@ -16,9 +16,7 @@ public record ExportedLoad(
   /** A load with one producer and no warm-up, so every operation is measured. */
   public static final ExportedLoad WHOLE = whole(Layout.SINGLE);
 
-  /**
-   * Creates a load in which each operation is a single append.
-   */
+  /** Creates a load in which each operation is a single append. */
   public ExportedLoad(Duration warmUp, Duration measured, Layout layout, boolean isMain) {
     this(warmUp, measured, layout, isMain, 1);
   }

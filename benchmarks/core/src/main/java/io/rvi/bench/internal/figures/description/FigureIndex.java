@@ -13,9 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Indexes the figures of a bundle by id. A report shows only figures from this index.
- */
+/** Indexes the figures of a bundle by id. A report shows only figures from this index. */
 public final class FigureIndex {
   private static final Pattern OF_ONE_TRIAL = Pattern.compile("(^|\\.)f\\d\\d+\\.");
 
@@ -43,15 +41,14 @@ public final class FigureIndex {
     figures.forEach(figure -> byId.put(figure.id(), figure));
   }
 
-  /**
-   * Returns a copy of this index in which {@link #variant} returns the given descriptions.
-   */
+  /** Returns a copy of this index in which {@link #variant} returns the given descriptions. */
   public FigureIndex withVariants(Map<FigureId, String> words) {
     return new FigureIndex(byId.values(), pooled, words);
   }
 
   /**
-   * Returns this figure's values for the parameters that a command varied, such as {@code linger=5ms}.
+   * Returns this figure's values for the parameters that a command varied, such as {@code
+   * linger=5ms}.
    */
   public Optional<String> variant(CitedFigure figure) {
     return Optional.ofNullable(variants.get(figure.id()));
@@ -66,7 +63,8 @@ public final class FigureIndex {
   }
 
   /**
-   * Returns the figures that summarize several trials (of a cell, event type, slowdown or rate), in the order of the bundle.
+   * Returns the figures that summarize several trials (of a cell, event type, slowdown or rate), in
+   * the order of the bundle.
    */
   public List<CitedFigure> ofSeveralTrials() {
     return byId.values().stream().filter(figure -> !isOfOneTrial(figure)).toList();
@@ -82,23 +80,17 @@ public final class FigureIndex {
     return byId.keySet();
   }
 
-  /**
-   * Returns the figure with this id, whether or not it has a value.
-   */
+  /** Returns the figure with this id, whether or not it has a value. */
   public Optional<CitedFigure> find(FigureId id) {
     return Optional.ofNullable(byId.get(id));
   }
 
-  /**
-   * Returns the figure with this id, or empty if it is absent or has no value.
-   */
+  /** Returns the figure with this id, or empty if it is absent or has no value. */
   public Optional<CitedFigure> measured(String experiment, String cell, String metric) {
     return find(new FigureId(experiment, cell, metric)).filter(figure -> figure.value() != null);
   }
 
-  /**
-   * Returns the figures of an experiment whose entire metric name matches a regular expression.
-   */
+  /** Returns the figures of an experiment whose entire metric name matches a regular expression. */
   public Stream<CitedFigure> matching(String experiment, String metric) {
     Predicate<String> matches = Pattern.compile(metric).asMatchPredicate();
     return byId.values().stream()

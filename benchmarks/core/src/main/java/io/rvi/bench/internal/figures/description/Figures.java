@@ -15,15 +15,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates citable figures, and formats figures and sample sizes as text.
- */
+/** Creates citable figures, and formats figures and sample sizes as text. */
 public final class Figures {
   private Figures() {}
 
-  /**
-   * Converts a figure to a citable figure. The id has the form {@code experiment/cell/metric}.
-   */
+  /** Converts a figure to a citable figure. The id has the form {@code experiment/cell/metric}. */
   public static CitedFigure cite(String id, Figure figure) {
     FigureId parsed = FigureId.parse(id);
     if (figure.value() == null) {
@@ -77,7 +73,8 @@ public final class Figures {
   }
 
   /**
-   * Returns legend entries for the intervals in a table that are not plain 95% confidence intervals.
+   * Returns legend entries for the intervals in a table that are not plain 95% confidence
+   * intervals.
    */
   public static List<String> intervalLegend(List<CitedFigure> figures) {
     return intervalKinds(figures).stream()
@@ -104,16 +101,12 @@ public final class Figures {
         .collect(Collectors.toCollection(() -> EnumSet.noneOf(IntervalKind.class)));
   }
 
-  /**
-   * Whether a figure has an interval of any kind.
-   */
+  /** Whether a figure has an interval of any kind. */
   public static boolean hasInterval(CitedFigure figure) {
     return figure.low() != null && figure.high() != null;
   }
 
-  /**
-   * Returns the figure's value, or 0 if it has none.
-   */
+  /** Returns the figure's value, or 0 if it has none. */
   public static double value(CitedFigure figure) {
     Double value = figure.value();
     return value == null ? 0 : value;
@@ -158,37 +151,27 @@ public final class Figures {
         : List.of(cell + ", cluster " + (fork + 1) + ": " + what + ": " + reason);
   }
 
-  /**
-   * Joins the labels of the marks with commas.
-   */
+  /** Joins the labels of the marks with commas. */
   public static String markNames(List<Mark> marks) {
     return marks.stream().map(Mark::label).collect(Collectors.joining(", "));
   }
 
-  /**
-   * Formats a number without an exponent or trailing zeros.
-   */
+  /** Formats a number without an exponent or trailing zeros. */
   public static String plain(double value) {
     return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
   }
 
-  /**
-   * Formats a quantile as a percentile, such as {@code 99.9}.
-   */
+  /** Formats a quantile as a percentile, such as {@code 99.9}. */
   public static String percent(double quantile) {
     return plain(Math.round(quantile * 10_000) / 100.0);
   }
 
-  /**
-   * Converts nanoseconds to milliseconds. Returns null for null.
-   */
+  /** Converts nanoseconds to milliseconds. Returns null for null. */
   public static @Nullable Double ms(@Nullable Long ns) {
     return ns == null ? null : (Double) (ns / 1e6);
   }
 
-  /**
-   * Describes a flush class, such as {@code with fsync}.
-   */
+  /** Describes a flush class, such as {@code with fsync}. */
   public static String flush(Flush flush) {
     return switch (flush) {
       case NONE -> "without fsync";

@@ -13,7 +13,8 @@ import tools.jackson.databind.JsonNode;
  */
 public record HostZones(JsonNode hosts) {
   /**
-   * The name of a run condition. A bundle has this condition only if every host is known to be in a separate zone.
+   * The name of a run condition. A bundle has this condition only if every host is known to be in a
+   * separate zone.
    */
   public static final String OWN = "zones";
 
@@ -40,9 +41,7 @@ public record HostZones(JsonNode hosts) {
             : zones.contains(client) ? "in one of them" : "in another zone");
   }
 
-  /**
-   * Describes where the clients ran, or returns empty if the bundle does not record it.
-   */
+  /** Describes where the clients ran, or returns empty if the bundle does not record it. */
   public Optional<String> clients(ToDoubleFunction<JsonNode> medianOfTimes) {
     JsonNode client = hosts.path("client");
     String zone = client.path("zone").asString("");

@@ -45,7 +45,8 @@ public final class Measurement {
   long pooled;
 
   /**
-   * Whether the description of a figure's sample states how many trials contributed to the figure, out of all that were run.
+   * Whether the description of a figure's sample states how many trials contributed to the figure,
+   * out of all that were run.
    */
   boolean showsShare;
 
@@ -58,21 +59,18 @@ public final class Measurement {
   /** The existing cluster that was measured, in words; empty if rvi started the cluster. */
   String existing = "";
 
-  /**
-   * Conditions of the run that apply to only some of its measurements.
-   */
+  /** Conditions of the run that apply to only some of its measurements. */
   public enum Condition {
     /**
-     * The numbers of partitions, producers and consumers, and whether the warm-up had a fixed length.
+     * The numbers of partitions, producers and consumers, and whether the warm-up had a fixed
+     * length.
      */
     WORKLOAD,
     LINK_DELAY,
     FAILURE_DETECTION,
     /** On remote hosts, each host represented a zone. */
     ZONES,
-    /**
-     * A load of the grid, which the plan may have run with the nodes inside the client's JVM.
-     */
+    /** A load of the grid, which the plan may have run with the nodes inside the client's JVM. */
     GRID_LOAD,
     /** A crash trial of the grid, which may halt nodes in the client's JVM. */
     GRID_CRASH,
@@ -88,9 +86,7 @@ public final class Measurement {
     cells.add(cell);
   }
 
-  /**
-   * Creates a measurement of the plan's steady load, with each repetition on a fresh cluster.
-   */
+  /** Creates a measurement of the plan's steady load, with each repetition on a fresh cluster. */
   public static Measurement ofLoads(String experiment, String cell, long repetitions) {
     return new Measurement(experiment, cell, Sample.Unit.REPETITION, repetitions)
         .atPlannedRate()
@@ -99,7 +95,8 @@ public final class Measurement {
   }
 
   /**
-   * Creates a measurement of trials. Each trial ran on a fresh cluster unless {@link #onClusters} says otherwise.
+   * Creates a measurement of trials. Each trial ran on a fresh cluster unless {@link #onClusters}
+   * says otherwise.
    */
   public static Measurement ofTrials(String experiment, String cell, long trials) {
     return new Measurement(experiment, cell, Sample.Unit.TRIAL, trials);
@@ -112,7 +109,8 @@ public final class Measurement {
   }
 
   /**
-   * Records that the measurement ran on one existing cluster. rvi did not start that cluster, and the plan has no cell for it.
+   * Records that the measurement ran on one existing cluster. rvi did not start that cluster, and
+   * the plan has no cell for it.
    */
   public Measurement onExistingCluster(String words) {
     existing = words;
@@ -163,7 +161,9 @@ public final class Measurement {
   }
 
   /**
-   * Records that the load was an open loop at the rate of {@code planned}, which is a part of the plan. Does nothing if {@code planned} is null, which callers of the released entry points may pass.
+   * Records that the load was an open loop at the rate of {@code planned}, which is a part of the
+   * plan. Does nothing if {@code planned} is null, which callers of the released entry points may
+   * pass.
    */
   public <T> Measurement atRate(@Nullable T planned, ToDoubleFunction<T> perSecond) {
     return planned == null ? this : atRate(perSecond.applyAsDouble(planned));
@@ -212,9 +212,7 @@ public final class Measurement {
     return this;
   }
 
-  /**
-   * Adds a condition that is specific to the experiment, given as text.
-   */
+  /** Adds a condition that is specific to the experiment, given as text. */
   public Measurement under(String phrase) {
     phrases.add(phrase);
     return this;
@@ -229,7 +227,8 @@ public final class Measurement {
   }
 
   /**
-   * Sets the event or slowdown level that was measured. The name must be the one that the experiment uses when it records problems.
+   * Sets the event or slowdown level that was measured. The name must be the one that the
+   * experiment uses when it records problems.
    */
   public Measurement part(String name) {
     part = name;
@@ -243,7 +242,8 @@ public final class Measurement {
   }
 
   /**
-   * Records that the measurement ran on a variant of the plan's cell. The variant has the same name as that cell.
+   * Records that the measurement ran on a variant of the plan's cell. The variant has the same name
+   * as that cell.
    */
   public Measurement on(Cell variant) {
     cell = variant;
@@ -258,16 +258,12 @@ public final class Measurement {
     return new DescribedFigure(figure, meaning, this, figure.forks());
   }
 
-  /**
-   * Describes a figure that is a total over all trials or repetitions.
-   */
+  /** Describes a figure that is a total over all trials or repetitions. */
   public DescribedFigure total(CitedFigure figure, String meaning) {
     return new DescribedFigure(figure, meaning, this, made);
   }
 
-  /**
-   * Describes a figure that comes from theory or from a setting, and was not measured.
-   */
+  /** Describes a figure that comes from theory or from a setting, and was not measured. */
   public DescribedFigure theory(CitedFigure figure, String meaning) {
     return new DescribedFigure(figure, meaning, this, 0);
   }

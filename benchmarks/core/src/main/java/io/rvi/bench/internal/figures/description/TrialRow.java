@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * One of several trials that ran on the same cluster. The trials of each cluster are numbered from 0.
+ * One of several trials that ran on the same cluster. The trials of each cluster are numbered from
+ * 0.
  */
 public record TrialRow<C, T>(C cluster, int number, T trial) {
   /** The trials of all clusters, in order. */

@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes rows as RFC 4180 CSV with a header line. Null becomes an empty field, and a {@code Double} has three decimals in every locale. Text is escaped so that a spreadsheet never interprets it as a formula.
+ * Writes rows as RFC 4180 CSV with a header line. Null becomes an empty field, and a {@code Double}
+ * has three decimals in every locale. Text is escaped so that a spreadsheet never interprets it as
+ * a formula.
  */
 public final class Csv<R> {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
@@ -33,9 +35,7 @@ public final class Csv<R> {
     return this;
   }
 
-  /**
-   * Returns the text of the whole CSV file for these rows.
-   */
+  /** Returns the text of the whole CSV file for these rows. */
   public String text(List<R> rows) {
     StringBuilder text = new StringBuilder(String.join(",", columns.keySet())).append("\r\n");
     for (R row : rows) {

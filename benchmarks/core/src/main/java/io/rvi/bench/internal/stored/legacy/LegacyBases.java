@@ -56,7 +56,8 @@ public final class LegacyBases {
   private final Map<FigureId, CitedFigure> figures = new HashMap<>();
 
   /**
-   * Creates an instance for a bundle's figures. {@code files} returns the bundle's JSON file at a given path, or an empty object if the file is absent.
+   * Creates an instance for a bundle's figures. {@code files} returns the bundle's JSON file at a
+   * given path, or an empty object if the file is absent.
    */
   public LegacyBases(Function<String, JsonNode> files, List<CitedFigure> figures) {
     plan = files.apply("plan.json");
@@ -69,9 +70,7 @@ public final class LegacyBases {
     figures.forEach(figure -> this.figures.putIfAbsent(figure.id(), figure));
   }
 
-  /**
-   * Infers the basis of one of the bundle's figures.
-   */
+  /** Infers the basis of one of the bundle's figures. */
   public Basis of(CitedFigure figure) {
     FigureId id = figure.id();
     List<String> caveats = new ArrayList<>();
@@ -161,7 +160,8 @@ public final class LegacyBases {
   }
 
   /**
-   * Describes the figure's cell. Returns an empty string if the plan has no such cell, which is the case for some theoretical figures.
+   * Describes the figure's cell. Returns an empty string if the plan has no such cell, which is the
+   * case for some theoretical figures.
    */
   private String cell(FigureId id) {
     JsonNode cell = planned(id);
@@ -227,7 +227,9 @@ public final class LegacyBases {
   }
 
   /**
-   * Returns the replication conditions, such as min ISR, that are needed to interpret a figure. Early plans do not store the backend's declaration, so the ISR backend is also recognized by its name.
+   * Returns the replication conditions, such as min ISR, that are needed to interpret a figure.
+   * Early plans do not store the backend's declaration, so the ISR backend is also recognized by
+   * its name.
    */
   private static List<String> replication(FigureId id, JsonNode cell) {
     boolean isIsr = cell.path("backend").asString("").equals("isr");
@@ -346,7 +348,8 @@ public final class LegacyBases {
   }
 
   /**
-   * Describes the rates at which a cell's crash trials actually ran. A trial that was repeated may have run at less than the planned rate.
+   * Describes the rates at which a cell's crash trials actually ran. A trial that was repeated may
+   * have run at less than the planned rate.
    */
   private String crashRate(FigureId id) {
     return findings
@@ -366,7 +369,8 @@ public final class LegacyBases {
   }
 
   /**
-   * Whether any baseline ran over delayed links. Release 0.1.0 delayed the links of a cell, but not those of its baseline.
+   * Whether any baseline ran over delayed links. Release 0.1.0 delayed the links of a cell, but not
+   * those of its baseline.
    */
   private boolean hasDelayedBaselines() {
     return findings

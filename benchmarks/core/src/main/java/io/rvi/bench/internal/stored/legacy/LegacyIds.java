@@ -4,9 +4,7 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.Set;
 
-/**
- * Classifies figures by their ids, units and notes.
- */
+/** Classifies figures by their ids, units and notes. */
 final class LegacyIds {
   static final Set<String> OPEN_LOOP = Set.of("latency", "floor", "verdict", "cost", "deployment");
   static final Set<String> FAULTS = Set.of("outage", "tolerance", "timeline", "durability", "slow");
@@ -66,9 +64,7 @@ final class LegacyIds {
     return id.experiment().equals("outage") && id.metric().matches("[a-z-]+\\..+");
   }
 
-  /**
-   * Returns the first part of the metric's name, which names the event, slowdown or rate.
-   */
+  /** Returns the first part of the metric's name, which names the event, slowdown or rate. */
   static String group(FigureId id) {
     return id.metric().split("\\.", 2)[0];
   }

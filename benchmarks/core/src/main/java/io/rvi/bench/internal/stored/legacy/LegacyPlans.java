@@ -8,7 +8,8 @@ public final class LegacyPlans {
   private LegacyPlans() {}
 
   /**
-   * Whether a plan asked for crash trials to halt nodes in the client's JVM. Only the preset {@code brief} asked for that.
+   * Whether a plan asked for crash trials to halt nodes in the client's JVM. Only the preset {@code
+   * brief} asked for that.
    */
   public static boolean haltsNodes(Plan plan) {
     return Rules.of(plan).haltsNodesInBrief() && plan.name().equals("brief");

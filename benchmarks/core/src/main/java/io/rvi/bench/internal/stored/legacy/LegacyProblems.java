@@ -34,9 +34,7 @@ public final class LegacyProblems {
 
   private LegacyProblems() {}
 
-  /**
-   * Parses each stored reason into a problem.
-   */
+  /** Parses each stored reason into a problem. */
   public static List<Problem> of(List<String> reasons) {
     return reasons.stream().map(LegacyProblems::of).toList();
   }
@@ -76,7 +74,8 @@ public final class LegacyProblems {
   }
 
   /**
-   * Builds the text for the released method {@code Standing.summary}. That method has no {@code Problem} objects, so it must work from the text of the reasons.
+   * Builds the text for the released method {@code Standing.summary}. That method has no {@code
+   * Problem} objects, so it must work from the text of the reasons.
    */
   public static String summary(Validity validity, List<String> reasons) {
     List<Matcher> marks = reasons.stream().map(MARK::matcher).filter(Matcher::matches).toList();

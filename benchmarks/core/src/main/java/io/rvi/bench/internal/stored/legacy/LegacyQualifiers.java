@@ -73,15 +73,14 @@ public final class LegacyQualifiers {
         && figure.id().metric().startsWith("acker-with-laggards.");
   }
 
-  /**
-   * Extracts the marks and numbers from a sentence, in order.
-   */
+  /** Extracts the marks and numbers from a sentence, in order. */
   public static List<String> evidence(String sentence) {
     return MARK_OR_NUMBER.matcher(sentence).results().map(MatchResult::group).toList();
   }
 
   /**
-   * Whether a plan's list of differences mentions the parity item with this key. Each difference is a sentence that starts with the item's key.
+   * Whether a plan's list of differences mentions the parity item with this key. Each difference is
+   * a sentence that starts with the item's key.
    */
   public static boolean differsIn(List<String> differences, String key) {
     return differences.stream().anyMatch(one -> one.startsWith(key + " "));

@@ -20,24 +20,21 @@ public final class LegacyWording {
           "follower lags", "follower is down",
           "followers lag", "followers are down");
 
-  /**
-   * The default values of JMH parameters, which are not worth showing to a reader.
-   */
+  /** The default values of JMH parameters, which are not worth showing to a reader. */
   private static final Set<String> DEFAULTS =
       Set.of("warmUpSeconds=-1", "lossRecords=50", "resumeMaxMs=5000");
 
   private static final Pattern METHOD = Pattern.compile(": (the (mean|least|total) [^.]*)\\.$");
   private static final Pattern LENGTH = Pattern.compile("^seconds=(\\d+)$");
 
-  /**
-   * Matches the description that rvi's Raft backend reported when gRPC was its only transport.
-   */
+  /** Matches the description that rvi's Raft backend reported when gRPC was its only transport. */
   private static final Pattern BEFORE_TCP = Pattern.compile("^Ratis [\\d.]+, modified by rvi$");
 
   private LegacyWording() {}
 
   /**
-   * Returns the stored name of a backend's implementation, adding the transport if an earlier release left it out.
+   * Returns the stored name of a backend's implementation, adding the transport if an earlier
+   * release left it out.
    */
   public static String implementation(String stored) {
     return BEFORE_TCP.matcher(stored).replaceFirst("$0, on gRPC");

@@ -24,9 +24,7 @@ public record Basis(
     List<String> conditions,
     List<String> caveats,
     Subject subject) {
-  /**
-   * Properties that determine which problems and caveats apply to a figure.
-   */
+  /** Properties that determine which problems and caveats apply to a figure. */
   public enum Trait {
     /** The figure comes from trials, whether or not they gave a value. */
     MEASURED,
@@ -35,7 +33,8 @@ public record Basis(
     /** The figure's value depends on JIT compilation. */
     SPEED,
     /**
-     * The marks of the figure's load are stored on the figure itself, so marks on other figures of the same cell do not apply to it.
+     * The marks of the figure's load are stored on the figure itself, so marks on other figures of
+     * the same cell do not apply to it.
      */
     OWN_MARKS
   }

@@ -4,16 +4,16 @@ import io.rvi.bench.result.CitedFigure;
 import java.util.Set;
 
 /**
- * Decides which figures may be cited. The same rule applies to runs and to JMH benchmarks. A count needs only one trial. A time needs five measurements, on at least two clusters.
+ * Decides which figures may be cited. The same rule applies to runs and to JMH benchmarks. A count
+ * needs only one trial. A time needs five measurements, on at least two clusters.
  */
 public final class CitingRule {
-  /**
-   * The minimum number of repetitions, forks or trials for a time to be citable.
-   */
+  /** The minimum number of repetitions, forks or trials for a time to be citable. */
   public static final int MEASUREMENTS_MIN = 5;
 
   /**
-   * The minimum number of clusters for a time to be citable. Trials on the same cluster share random conditions, such as the placement of the leader and of threads.
+   * The minimum number of clusters for a time to be citable. Trials on the same cluster share
+   * random conditions, such as the placement of the leader and of threads.
    */
   private static final int CLUSTERS_MIN = 2;
 

@@ -28,16 +28,12 @@ public final class Meanings {
         problems.stream().filter(one -> one.severity() != Severity.CONTRADICTED).toList();
   }
 
-  /**
-   * Returns a figure's basis, which says what the figure is and how it was measured.
-   */
+  /** Returns a figure's basis, which says what the figure is and how it was measured. */
   public Basis basis(CitedFigure figure) {
     return known.computeIfAbsent(figure, source);
   }
 
-  /**
-   * Returns the problems that keep the bundle from being valid, most severe first.
-   */
+  /** Returns the problems that keep the bundle from being valid, most severe first. */
   public List<Problem> problems() {
     return problems;
   }

@@ -35,7 +35,8 @@ public record Problem(
    * The figures that a problem affects. An empty name matches everything.
    *
    * @param part an event or slowdown level of the experiment
-   * @param onlyUnderLoad whether the problem affects only figures of a steady load, and not figures of faults
+   * @param onlyUnderLoad whether the problem affects only figures of a steady load, and not figures
+   *     of faults
    */
   public record Scope(String experiment, String cell, String part, boolean onlyUnderLoad) {
     /** Every measured figure. */
@@ -117,7 +118,8 @@ public record Problem(
   }
 
   /**
-   * Whether this problem means that a cell failed or was unsafe. Every citation of the bundle must mention such a problem.
+   * Whether this problem means that a cell failed or was unsafe. Every citation of the bundle must
+   * mention such a problem.
    */
   boolean failsCell() {
     return !scope.cell().isEmpty() && (severity == Severity.UNSAFE || severity == Severity.INVALID);

@@ -1,8 +1,6 @@
 package io.rvi.bench.internal.stored.meaning;
 
-/**
- * The reasons why a figure must not be cited, most serious first.
- */
+/** The reasons why a figure must not be cited, most serious first. */
 public enum Uncitable {
   INVALID_RUN("invalid run", "the run is invalid"),
   SUPERSEDED(

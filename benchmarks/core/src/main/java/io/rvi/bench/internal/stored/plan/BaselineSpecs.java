@@ -22,12 +22,14 @@ public final class BaselineSpecs {
   public static final String JITTER = "lognormal(0.5ms, 0.3)";
 
   /**
-   * The caveat for the ratio between the two acknowledgement rules when it was measured over delayed links.
+   * The caveat for the ratio between the two acknowledgement rules when it was measured over
+   * delayed links.
    */
   public static final String CHOSEN_JITTER = "this ratio follows from the chosen jitter";
 
   /**
-   * The caveat for the ratio between the two acknowledgement rules when it was measured without link delays.
+   * The caveat for the ratio between the two acknowledgement rules when it was measured without
+   * link delays.
    */
   public static final String OWN_JITTER = "this ratio follows from this setup's own jitter";
 
@@ -39,7 +41,8 @@ public final class BaselineSpecs {
   }
 
   /**
-   * Returns the link delay between a baseline's nodes. It is empty if links are not delayed, or if there is only one node.
+   * Returns the link delay between a baseline's nodes. It is empty if links are not delayed, or if
+   * there is only one node.
    */
   public static Optional<Delay> delay(FloorSpec spec, Shape shape) {
     return spec.replicas() > 1 ? Loads.delay(shape) : Optional.empty();
@@ -50,9 +53,7 @@ public final class BaselineSpecs {
     return delay(spec, shape).isPresent() ? delayedName(spec) : spec.name();
   }
 
-  /**
-   * Returns the name of the findings of a baseline that ran with the run's link delay.
-   */
+  /** Returns the name of the findings of a baseline that ran with the run's link delay. */
   public static String delayedName(FloorSpec spec) {
     return spec.name() + "-delayed";
   }
@@ -75,9 +76,7 @@ public final class BaselineSpecs {
         .toList();
   }
 
-  /**
-   * Returns the name of the findings of a baseline that ran with slow followers.
-   */
+  /** Returns the name of the findings of a baseline that ran with slow followers. */
   public static String name(FloorSpec spec, SlowLevel level) {
     return spec.name() + "-" + level.label();
   }
@@ -101,9 +100,7 @@ public final class BaselineSpecs {
         .toList();
   }
 
-  /**
-   * Returns the baseline that uses the acknowledgement rule of the given replication protocol.
-   */
+  /** Returns the baseline that uses the acknowledgement rule of the given replication protocol. */
   public static FloorSpec of(Replication replication, int replicas, Flush flush, int recordBytes) {
     int acks = replication == Replication.IN_SYNC_SET ? replicas - 1 : replicas / 2;
     return new FloorSpec(replicas, acks, flush, recordBytes);

@@ -10,13 +10,15 @@ import java.util.Map;
 /** Helpers for the layout of a load: its partitions, producers and consumers. */
 public final class Layouts {
   /**
-   * The reason that is given when the baseline, the predictions and the claims about latency do not apply to a layout.
+   * The reason that is given when the baseline, the predictions and the claims about latency do not
+   * apply to a layout.
    */
   public static final String SINGLE_ONLY =
       "applies only to one partition with one producer and no consumer";
 
   /**
-   * The suffix of the file that contains a load's end-to-end times. Such a time ends when a consumer receives the record.
+   * The suffix of the file that contains a load's end-to-end times. Such a time ends when a
+   * consumer receives the record.
    */
   public static final String END_TO_END_FILE = ".end-to-end.csv.gz";
 
@@ -30,7 +32,8 @@ public final class Layouts {
   private static final int IN_FLIGHT_MAX = 8_192;
 
   /**
-   * The configuration keys of a layout, mapped to their values in the default layout, {@code SINGLE}.
+   * The configuration keys of a layout, mapped to their values in the default layout, {@code
+   * SINGLE}.
    */
   public static final Map<String, String> DEFAULTS =
       Map.of("partitions", "1", "producers", "1", "consumers", "0");
@@ -65,7 +68,11 @@ public final class Layouts {
   }
 
   /**
-   * Returns the number of appends that a load at full speed keeps in flight. The number grows with the partitions and producers. Clients batch per partition, so with a fixed total, more partitions would mean smaller batches, and the load would measure that effect. The total is capped to fit into one client's buffer, because all appends can pile up at the slowest producer.
+   * Returns the number of appends that a load at full speed keeps in flight. The number grows with
+   * the partitions and producers. Clients batch per partition, so with a fixed total, more
+   * partitions would mean smaller batches, and the load would measure that effect. The total is
+   * capped to fit into one client's buffer, because all appends can pile up at the slowest
+   * producer.
    *
    * @param depth the appends in flight per producer and partition, and the minimum for the total
    */
@@ -78,7 +85,8 @@ public final class Layouts {
   }
 
   /**
-   * Returns the zone of the node, ZooKeeper server or host with this number. These numbers and the zones both start at 1.
+   * Returns the zone of the node, ZooKeeper server or host with this number. These numbers and the
+   * zones both start at 1.
    */
   public static int zone(int number) {
     return (number - 1) % ZONES + 1;

@@ -16,13 +16,12 @@ public enum LoadLevel {
   /** The plan's own rate. */
   BASE,
   /**
-   * A higher rate, measured for the same duration and in the same number of rounds as the base rate.
+   * A higher rate, measured for the same duration and in the same number of rounds as the base
+   * rate.
    */
   HIGH;
 
-  /**
-   * Returns the load levels that a plan measures.
-   */
+  /** Returns the load levels that a plan measures. */
   public static List<LoadLevel> of(Plan plan) {
     return highRate(plan) == null ? List.of(BASE) : List.of(BASE, HIGH);
   }

@@ -23,42 +23,39 @@ public final class Loads {
   /** The measured time is divided by this to get {@link #ownTime}. */
   private static final int OWN_PART = 6;
 
-  /**
-   * The number of operations that start at once in {@link Workload.Rhythm#BURSTS}.
-   */
+  /** The number of operations that start at once in {@link Workload.Rhythm#BURSTS}. */
   private static final int BURST = 10;
 
   /**
-   * The maximum number of rounds at saturation. It is low because each round needs time to fill the pipeline.
+   * The maximum number of rounds at saturation. It is low because each round needs time to fill the
+   * pipeline.
    */
   private static final int THROUGHPUT_ROUNDS_MAX = 3;
 
   private Loads() {}
 
   /**
-   * Returns how long latency is measured before the link delay is applied. That measurement shows the implementation's overhead.
+   * Returns how long latency is measured before the link delay is applied. That measurement shows
+   * the implementation's overhead.
    */
   public static Duration ownTime(Shape shape) {
     return shape.measured().dividedBy(OWN_PART);
   }
 
   /**
-   * Returns a copy of the shape with a different length of the measured phase. A length of zero means no load.
+   * Returns a copy of the shape with a different length of the measured phase. A length of zero
+   * means no load.
    */
   public static Shape withMeasured(Shape shape, Duration length) {
     return with(shape, shape.ratePerSecond(), length, shape.rounds());
   }
 
-  /**
-   * Returns a copy of the shape with a different rate.
-   */
+  /** Returns a copy of the shape with a different rate. */
   public static Shape withRate(Shape shape, double ratePerSecond) {
     return with(shape, ratePerSecond, shape.measured(), shape.rounds());
   }
 
-  /**
-   * Returns a copy of the shape with a different number of rounds.
-   */
+  /** Returns a copy of the shape with a different number of rounds. */
   public static Shape withRounds(Shape shape, int rounds) {
     return with(shape, shape.ratePerSecond(), shape.measured(), rounds);
   }
@@ -108,7 +105,9 @@ public final class Loads {
   }
 
   /**
-   * Returns the number of appends per mean injected round trip, or 0 if there is no link delay. Below {@link #APART_BELOW}, latency can be modelled as if only one append were in flight at a time.
+   * Returns the number of appends per mean injected round trip, or 0 if there is no link delay.
+   * Below {@link #APART_BELOW}, latency can be modelled as if only one append were in flight at a
+   * time.
    */
   public static double appendsPerRoundTrip(Shape shape) {
     return delay(shape).map(delay -> shape.ratePerSecond() * 2 * delay.meanNs() / 1e9).orElse(0.0);
@@ -120,7 +119,8 @@ public final class Loads {
   }
 
   /**
-   * Returns a phrase for the arrival pattern, such as {@code , in bursts of 10,}. It is empty if the arrivals are evenly spaced.
+   * Returns a phrase for the arrival pattern, such as {@code , in bursts of 10,}. It is empty if
+   * the arrivals are evenly spaced.
    */
   public static String rhythmInWords(Shape shape) {
     return switch (workload(shape).rhythm()) {
@@ -130,9 +130,7 @@ public final class Loads {
     };
   }
 
-  /**
-   * Returns the arrival process that determines when the operations start.
-   */
+  /** Returns the arrival process that determines when the operations start. */
   public static Arrivals arrivals(Shape shape, long seed) {
     return switch (workload(shape).rhythm()) {
       case CONSTANT -> new Arrivals.Constant(shape.ratePerSecond());
@@ -141,9 +139,7 @@ public final class Loads {
     };
   }
 
-  /**
-   * Returns the load findings of a cell, one for each repetition that ran a load.
-   */
+  /** Returns the load findings of a cell, one for each repetition that ran a load. */
   public static List<LoadFinding> found(Findings findings, String cell) {
     return findings.cells().stream()
         .filter(found -> found.cell().equals(cell))

@@ -24,7 +24,8 @@ public final class Predictions {
   private static final double NO_TIME_S = 1e-9;
 
   /**
-   * The number of random samples. It is enough to keep the sampling error of a p99 within one percent.
+   * The number of random samples. It is enough to keep the sampling error of a p99 within one
+   * percent.
    */
   private static final int SAMPLES = 200_000;
 
@@ -33,9 +34,7 @@ public final class Predictions {
 
   private Predictions() {}
 
-  /**
-   * Returns the fault tolerance that a cell's protocol and settings guarantee.
-   */
+  /** Returns the fault tolerance that a cell's protocol and settings guarantee. */
   public static Tolerance tolerance(Cell cell) {
     if (!cell.declaresProtocol()) {
       return new Tolerance(NO_THEORY, NO_THEORY, NO_THEORY);
@@ -46,14 +45,19 @@ public final class Predictions {
   }
 
   /**
-   * Returns the smallest number of replicas, including the leader, that is enough to acknowledge a record.
+   * Returns the smallest number of replicas, including the leader, that is enough to acknowledge a
+   * record.
    */
   public static int smallestAckSet(Cell cell) {
     return cell.declaresProtocol() ? tolerance(cell).permanentLoss() + 1 : NO_THEORY;
   }
 
   /**
-   * Predicts a cell's latency for an implementation without overhead, from the round trips and fsyncs that were calibrated just before the run. Any measured excess comes from the implementation and from nodes that share CPUs. There is no prediction if appends overlap on delayed links, because their bytes then queue behind each other and their delays are no longer independent.
+   * Predicts a cell's latency for an implementation without overhead, from the round trips and
+   * fsyncs that were calibrated just before the run. Any measured excess comes from the
+   * implementation and from nodes that share CPUs. There is no prediction if appends overlap on
+   * delayed links, because their bytes then queue behind each other and their delays are no longer
+   * independent.
    */
   public static List<Prediction> latency(Cell cell, Shape shape, Calibration found) {
     boolean isDelayed = Loads.delay(shape, cell).isPresent();

@@ -5,12 +5,16 @@ import io.rvi.bench.experiment.RatePlan;
 import java.time.Duration;
 
 /**
- * Decides how a rate sweep groups its appends. At high rates, the sweep sends appends in groups, and times each group as one operation that ends with its last append. Without groups, waking the sender for each append would take a CPU core away from the cluster, and the stored times would take megabytes per rate.
+ * Decides how a rate sweep groups its appends. At high rates, the sweep sends appends in groups,
+ * and times each group as one operation that ends with its last append. Without groups, waking the
+ * sender for each append would take a CPU core away from the cluster, and the stored times would
+ * take megabytes per rate.
  */
 public final class RateGroups {
 
   /**
-   * The minimum duration for a step of the rate sweep to be reliable. In a shorter step, one ordinary garbage collection can delay over 1% of the appends.
+   * The minimum duration for a step of the rate sweep to be reliable. In a shorter step, one
+   * ordinary garbage collection can delay over 1% of the appends.
    */
   public static final Duration STEP_MIN = Duration.ofSeconds(30);
 
@@ -20,7 +24,8 @@ public final class RateGroups {
   private RateGroups() {}
 
   /**
-   * Returns the number of appends that are grouped into one operation. If the load has enough appends for a p99, the groups are kept small enough to leave enough operations for a p99 too.
+   * Returns the number of appends that are grouped into one operation. If the load has enough
+   * appends for a p99, the groups are kept small enough to leave enough operations for a p99 too.
    */
   public static int size(Plan plan, int rate) {
     RatePlan rates = plan.rate();

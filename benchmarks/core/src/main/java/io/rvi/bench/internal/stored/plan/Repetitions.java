@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param usual the default number of fresh clusters per cell, 1 or more
  * @param shape how each cluster is measured
- * @param scope which cells get a load, and how often; null if every cell gets a load {@code usual} times
+ * @param scope which cells get a load, and how often; null if every cell gets a load {@code usual}
+ *     times
  * @param crashedOnce the flush classes whose cells are crashed only in the first repetition
  */
 public record Repetitions(
@@ -65,7 +66,8 @@ public record Repetitions(
   }
 
   /**
-   * Whether the baseline is measured around this repetition's loads. At most {@code usual} repetitions have baselines, and they are spread evenly over the run.
+   * Whether the baseline is measured around this repetition's loads. At most {@code usual}
+   * repetitions have baselines, and they are spread evenly over the run.
    */
   public boolean hasBaselines(int fork) {
     int loads = underLoad();

@@ -3,19 +3,37 @@ package io.rvi.bench.internal.stored.plan;
 import io.rvi.bench.experiment.Plan;
 
 /**
- * What differs between the {@linkplain Plan#RULES rules versions}. A bundle's results are always derived under the rules version that it was recorded with. Only a change to a stored value or to the order of steps needs a new version; a new figure or column does not. <p>The methods name most differences, and {@code docs/reference/compatibility.md} lists those that matter for citing. Older bundles also differ in these ways:
+ * What differs between the {@linkplain Plan#RULES rules versions}. A bundle's results are always
+ * derived under the rules version that it was recorded with. Only a change to a stored value or to
+ * the order of steps needs a new version; a new figure or column does not.
+ *
+ * <p>The methods name most differences, and {@code docs/reference/compatibility.md} lists those
+ * that matter for citing. Older bundles also differ in these ways:
  *
  * <ul>
- * <li>Before version 5, claim C34 compares median stalls instead of mean stalls.
- * <li>Before version 7, a drift in latency within a single load was enough for the mark {@code NOT STEADY}, rounds in which the hypervisor stole CPU time were repeated, and a median needed ten repetitions for a confidence interval.
- * <li>Before version 9, a median needed six repetitions for an interval, and a rate sweep judged the latency drift of each load separately.
- * <li>Before version 11, the nodes that survived a disk loss were restarted only in the third and fourth of every four repetitions. A figure did not store its kind of interval, whether a stall equals its control, or the mark {@code SHORT STEPS}. The commands derive these from intact raw files, but {@code Bundle.figures()} does not.
- * <li>Before version 13, {@code brief} killed processes and timed one leader kill, so its crash findings have no {@code leaders}. The size of a preview's shared crash cluster lengthened Raft's election timeout.
- * <li>Before version 14, there was no event {@code acker-last}.
- * <li>Before version 15, a baseline stored no individual latencies ({@code slowest}), so it has a p99 only if each repetition was long enough for one.
- * <li>Before version 16, a crash trial did not time the gap without a failure ({@code healthyGapNs}).
- * <li>A plan may lack its workload, and a load may lack {@code endToEnd}, {@code slowest} and {@code steal}.
- * <li>In older JMH bundles, only {@code LatencyByReplicas} stored findings. For {@code FailuresTolerated}, {@code verify} then recounts records and disk losses, but not crashes or stalls.
+ *   <li>Before version 5, claim C34 compares median stalls instead of mean stalls.
+ *   <li>Before version 7, a drift in latency within a single load was enough for the mark {@code
+ *       NOT STEADY}, rounds in which the hypervisor stole CPU time were repeated, and a median
+ *       needed ten repetitions for a confidence interval.
+ *   <li>Before version 9, a median needed six repetitions for an interval, and a rate sweep judged
+ *       the latency drift of each load separately.
+ *   <li>Before version 11, the nodes that survived a disk loss were restarted only in the third and
+ *       fourth of every four repetitions. A figure did not store its kind of interval, whether a
+ *       stall equals its control, or the mark {@code SHORT STEPS}. The commands derive these from
+ *       intact raw files, but {@code Bundle.figures()} does not.
+ *   <li>Before version 13, {@code brief} killed processes and timed one leader kill, so its crash
+ *       findings have no {@code leaders}. The size of a preview's shared crash cluster lengthened
+ *       Raft's election timeout.
+ *   <li>Before version 14, there was no event {@code acker-last}.
+ *   <li>Before version 15, a baseline stored no individual latencies ({@code slowest}), so it has a
+ *       p99 only if each repetition was long enough for one.
+ *   <li>Before version 16, a crash trial did not time the gap without a failure ({@code
+ *       healthyGapNs}).
+ *   <li>A plan may lack its workload, and a load may lack {@code endToEnd}, {@code slowest} and
+ *       {@code steal}.
+ *   <li>In older JMH bundles, only {@code LatencyByReplicas} stored findings. For {@code
+ *       FailuresTolerated}, {@code verify} then recounts records and disk losses, but not crashes
+ *       or stalls.
  * </ul>
  */
 public record Rules(int version) {
@@ -30,7 +48,8 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether the length of a warm-up may be adaptive. In earlier versions, a warm-up began with a fixed period at full speed.
+   * Whether the length of a warm-up may be adaptive. In earlier versions, a warm-up began with a
+   * fixed period at full speed.
    */
   public boolean adaptsWarmUp() {
     return version >= 2;
@@ -41,15 +60,14 @@ public record Rules(int version) {
     return version >= 3;
   }
 
-  /**
-   * Whether a claim gets separate verdicts for its direction and for its size.
-   */
+  /** Whether a claim gets separate verdicts for its direction and for its size. */
   public boolean separatesDirectionAndSize() {
     return version >= 4;
   }
 
   /**
-   * Whether the claims about slow followers take the ISR backend's own timeout settings into account.
+   * Whether the claims about slow followers take the ISR backend's own timeout settings into
+   * account.
    */
   public boolean readsNativeLagLimit() {
     return version >= 4;
@@ -61,21 +79,24 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether outage trials record their failure detection timer, so that mean outages can be compared.
+   * Whether outage trials record their failure detection timer, so that mean outages can be
+   * compared.
    */
   public boolean recordsTimers() {
     return version >= 5;
   }
 
   /**
-   * Whether the CPU time per record is corrected for the operations in the unmeasured lead-in of each round.
+   * Whether the CPU time per record is corrected for the operations in the unmeasured lead-in of
+   * each round.
    */
   public boolean correctsCpuForLeadIn() {
     return version >= 5;
   }
 
   /**
-   * Whether baselines are measured in only some repetitions of a load. The key {@code repetitions} gives their number, and they are spread evenly over the run.
+   * Whether baselines are measured in only some repetitions of a load. The key {@code repetitions}
+   * gives their number, and they are spread evenly over the run.
    */
   public boolean limitsBaselines() {
     return version >= 5;
@@ -95,15 +116,14 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether writes count as stopped only if there is evidence that they stopped, and not merely after a timeout.
+   * Whether writes count as stopped only if there is evidence that they stopped, and not merely
+   * after a timeout.
    */
   public boolean needsStopEvidence() {
     return version >= 6;
   }
 
-  /**
-   * Whether loads are measured in interleaved slices, on clusters that run at the same time.
-   */
+  /** Whether loads are measured in interleaved slices, on clusters that run at the same time. */
   public boolean pairsLoads() {
     return version >= 7;
   }
@@ -118,22 +138,22 @@ public record Rules(int version) {
     return version >= 8;
   }
 
-  /**
-   * Whether pauses are pooled if each is too short to give a p99.
-   */
+  /** Whether pauses are pooled if each is too short to give a p99. */
   public boolean poolsPauses() {
     return version >= 8;
   }
 
   /**
-   * Whether a rate sweep counts as a preview based on its own number of clusters, instead of the run's number of repetitions.
+   * Whether a rate sweep counts as a preview based on its own number of clusters, instead of the
+   * run's number of repetitions.
    */
   public boolean judgesSweepsAlone() {
     return version >= 8;
   }
 
   /**
-   * Whether other experiments may reuse the JVMs of a latency repetition after that repetition has ended.
+   * Whether other experiments may reuse the JVMs of a latency repetition after that repetition has
+   * ended.
    */
   public boolean reusesLatencyJvms() {
     return version >= 9;
@@ -145,21 +165,24 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether medians use Student's t intervals, so that a median needs no more repetitions for an interval than a paired ratio does.
+   * Whether medians use Student's t intervals, so that a median needs no more repetitions for an
+   * interval than a paired ratio does.
    */
   public boolean usesStudentIntervals() {
     return version >= 9;
   }
 
   /**
-   * Whether a preview in one JVM warms up all flush classes together and measures its baselines for a shorter time.
+   * Whether a preview in one JVM warms up all flush classes together and measures its baselines for
+   * a shorter time.
    */
   public boolean shortensPreviews() {
     return version >= 10;
   }
 
   /**
-   * Whether Student's t intervals are used for means of few trials. The same rules versions also mark rate steps that are too short, and stalls that equal their control.
+   * Whether Student's t intervals are used for means of few trials. The same rules versions also
+   * mark rate steps that are too short, and stalls that equal their control.
    */
   public boolean limitsClaimsToSamples() {
     return version >= 11;
@@ -174,7 +197,8 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether a zone-loss trial with this many replicas took down the largest of three zones. Before version 12, every node had its own zone.
+   * Whether a zone-loss trial with this many replicas took down the largest of three zones. Before
+   * version 12, every node had its own zone.
    */
   public boolean losesWholeZone(int replicas) {
     return version >= 12 || replicas <= Layouts.ZONES;
@@ -215,14 +239,16 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether latency runs report the percentage of latency that replication adds, and the percentage of appends that stalled.
+   * Whether latency runs report the percentage of latency that replication adds, and the percentage
+   * of appends that stalled.
    */
   public boolean reportsShares() {
     return version >= 16;
   }
 
   /**
-   * Whether disk-loss and power-loss trials determine if and when the surviving replicas serve requests again.
+   * Whether disk-loss and power-loss trials determine if and when the surviving replicas serve
+   * requests again.
    */
   public boolean observesRecovery() {
     return version >= 11;

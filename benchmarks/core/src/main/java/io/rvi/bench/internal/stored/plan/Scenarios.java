@@ -4,9 +4,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.OutageEvent;
 
-/**
- * Describes what each trial event does to a cluster.
- */
+/** Describes what each trial event does to a cluster. */
 public final class Scenarios {
   private Scenarios() {}
 
@@ -48,9 +46,7 @@ public final class Scenarios {
     };
   }
 
-  /**
-   * Returns an event's name in a form that can be used within a sentence.
-   */
+  /** Returns an event's name in a form that can be used within a sentence. */
   public static String describe(OutageEvent event) {
     return switch (event) {
       case NONE -> "no failure";

@@ -27,9 +27,7 @@ public final class OperationLines {
    * @param endedNs {@link #NOT_ENDED} if the operation never completed
    */
   public record Line(long intendedNs, long sentNs, long endedNs, String outcome) {
-    /**
-     * Whether the operation was acknowledged.
-     */
+    /** Whether the operation was acknowledged. */
     public boolean isCommitted() {
       return outcome.equals("committed");
     }

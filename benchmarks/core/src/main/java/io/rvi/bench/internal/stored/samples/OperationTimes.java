@@ -15,7 +15,9 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times of the open-loop operations that were scheduled to start within a time window, whatever their outcome. Quantiles use the nearest rank over all these operations, and a failed operation counts as infinitely slow.
+ * The times of the open-loop operations that were scheduled to start within a time window, whatever
+ * their outcome. Quantiles use the nearest rank over all these operations, and a failed operation
+ * counts as infinitely slow.
  */
 public final class OperationTimes {
   private final Map<String, Long> byOutcome = new HashMap<>();
@@ -68,9 +70,7 @@ public final class OperationTimes {
     return read(file, warmUpNs, Long.MAX_VALUE);
   }
 
-  /**
-   * Reads the operations of a time window from a gzipped CSV file.
-   */
+  /** Reads the operations of a time window from a gzipped CSV file. */
   public static OperationTimes read(Path file, long fromNs, long untilNs) throws IOException {
     return new OperationTimes(each -> OperationLines.read(file, each), fromNs, untilNs);
   }
@@ -149,9 +149,7 @@ public final class OperationTimes {
     return isAmongFailed(quantile) ? null : (Long) valueNs(quantile);
   }
 
-  /**
-   * Returns a quantile of the sender's lateness, or 0 if there are no operations.
-   */
+  /** Returns a quantile of the sender's lateness, or 0 if there are no operations. */
   public long latenessNs(double quantile) {
     return latenessNs.length == 0 ? 0 : latenessNs[(int) rank(quantile) - 1];
   }

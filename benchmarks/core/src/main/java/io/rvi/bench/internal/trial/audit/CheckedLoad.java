@@ -38,7 +38,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open-loop load that records a history of each partition and checks the histories at the end. Appends go round robin over the partitions, and within each partition over its producers.
+ * An open-loop load that records a history of each partition and checks the histories at the end.
+ * Appends go round robin over the partitions, and within each partition over its producers.
  */
 public final class CheckedLoad implements AutoCloseable {
   /** The timeout for reading one partition back. */
@@ -63,7 +64,8 @@ public final class CheckedLoad implements AutoCloseable {
   /**
    * The load's rate and maximum duration.
    *
-   * @param max the maximum duration of the load, which bounds its memory use. A trial that takes longer fails, unless it uses {@link #continueUntil}.
+   * @param max the maximum duration of the load, which bounds its memory use. A trial that takes
+   *     longer fails, unless it uses {@link #continueUntil}.
    */
   public record Schedule(double ratePerSecond, Duration max) {}
 
@@ -136,7 +138,8 @@ public final class CheckedLoad implements AutoCloseable {
   }
 
   /**
-   * Keeps the load running until a condition is true. The sender tests the condition at each append. The schedule is repeated as often as necessary, with a new {@link #loop} each time.
+   * Keeps the load running until a condition is true. The sender tests the condition at each
+   * append. The schedule is repeated as often as necessary, with a new {@link #loop} each time.
    *
    * @return a future that completes when the last append has ended
    */
@@ -199,9 +202,7 @@ public final class CheckedLoad implements AutoCloseable {
             retention(cluster).map(RetentionPolicy::keepsAll).orElse(true));
   }
 
-  /**
-   * Suspends the load and its clock until {@link #release}.
-   */
+  /** Suspends the load and its clock until {@link #release}. */
   public void hold() {
     clock.hold();
   }
@@ -216,9 +217,7 @@ public final class CheckedLoad implements AutoCloseable {
     return startEpochMs;
   }
 
-  /**
-   * Returns the running load. All events are timed on its clock.
-   */
+  /** Returns the running load. All events are timed on its clock. */
   public OpenLoop loop() {
     return running.loop();
   }
@@ -236,7 +235,8 @@ public final class CheckedLoad implements AutoCloseable {
   }
 
   /**
-   * Records the time of a fault, and must be called before each one. Only records that were acknowledged before the last call count as at risk.
+   * Records the time of a fault, and must be called before each one. Only records that were
+   * acknowledged before the last call count as at risk.
    */
   public void faultBegins() {
     lastFaultNs = HistoryClock.nowNs();
@@ -320,9 +320,7 @@ public final class CheckedLoad implements AutoCloseable {
     return RetentionPolicy.of(cluster.backend(), cluster.spec().settings());
   }
 
-  /**
-   * Returns the strongest read consistency that a cluster's backend offers.
-   */
+  /** Returns the strongest read consistency that a cluster's backend offers. */
   public static Consistency strongestRead(Cluster cluster) {
     return cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
         ? Consistency.LINEARIZABLE

@@ -58,9 +58,7 @@ final class FollowingReader {
     thread.join();
   }
 
-  /**
-   * Tells the reader to stop, without waiting for a read in flight.
-   */
+  /** Tells the reader to stop, without waiting for a read in flight. */
   void abort() {
     isStopped = true;
   }

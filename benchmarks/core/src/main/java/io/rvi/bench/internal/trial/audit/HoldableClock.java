@@ -14,7 +14,9 @@ final class HoldableClock implements LoadClock {
   private final LoadClock system;
 
   /**
-   * The lock that is held while a pause begins or ends. Without it, a thread that reads the clock as a pause begins could see a time later than the one at which the clock stops. Time would then run backwards.
+   * The lock that is held while a pause begins or ends. Without it, a thread that reads the clock
+   * as a pause begins could see a time later than the one at which the clock stops. Time would then
+   * run backwards.
    */
   private final StampedLock change = new StampedLock();
 

@@ -18,7 +18,8 @@ public final class RecoveryWatch {
       "the survivors did not recover, but responded too slowly to show that they cannot";
 
   /**
-   * The minimum time allowed for a recovery, as a multiple of the failure detection time. It covers detection, an election, a split vote, and the client's search for the new leader.
+   * The minimum time allowed for a recovery, as a multiple of the failure detection time. It covers
+   * detection, an election, a split vote, and the client's search for the new leader.
    */
   private static final int DETECTIONS_PER_WINDOW = 5;
 
@@ -32,7 +33,8 @@ public final class RecoveryWatch {
   private Duration window;
 
   /**
-   * Creates a watch that initially allows {@code resumeMax} for a recovery, or longer if the failure detection time requires it.
+   * Creates a watch that initially allows {@code resumeMax} for a recovery, or longer if the
+   * failure detection time requires it.
    */
   public RecoveryWatch(Cluster cluster, String topic, Duration resumeMax) {
     this.cluster = cluster;
@@ -73,7 +75,8 @@ public final class RecoveryWatch {
   }
 
   /**
-   * Increases the time allowed for a recovery after a slow one. The cluster may be this slow again, even after a fault that is predicted to stop it.
+   * Increases the time allowed for a recovery after a slow one. The cluster may be this slow again,
+   * even after a fault that is predicted to stop it.
    */
   private void allowFor(Duration recovery) {
     Duration twice = Collections.min(List.of(recovery.multipliedBy(2), LEARNT_WINDOW_MAX));

@@ -4,20 +4,26 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides from probes whether a cluster that does not serve has stopped for good. This class reads no clock. The caller passes in times, measured from the fault.
+ * Decides from probes whether a cluster that does not serve has stopped for good. This class reads
+ * no clock. The caller passes in times, measured from the fault.
  *
- * <p>Only the time between two promptly answered probes counts as evidence. The cluster counts as stopped once there is enough evidence in total, and the latest evidence covers a whole recovery window without interruption. The second condition gives survivors time to resume if they have only just become responsive.
+ * <p>Only the time between two promptly answered probes counts as evidence. The cluster counts as
+ * stopped once there is enough evidence in total, and the latest evidence covers a whole recovery
+ * window without interruption. The second condition gives survivors time to resume if they have
+ * only just become responsive.
  */
 final class StopEvidence {
   /**
-   * The evidence needed to confirm a stop that theory does not predict, as a multiple of the recovery window.
+   * The evidence needed to confirm a stop that theory does not predict, as a multiple of the
+   * recovery window.
    */
   private static final int UNPREDICTED_WINDOWS = 10;
 
   private static final Duration UNPREDICTED_MAX = Duration.ofMinutes(1);
 
   /**
-   * How much longer to wait if the survivors respond slowly, in addition to the required duration of evidence.
+   * How much longer to wait if the survivors respond slowly, in addition to the required duration
+   * of evidence.
    */
   private static final Duration SLOW_MAX = Duration.ofMinutes(1);
 
@@ -31,7 +37,8 @@ final class StopEvidence {
   private boolean wasPrompt;
 
   /**
-   * Starts with no evidence. {@code window} is the recovery window, which is how long a healthy cluster may take to recover.
+   * Starts with no evidence. {@code window} is the recovery window, which is how long a healthy
+   * cluster may take to recover.
    */
   StopEvidence(Duration window, boolean isStopPredicted) {
     windowNs = window.toNanos();

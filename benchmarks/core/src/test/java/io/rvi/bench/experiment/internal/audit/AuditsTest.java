@@ -16,9 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests which records count as at risk from a fault.
- */
+/** Tests which records count as at risk from a fault. */
 class AuditsTest {
   @TempDir private Path directory;
 

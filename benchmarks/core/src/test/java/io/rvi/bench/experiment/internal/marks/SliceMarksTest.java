@@ -33,11 +33,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the warnings about latency trends and tails, using synthetic series and series from a published run.
+ * Tests the warnings about latency trends and tails, using synthetic series and series from a
+ * published run.
  */
 final class SliceMarksTest {
   /**
-   * The raw files of a run of the {@code standard} preset on a shared host. It has ten repetitions of 20 warm cells, each measured in nine rounds.
+   * The raw files of a run of the {@code standard} preset on a shared host. It has ten repetitions
+   * of 20 warm cells, each measured in nine rounds.
    */
   private static final Path RECORDED = Checkout.RESULTS.resolve("20261226T083233Z-a03e4f2d/raw");
 
@@ -87,9 +89,7 @@ final class SliceMarksTest {
     assertThat(Collections.frequency(marked, true)).isLessThan(marked.size() * 5 / 100);
   }
 
-  /**
-   * In the recorded run, the first flush class of each repetition was measured on cold JVMs.
-   */
+  /** In the recorded run, the first flush class of each repetition was measured on cold JVMs. */
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
   void shouldMarkRecordedWarmUpCurves(String backend) throws IOException {

@@ -18,14 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests escaping in all three output formats.
- */
+/** Tests escaping in all three output formats. */
 final class RenderersTest {
   private static final CitedFigure FIGURE = CitedFigure.of(FigureId.parse("x/cell/p50"), 2, "ms");
 
   /**
-   * Builds a document with every kind of block, and puts the given text in every place that accepts text.
+   * Builds a document with every kind of block, and puts the given text in every place that accepts
+   * text.
    */
   private static Document document(String text) {
     Sentence sentence = new Sentence().say(text + " ").code(text).say(" ").show(FIGURE, text);

@@ -11,9 +11,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests that a rebuild of the same sources may resume a run, and that different code may not.
- */
+/** Tests that a rebuild of the same sources may resume a run, and that different code may not. */
 final class ClassPathDigestTest {
   @TempDir Path temp;
 

@@ -11,9 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests what happens to files that were not written by a finished trial.
- */
+/** Tests what happens to files that were not written by a finished trial. */
 final class KeptFilesTest {
   @TempDir private Path shelf;
 

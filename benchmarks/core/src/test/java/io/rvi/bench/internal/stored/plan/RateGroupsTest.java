@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how many appends are timed together as one operation at high rates.
- */
+/** Tests how many appends are timed together as one operation at high rates. */
 final class RateGroupsTest {
   private static Plan sweep(Duration length) {
     Cell cell = new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);

@@ -20,9 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests {@code CheckedLoad} against a running in-memory cluster.
- */
+/** Tests {@code CheckedLoad} against a running in-memory cluster. */
 final class CheckedLoadTest {
   private static final String TOPIC = "t";
 

@@ -6,9 +6,7 @@ import io.rvi.bench.load.LoadClock;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that the clock never runs backwards, which matters because operations are timed on it.
- */
+/** Tests that the clock never runs backwards, which matters because operations are timed on it. */
 final class HoldableClockTest {
   @Test
   void shouldNotRunBackwardsIfAPauseBeginsDuringAReading() {

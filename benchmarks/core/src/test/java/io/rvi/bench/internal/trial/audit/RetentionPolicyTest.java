@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the minimum age at which retention may delete a record. Both the checker and the read-back of a load rely on this age.
+ * Tests the minimum age at which retention may delete a record. Both the checker and the read-back
+ * of a load rely on this age.
  */
 final class RetentionPolicyTest {
   @ParameterizedTest

@@ -8,7 +8,8 @@ import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the verdicts with a recovery window of three seconds and one probe per second of simulated time.
+ * Tests the verdicts with a recovery window of three seconds and one probe per second of simulated
+ * time.
  */
 class StopEvidenceTest {
   private record Verdict(Recovery recovery, int second) {}

@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the probe against nodes that run as separate processes.
- */
+/** Tests the probe against nodes that run as separate processes. */
 @Tag("slow")
 class SurvivorProbeTest {
   private static final Duration MAX = Duration.ofSeconds(60);

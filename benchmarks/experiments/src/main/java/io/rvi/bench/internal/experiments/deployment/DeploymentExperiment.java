@@ -69,19 +69,22 @@ public final class DeploymentExperiment implements Experiment {
               + " equally many node kills.");
 
   /**
-   * The target number of appends per slice. In a typical deployment, each partition then gets several appends per slice.
+   * The target number of appends per slice. In a typical deployment, each partition then gets
+   * several appends per slice.
    */
   private static final int SLICE_APPENDS = 60;
 
   private static final int SLICES_MAX = 30;
 
   /**
-   * How much longer the warm-up takes with several partitions than with a single leader, as a fraction.
+   * How much longer the warm-up takes with several partitions than with a single leader, as a
+   * fraction.
    */
   private static final double SPREAD_WARM_UP = 0.5;
 
   /**
-   * The estimated time in seconds to create a partition, place its leader and read the partition back.
+   * The estimated time in seconds to create a partition, place its leader and read the partition
+   * back.
    */
   private static final double PARTITION_S = 0.75;
 

@@ -29,7 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Injects pauses and failures into one node or zone at a time. Before each fault, it waits until the leaders are evenly spread and all ISRs are full.
+ * Injects pauses and failures into one node or zone at a time. Before each fault, it waits until
+ * the leaders are evenly spread and all ISRs are full.
  */
 record DeploymentFaults(
     ZonedCluster zoned,
@@ -41,12 +42,14 @@ record DeploymentFaults(
   private static final String REMEDY = "lower ratePerSecond or deploymentTrials";
 
   /**
-   * How long to observe a failure, as a multiple of the failure detection time. A stall might begin only when the failure is detected.
+   * How long to observe a failure, as a multiple of the failure detection time. A stall might begin
+   * only when the failure is detected.
    */
   static final int DETECTIONS_WATCHED = 2;
 
   /**
-   * How long to wait for leadership to return to the preferred leaders. Some backends never move it back, so each trial records the actual leaders.
+   * How long to wait for leadership to return to the preferred leaders. Some backends never move it
+   * back, so each trial records the actual leaders.
    */
   private static final Duration PREFERRED_LEADERS_MAX = Duration.ofSeconds(20);
 
@@ -111,7 +114,9 @@ record DeploymentFaults(
   }
 
   /**
-   * Waits until the cluster has settled after its start or the previous fault. It has settled when every partition serves, the cluster keeps up with its load, and no leader or epoch has changed for two failure detection times.
+   * Waits until the cluster has settled after its start or the previous fault. It has settled when
+   * every partition serves, the cluster keeps up with its load, and no leader or epoch has changed
+   * for two failure detection times.
    */
   private TopicDescription settle(String when)
       throws StartException, TrialException, InterruptedException {
@@ -150,7 +155,8 @@ record DeploymentFaults(
   }
 
   /**
-   * Waits until all ZooKeeper servers are back. The ensemble would lose its quorum if another zone failed before the server of the previously failed zone had rejoined.
+   * Waits until all ZooKeeper servers are back. The ensemble would lose its quorum if another zone
+   * failed before the server of the previously failed zone had rejoined.
    */
   private void awaitZooKeeper() throws StartException {
     Optional<ZooKeeperEnsemble> ensemble = zoned.cluster().zooKeeper();

@@ -38,9 +38,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/**
- * The figures of one deployment configuration, computed over all of its repetitions.
- */
+/** The figures of one deployment configuration, computed over all of its repetitions. */
 public final class DeploymentFigures {
   private static final double NS_PER_MS = 1e6;
   private static final double P99 = 0.99;
@@ -52,7 +50,8 @@ public final class DeploymentFigures {
   private final List<Recorded> clusters = new ArrayList<>();
 
   /**
-   * The finding of one repetition, with the appends that were sent during pauses and during failures. The appends are grouped by partition.
+   * The finding of one repetition, with the appends that were sent during pauses and during
+   * failures. The appends are grouped by partition.
    */
   record Recorded(DeploymentFinding found, List<List<Line>> paused, List<List<Line>> appends) {}
 
@@ -68,7 +67,8 @@ public final class DeploymentFigures {
   }
 
   /**
-   * Returns the figures of each configuration in a run, or an empty list if the run did not include this experiment.
+   * Returns the figures of each configuration in a run, or an empty list if the run did not include
+   * this experiment.
    */
   public static List<DeploymentFigures> of(RunData run) {
     return run.derived(All.class, (plan, findings) -> new All(read(run))).rows();
@@ -123,9 +123,7 @@ public final class DeploymentFigures {
     return byPartition;
   }
 
-  /**
-   * Returns the cell that these figures describe.
-   */
+  /** Returns the cell that these figures describe. */
   public Cell cell() {
     return cell;
   }
@@ -143,7 +141,8 @@ public final class DeploymentFigures {
   }
 
   /**
-   * Whether failures were injected into separate clusters whose nodes ran without the optimizing JIT compiler (C2). Returns false if the nodes are embedded.
+   * Whether failures were injected into separate clusters whose nodes ran without the optimizing
+   * JIT compiler (C2). Returns false if the nodes are embedded.
    */
   boolean failsWithoutC2() {
     return failsOwnClusters() && cell.topology() != Topology.EMBEDDED;
@@ -167,16 +166,12 @@ public final class DeploymentFigures {
     };
   }
 
-  /**
-   * Returns a latency percentile of the steady load, which has no fault.
-   */
+  /** Returns a latency percentile of the steady load, which has no fault. */
   public Figure latency(Function<LoadFinding, Percentile> which) {
     return figures.percentile(loads(), which);
   }
 
-  /**
-   * Returns the p99 latency of the steady load, which has no fault.
-   */
+  /** Returns the p99 latency of the steady load, which has no fault. */
   Figure p99() {
     return figures.p99(loads());
   }
@@ -195,7 +190,8 @@ public final class DeploymentFigures {
   }
 
   /**
-   * Returns the p99 latency during the pauses, for the selected partitions of the paused node. A failed append counts as infinitely slow.
+   * Returns the p99 latency during the pauses, for the selected partitions of the paused node. A
+   * failed append counts as infinitely slow.
    */
   Figure pausedP99(Function<Victim, List<Integer>> partitions) {
     List<Paused> all = paused(partitions);
@@ -268,9 +264,7 @@ public final class DeploymentFigures {
     }
   }
 
-  /**
-   * Returns the stalls for each kind of failure that has at least one trial.
-   */
+  /** Returns the stalls for each kind of failure that has at least one trial. */
   List<FailureStalls> failures() {
     long thresholdNs = DeploymentPlan.stallThreshold(CellSettings.failureDetection(cell)).toNanos();
     return Stream.of(Event.values())
@@ -279,9 +273,7 @@ public final class DeploymentFigures {
         .toList();
   }
 
-  /**
-   * Returns the median latency of each slice of the steady load, grouped by repetition.
-   */
+  /** Returns the median latency of each slice of the steady load, grouped by repetition. */
   List<PairedRatio.Series> medians() {
     return found().stream()
         .flatMap(

@@ -7,9 +7,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one repetition of a cell recorded. Parts that the repetition did not reach are null or empty. Stalls and latencies under pauses are derived from the operations of a {@link Disturbance}. All times in this record are measured on the clock of the load that ran during the fault.
+ * What one repetition of a cell recorded. Parts that the repetition did not reach are null or
+ * empty. Stalls and latencies under pauses are derived from the operations of a {@link
+ * Disturbance}. All times in this record are measured on the clock of the load that ran during the
+ * fault.
  *
- * @param pauseAudits the audits of the load under pauses, by partition; empty if the pauses and failures shared one load
+ * @param pauseAudits the audits of the load under pauses, by partition; empty if the pauses and
+ *     failures shared one load
  * @param audits the audits of the load under failures, by partition
  */
 public record DeploymentFinding(
@@ -29,20 +33,17 @@ public record DeploymentFinding(
     pauseAudits = pauseAudits == null ? List.of() : pauseAudits; // Absent before rules version 11.
   }
 
-  /**
-   * Returns the audits of both the load under pauses and the load under failures.
-   */
+  /** Returns the audits of both the load under pauses and the load under failures. */
   public Stream<AckAudit> allAudits() {
     return Stream.concat(pauseAudits.stream(), audits.stream());
   }
 
-  /**
-   * The two loads that run while faults are injected, and the names of their files.
-   */
+  /** The two loads that run while faults are injected, and the names of their files. */
   public enum Disturbance {
     PAUSES("deployment-pauses", "deployment-pauses-"),
     /**
-     * The load during zone losses and node kills. Before rules version 11, it also covered the pauses, which came first.
+     * The load during zone losses and node kills. Before rules version 11, it also covered the
+     * pauses, which came first.
      */
     FAILURES("deployment-disturbed", "deployment-");
 
@@ -59,26 +60,24 @@ public record DeploymentFinding(
       return load;
     }
 
-    /**
-     * Returns the name of a partition's history file.
-     */
+    /** Returns the name of a partition's history file. */
     public String history(int partition) {
       return historyPrefix + partition + ".history";
     }
   }
 
   /**
-   * The bytes that servers and clients sent between zones, in both directions, while {@code payload} bytes were appended.
+   * The bytes that servers and clients sent between zones, in both directions, while {@code
+   * payload} bytes were appended.
    */
   public record CrossZoneBytes(long servers, long clients, long payload) {}
 
   /**
-   * The node that a fault hit, with the partitions that it led and followed just before the fault. In a zone loss, the node represents its whole zone.
+   * The node that a fault hit, with the partitions that it led and followed just before the fault.
+   * In a zone loss, the node represents its whole zone.
    */
   public record Victim(int node, List<Integer> led, List<Integer> followed) {
-    /**
-     * Returns all partitions of the topic, because every node has a replica of each partition.
-     */
+    /** Returns all partitions of the topic, because every node has a replica of each partition. */
     public List<Integer> partitions() {
       return Stream.concat(led.stream(), followed.stream()).toList();
     }

@@ -16,11 +16,13 @@ public record DeploymentPlan(
   public static final String NAME = "deployment";
 
   /**
-   * The kinds of failure, in the order of injection. Kills come last, because a restarted JVM is cold.
+   * The kinds of failure, in the order of injection. Kills come last, because a restarted JVM is
+   * cold.
    */
   public enum Event {
     /**
-     * All nodes and ZooKeeper servers in one zone stop responding, and no connection is reset. The zone is one of those with the most nodes.
+     * All nodes and ZooKeeper servers in one zone stop responding, and no connection is reset. The
+     * zone is one of those with the most nodes.
      */
     ZONE_LOSS,
     /** A node's process is killed, which resets its connections. */
@@ -42,7 +44,8 @@ public record DeploymentPlan(
   }
 
   /**
-   * Returns the partition of the append with this index. All loads of the experiment use the partitions in round-robin order.
+   * Returns the partition of the append with this index. All loads of the experiment use the
+   * partitions in round-robin order.
    */
   public int partition(long index) {
     return (int) (index % partitions);

@@ -155,7 +155,8 @@ public final class DeploymentReporter implements ExperimentReport {
   }
 
   /**
-   * Whether the backend was configured to rebalance leaders by itself. This is needed for third-party products, whose leaders the harness cannot move back between failures.
+   * Whether the backend was configured to rebalance leaders by itself. This is needed for
+   * third-party products, whose leaders the harness cannot move back between failures.
    */
   private static boolean balancesItself(DeploymentFigures row) {
     return row.failsOwnClusters()
@@ -171,7 +172,9 @@ public final class DeploymentReporter implements ExperimentReport {
   }
 
   /**
-   * Returns the ratios of median latency between deployments with the same replica count and record size. Each deployment's median is divided by the median of each such deployment that is listed before it.
+   * Returns the ratios of median latency between deployments with the same replica count and record
+   * size. Each deployment's median is divided by the median of each such deployment that is listed
+   * before it.
    */
   private static RatioTable ratios(RunData run) {
     RatioTable table = new RatioTable();

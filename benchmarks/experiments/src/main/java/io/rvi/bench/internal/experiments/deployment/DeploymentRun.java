@@ -58,7 +58,9 @@ final class DeploymentRun implements PairedGroup.Member {
   }
 
   /**
-   * Runs the clusters of one repetition. They are up at the same time, and receive the steady load in alternating slices. The pauses are then injected into one cluster at a time while the others are idle. If a cluster fails, its earlier measurements are kept.
+   * Runs the clusters of one repetition. They are up at the same time, and receive the steady load
+   * in alternating slices. The pauses are then injected into one cluster at a time while the others
+   * are idle. If a cluster fails, its earlier measurements are kept.
    */
   static List<DeploymentFinding> run(List<DeploymentRun> runs, MemoryBudget memory, Random order)
       throws InterruptedException {
@@ -121,7 +123,8 @@ final class DeploymentRun implements PairedGroup.Member {
   }
 
   /**
-   * Runs one slice and counts its traffic. Traffic between slices is not counted, because it would add the heartbeats that are sent while other clusters are measured.
+   * Runs one slice and counts its traffic. Traffic between slices is not counted, because it would
+   * add the heartbeats that are sent while other clusters are measured.
    */
   private void slice() throws TrialException, IOException, InterruptedException {
     Zones zones = started().zoned().zones();

@@ -32,13 +32,13 @@ import java.util.stream.IntStream;
 /** Keeps a cluster under load while its nodes are paused or failed, and checks every append. */
 record DisturbedLoad(TrialContext context, Plan.Extra place, Shape shape, DeploymentPlan plan) {
   /**
-   * The number of times that one append can cross a zone boundary. It needs up to three round trips: the append request, a fetch that just missed the record, and the fetch that replicates the record.
+   * The number of times that one append can cross a zone boundary. It needs up to three round
+   * trips: the append request, a fetch that just missed the record, and the fetch that replicates
+   * the record.
    */
   private static final int CROSSINGS_PER_APPEND = 6;
 
-  /**
-   * Injects faults into the cluster while the load runs.
-   */
+  /** Injects faults into the cluster while the load runs. */
   @FunctionalInterface
   interface Script {
     void run(DeploymentFaults faults, List<NodeId> victims)

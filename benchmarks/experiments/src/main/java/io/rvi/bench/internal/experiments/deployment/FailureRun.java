@@ -24,7 +24,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects zone losses and node kills into one fresh cluster. The nodes run without the optimizing JIT compiler (C2), because a failure makes warm nodes recompile their network code. On shared cores, that recompilation stalls partitions that the protocol would keep serving.
+ * Injects zone losses and node kills into one fresh cluster. The nodes run without the optimizing
+ * JIT compiler (C2), because a failure makes warm nodes recompile their network code. On shared
+ * cores, that recompilation stalls partitions that the protocol would keep serving.
  */
 final class FailureRun {
   private final TrialContext context;
@@ -74,7 +76,9 @@ final class FailureRun {
   }
 
   /**
-   * Returns the specification of the cluster to start. Leaders must be evenly spread before every failure. If the harness cannot move a backend's leaders, the backend is configured to rebalance them itself.
+   * Returns the specification of the cluster to start. Leaders must be evenly spread before every
+   * failure. If the harness cannot move a backend's leaders, the backend is configured to rebalance
+   * them itself.
    */
   static ClusterSpec spec(ClusterSpec own) {
     return Topics.withOwnBalancing(own, Duration.ofSeconds(1)).startingOften();

@@ -63,7 +63,8 @@ record FailureStalls(
   }
 
   /**
-   * Takes the longest stall among the selected partitions of the failed node in each trial, and returns the median over the trials.
+   * Takes the longest stall among the selected partitions of the failed node in each trial, and
+   * returns the median over the trials.
    */
   Figure stall(Function<Victim, List<Integer>> which) {
     Figure median = median(trial -> trial.longest(which).map(FailureStalls::ms), "ms");

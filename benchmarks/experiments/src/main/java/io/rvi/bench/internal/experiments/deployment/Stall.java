@@ -13,7 +13,10 @@ record Stall(long lengthNs, boolean stalled, boolean ended) {
   static final Stall NONE = new Stall(0, false, true);
 
   /**
-   * The longest stall of one partition in a trial. If the first append after the failure stalls, the stall counts from the failure, so its length does not depend on when that append was due. For any later append, only its waiting time counts, because the partition may have served until that append was due.
+   * The longest stall of one partition in a trial. If the first append after the failure stalls,
+   * the stall counts from the failure, so its length does not depend on when that append was due.
+   * For any later append, only its waiting time counts, because the partition may have served until
+   * that append was due.
    *
    * @param appends the partition's appends, in order
    * @param thresholdNs an append that waits longer than this has stalled

@@ -58,16 +58,12 @@ final class Zones {
     crossings().forEach(way -> links.shape(way.from, way.to, LinkShape.delayed(oneWay)));
   }
 
-  /**
-   * Returns the bytes that servers have sent to servers in other zones.
-   */
+  /** Returns the bytes that servers have sent to servers in other zones. */
   long serverBytes() {
     return bytes(way -> !way.hasClient());
   }
 
-  /**
-   * Returns the bytes sent between clients and nodes in different zones.
-   */
+  /** Returns the bytes sent between clients and nodes in different zones. */
   long clientBytes() {
     return bytes(Way::hasClient);
   }

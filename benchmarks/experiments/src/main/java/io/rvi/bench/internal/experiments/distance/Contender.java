@@ -4,9 +4,11 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 
 /**
- * A design that is measured on a separate cluster in one repetition. A design is a cell together with its in-flight window settings.
+ * A design that is measured on a separate cluster in one repetition. A design is a cell together
+ * with its in-flight window settings.
  *
- * @param place the planned cell, whose directory holds the raw files for both configured and matched windows
+ * @param place the planned cell, whose directory holds the raw files for both configured and
+ *     matched windows
  * @param cell the planned cell with the settings for {@code windows} applied
  */
 record Contender(Plan.Extra place, Cell cell, Windows windows) {}

@@ -16,9 +16,7 @@ public record Design(String cell, String backend, Flush flush, Windows windows) 
   static final Comparator<Design> ORDER =
       Comparator.comparing(Design::cell).thenComparing(Design::windows);
 
-  /**
-   * Returns the design that combines a planned cell with the given windows.
-   */
+  /** Returns the design that combines a planned cell with the given windows. */
   public static Design of(Cell cell, Windows windows) {
     return new Design(cell.name(), cell.backend(), cell.flush(), windows);
   }
@@ -33,9 +31,7 @@ public record Design(String cell, String backend, Flush flush, Windows windows) 
     return ConditionsText.join(cell, windows.words());
   }
 
-  /**
-   * Names this design's load at the given distance, for figure ids and problem reports.
-   */
+  /** Names this design's load at the given distance, for figure ids and problem reports. */
   String part(Distance distance) {
     return distance.label() + windows.suffix();
   }

@@ -8,25 +8,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * A round-trip time that is added to links between nodes, half of it in each direction.
- */
+/** A round-trip time that is added to links between nodes, half of it in each direction. */
 public record Distance(long roundTripMicros, Links links) {
   /** The experiment's name in keys, files and result ids. */
   public static final String NAME = "distance";
 
-  /**
-   * The configuration key for the round-trip times that are added between all nodes.
-   */
+  /** The configuration key for the round-trip times that are added between all nodes. */
   public static final String KEY = "roundTrips";
 
-  /**
-   * The configuration key for the round-trip time that is added to one follower's links.
-   */
+  /** The configuration key for the round-trip time that is added to one follower's links. */
   public static final String FOLLOWER_KEY = "distanceFollower";
 
   /**
-   * The order of distances. Those that delay all links come first, and shorter ones come before longer ones.
+   * The order of distances. Those that delay all links come first, and shorter ones come before
+   * longer ones.
    */
   static final Comparator<Distance> ORDER =
       Comparator.comparing(Distance::links).thenComparingLong(Distance::roundTripMicros);
@@ -37,17 +32,20 @@ public record Distance(long roundTripMicros, Links links) {
   /** Which links are delayed. */
   public enum Links {
     /**
-     * All links are delayed. The round-trip time is the median of a random delay, which varies independently in each direction.
+     * All links are delayed. The round-trip time is the median of a random delay, which varies
+     * independently in each direction.
      */
     ALL,
     /**
-     * Only the links of one follower are delayed, without jitter, as in the {@code slow} experiment.
+     * Only the links of one follower are delayed, without jitter, as in the {@code slow}
+     * experiment.
      */
     ONE_FOLLOWER
   }
 
   /**
-   * Defaults to delaying all links. Older findings do not store {@code links}, because their runs always delayed all links.
+   * Defaults to delaying all links. Older findings do not store {@code links}, because their runs
+   * always delayed all links.
    */
   public Distance {
     links = links == null ? Links.ALL : links;
@@ -101,9 +99,7 @@ public record Distance(long roundTripMicros, Links links) {
         + (delaysAll() ? " ms added to a round trip" : " ms added to one follower's round trip");
   }
 
-  /**
-   * Returns the one-way delay in the syntax of the {@code linkDelay} setting.
-   */
+  /** Returns the one-way delay in the syntax of the {@code linkDelay} setting. */
   public String linkDelay() {
     String half = Figures.plain(millis() / 2) + "ms";
     return delaysAll() ? "lognormal(" + half + ", " + SIGMA + ")" : half;
@@ -113,9 +109,7 @@ public record Distance(long roundTripMicros, Links links) {
     return Delay.parse(linkDelay());
   }
 
-  /**
-   * Returns the name under which a baseline's findings at this distance are stored.
-   */
+  /** Returns the name under which a baseline's findings at this distance are stored. */
   public String baseline(FloorSpec spec) {
     return spec.name() + "-" + NAME + "-" + label();
   }

@@ -51,7 +51,9 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Whether two rows should have been measured together. This is always true for rows of the same flush class. For rows of different flush classes, it is true only if the backend of {@code other} was not run in the flush class of {@code row}.
+   * Whether two rows should have been measured together. This is always true for rows of the same
+   * flush class. For rows of different flush classes, it is true only if the backend of {@code
+   * other} was not run in the flush class of {@code row}.
    */
   private static boolean needsPairing(
       DistanceFigures row, DistanceFigures other, List<DistanceFigures> rows) {

@@ -50,7 +50,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fresh cluster with one topic per distance. All topics have the same leader. While a topic runs a slice of its load, the links are delayed by that topic's distance.
+ * One fresh cluster with one topic per distance. All topics have the same leader. While a topic
+ * runs a slice of its load, the links are delayed by that topic's distance.
  */
 final class DistanceCluster implements LoadTarget {
   private final TrialContext context;

@@ -39,12 +39,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Measures how append latency changes as the round-trip time between nodes grows. It covers the backends, and the baseline under both acknowledgement rules (all followers and a majority).
+ * Measures how append latency changes as the round-trip time between nodes grows. It covers the
+ * backends, and the baseline under both acknowledgement rules (all followers and a majority).
  */
 public final class DistanceExperiment implements Experiment {
-  /**
-   * The setting that lists the round-trip times to add between all nodes.
-   */
+  /** The setting that lists the round-trip times to add between all nodes. */
   public static final Setting<List<Duration>> ROUND_TRIPS =
       new Setting<>(
           Distance.KEY,
@@ -74,14 +73,17 @@ public final class DistanceExperiment implements Experiment {
   private static final long ROUND_TRIP_MIN_NS = 100_000;
 
   /**
-   * The failure detection time must be at least this many round trips, or slow links would look like failures.
+   * The failure detection time must be at least this many round trips, or slow links would look
+   * like failures.
    */
   private static final int TRIPS_A_DETECTION = 5;
 
   private static final int ROUNDS_MAX = 20;
 
   /**
-   * The number of round trips until the client's in-flight window is full. Latency is steady only after that. Kafka serves the client's five requests one at a time, and each takes up to two round trips.
+   * The number of round trips until the client's in-flight window is full. Latency is steady only
+   * after that. Kafka serves the client's five requests one at a time, and each takes up to two
+   * round trips.
    */
   private static final int TRIPS_TO_FILL_WINDOW = 10;
 
@@ -191,7 +193,8 @@ public final class DistanceExperiment implements Experiment {
   }
 
   /**
-   * Returns the cell with matched windows. Returns empty and adds a note to the plan if the windows cannot be set or are already as wide as the matched windows.
+   * Returns the cell with matched windows. Returns empty and adds a note to the plan if the windows
+   * cannot be set or are already as wide as the matched windows.
    */
   private static Optional<Cell> matched(PlanDraft draft, Cell cell, List<Distance> distances) {
     if (!MatchedWindows.statesWindow(cell)) {
@@ -229,7 +232,8 @@ public final class DistanceExperiment implements Experiment {
   }
 
   /**
-   * The work of a task. It exposes its run because {@link #pairedSets} needs the distances, which the plan does not store.
+   * The work of a task. It exposes its run because {@link #pairedSets} needs the distances, which
+   * the plan does not store.
    */
   private record Measurement(DistanceRun run) implements Task.Work {
     @Override
@@ -239,7 +243,8 @@ public final class DistanceExperiment implements Experiment {
   }
 
   /**
-   * Returns the single-producer load for each distance. All loads have the same number of rounds, which is limited by the longest distance.
+   * Returns the single-producer load for each distance. All loads have the same number of rounds,
+   * which is limited by the longest distance.
    */
   private static Map<Distance, Shape> shapes(
       List<Distance> distances, List<Cell> cells, Shape run) {

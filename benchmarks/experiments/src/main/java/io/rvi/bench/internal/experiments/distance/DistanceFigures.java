@@ -34,7 +34,8 @@ public record DistanceFigures(
   private record All(List<DistanceFigures> rows) {}
 
   /**
-   * Returns the rows of a run, ordered by design and then by distance. The list is empty if the run did not include this experiment.
+   * Returns the rows of a run, ordered by design and then by distance. The list is empty if the run
+   * did not include this experiment.
    */
   public static List<DistanceFigures> of(RunData run) {
     return run.derived(All.class, (plan, findings) -> new All(read(run))).rows();

@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The results that one cluster recorded.
  *
  * @param loads the load at each distance; after a failure, only the loads that lost records
- * @param flushes the flush classes that were measured together in this trial; empty in older bundles, which have separate trials for each class
- * @param matched the settings that were changed to match the in-flight windows; empty if the cell ran as configured
+ * @param flushes the flush classes that were measured together in this trial; empty in older
+ *     bundles, which have separate trials for each class
+ * @param matched the settings that were changed to match the in-flight windows; empty if the cell
+ *     ran as configured
  */
 public record DistanceFinding(
     String cell,
@@ -47,7 +49,8 @@ public record DistanceFinding(
   }
 
   /**
-   * Returns the finding's file name. The name depends on whether the windows are configured or matched, because both findings are stored in the same directory.
+   * Returns the finding's file name. The name depends on whether the windows are configured or
+   * matched, because both findings are stored in the same directory.
    */
   public static String file(Windows windows) {
     return Distance.NAME + windows.suffix() + ".json";

@@ -51,7 +51,8 @@ public final class DistanceReporter implements ExperimentReport {
       "A lead is the difference between two medians within a round. It is listed only if it was at least 10 % overall and in every repetition. Above 100 %, the design with matched windows is the faster one.";
 
   /**
-   * A baseline under one acknowledgement rule. {@code beside} is the row of a backend that was measured together with the baseline.
+   * A baseline under one acknowledgement rule. {@code beside} is the row of a backend that was
+   * measured together with the baseline.
    */
   private record Rule(FloorSpec spec, DistanceFigures beside) {
     List<FloorFinding> found() {

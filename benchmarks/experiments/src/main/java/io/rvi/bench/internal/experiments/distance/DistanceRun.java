@@ -18,18 +18,22 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * Runs one repetition of the designs that have the same replica count. Their fresh clusters and the baselines are up at the same time. They are measured in short slices at every distance, in random order.
+ * Runs one repetition of the designs that have the same replica count. Their fresh clusters and the
+ * baselines are up at the same time. They are measured in short slices at every distance, in random
+ * order.
  *
  * @param shapes the load at each distance; all loads have the same number of rounds
  */
 record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
   /**
-   * The estimated number of round trips at the end of a slice, until its last append is acknowledged and has reached every follower.
+   * The estimated number of round trips at the end of a slice, until its last append is
+   * acknowledged and has reached every follower.
    */
   private static final int ROUND_TRIPS_AFTER_SLICE = 2;
 
   /**
-   * Returns one baseline for each combination of a flush class and a distance that delays all links.
+   * Returns one baseline for each combination of a flush class and a distance that delays all
+   * links.
    */
   List<SlicedBaseline> baselines(long seed) {
     return contenders.stream()
@@ -75,9 +79,7 @@ record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
     return shapes.values().iterator().next();
   }
 
-  /**
-   * Returns the expected duration of the repetition in seconds.
-   */
+  /** Returns the expected duration of the repetition in seconds. */
   double seconds() {
     Shape shape = shape();
     double loads = shapes.keySet().stream().mapToDouble(this::loadSeconds).sum();
@@ -96,9 +98,7 @@ record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
         + Estimates.seconds(shape.warmUp().plus(shape.measured()));
   }
 
-  /**
-   * Returns the part of {@link #seconds} that can be shortened by lowering the JIT thresholds.
-   */
+  /** Returns the part of {@link #seconds} that can be shortened by lowering the JIT thresholds. */
   double scalableSeconds() {
     return contenders.stream()
         .filter(one -> one.place().fork() > 0)

@@ -27,7 +27,8 @@ record WindowShare(DistanceFigures behind, DistanceFigures ahead, Figure figure)
   private static final double LEAD_MIN = 0.1;
 
   /**
-   * Returns a share for each pair of a design and a faster backend. The design must also have run with matched windows, and the backend must have been faster in every repetition.
+   * Returns a share for each pair of a design and a faster backend. The design must also have run
+   * with matched windows, and the backend must have been faster in every repetition.
    */
   static List<WindowShare> of(List<DistanceFigures> rows) {
     List<DistanceFigures> measured =
@@ -87,7 +88,8 @@ record WindowShare(DistanceFigures behind, DistanceFigures ahead, Figure figure)
   }
 
   /**
-   * The slice medians of the three loads in one repetition. Differences are computed within each round, where all three loads see the same host conditions.
+   * The slice medians of the three loads in one repetition. Differences are computed within each
+   * round, where all three loads see the same host conditions.
    */
   private record Repetition(Series behind, Series matched, Series ahead) {
     boolean showsLead() {

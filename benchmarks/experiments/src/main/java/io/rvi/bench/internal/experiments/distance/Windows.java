@@ -1,7 +1,8 @@
 package io.rvi.bench.internal.experiments.distance;
 
 /**
- * The choice of in-flight windows. A window limits what can be in flight, either from the leader to a follower or from the client to the leader.
+ * The choice of in-flight windows. A window limits what can be in flight, either from the leader to
+ * a follower or from the client to the leader.
  */
 public enum Windows {
   /** The backend's defaults, unless the run sets others. */

@@ -106,7 +106,8 @@ public final class AckLedger {
   }
 
   /**
-   * Returns the sequence numbers of the acknowledged records that are in a log, including those that retention has deleted.
+   * Returns the sequence numbers of the acknowledged records that are in a log, including those
+   * that retention has deleted.
    */
   Set<Long> held(OfflineLog log) throws IOException {
     Set<Long> here = new TreeSet<>(byOffset.headMap(log.startOffset()).values());
@@ -118,7 +119,9 @@ public final class AckLedger {
   }
 
   /**
-   * Returns the number of acknowledged records that are missing from the log that the cluster serves. If that log could not be read to its end, counts the records that are missing from every disk instead.
+   * Returns the number of acknowledged records that are missing from the log that the cluster
+   * serves. If that log could not be read to its end, counts the records that are missing from
+   * every disk instead.
    */
   long lost() {
     Set<Long> found = isServedToTheEnd ? served : onDisks;

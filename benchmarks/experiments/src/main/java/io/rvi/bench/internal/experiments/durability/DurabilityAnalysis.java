@@ -21,9 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Determines the order of the durability trials, and judges the record losses that they found.
- */
+/** Determines the order of the durability trials, and judges the record losses that they found. */
 public final class DurabilityAnalysis implements ExperimentAnalysis {
   /** The experiment's name in the configuration key {@code experiment}. */
   public static final String NAME = "durability";

@@ -181,9 +181,7 @@ final class DurabilityColumns {
         : new LoadFigures(run.plan()).median(times, Long::doubleValue, "ms");
   }
 
-  /**
-   * Describes a row's event in words.
-   */
+  /** Describes a row's event in words. */
   static String scenario(RunData run, Row row) {
     Cell cell = DurabilityTables.cell(run.plan(), row);
     return Scenarios.describe(row.event(), cell.replicas(), cell.minInSync(), Rules.of(run.plan()));
@@ -196,7 +194,8 @@ final class DurabilityColumns {
   }
 
   /**
-   * Adds a column for the seconds of lost writes, summarized over a row's trials by the given statistic.
+   * Adds a column for the seconds of lost writes, summarized over a row's trials by the given
+   * statistic.
    */
   private static Column<Row> seconds(
       Columns<Row> c,

@@ -95,7 +95,8 @@ public final class DurabilityExperiment implements Experiment {
                   : "");
 
   /**
-   * The number of records that a trial first writes to all replicas. It then writes the same number again, with only the acknowledging replicas running.
+   * The number of records that a trial first writes to all replicas. It then writes the same number
+   * again, with only the acknowledging replicas running.
    */
   private static final int DURABILITY_RECORDS = 100;
 
@@ -179,7 +180,9 @@ public final class DurabilityExperiment implements Experiment {
   }
 
   /**
-   * Returns the events to run. If power loss cannot be simulated on this machine, the power-loss events that come from a preset are skipped. Events that the user requested explicitly are kept, so that the preflight check fails.
+   * Returns the events to run. If power loss cannot be simulated on this machine, the power-loss
+   * events that come from a preset are skipped. Events that the user requested explicitly are kept,
+   * so that the preflight check fails.
    */
   private static List<DurabilityEvent> events(PlanDraft draft) {
     RunConfig config = draft.config();

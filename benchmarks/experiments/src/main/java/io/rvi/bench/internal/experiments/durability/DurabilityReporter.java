@@ -110,7 +110,8 @@ public final class DurabilityReporter implements ExperimentReport {
   }
 
   /**
-   * Adds a note if rvi's ISR backend stayed offline because of a policy that is specific to rvi. A reader would otherwise attribute the outage to ISR in general, and so to Kafka.
+   * Adds a note if rvi's ISR backend stayed offline because of a policy that is specific to rvi. A
+   * reader would otherwise attribute the outage to ISR in general, and so to Kafka.
    */
   @Override
   public List<Block> summary(ReportData data) {

@@ -64,9 +64,7 @@ public final class DurabilityRun {
     }
   }
 
-  /**
-   * Returns the settings that the event requires. They override the cell's settings.
-   */
+  /** Returns the settings that the event requires. They override the cell's settings. */
   private static Map<String, String> settings(DurabilityEvent event) {
     return switch (event) {
       case UNCLEAN_ELECTION -> Map.of("unclean.leader.election.enable", "true");

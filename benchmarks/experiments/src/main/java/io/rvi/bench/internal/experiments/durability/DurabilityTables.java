@@ -26,9 +26,7 @@ public final class DurabilityTables {
 
   private DurabilityTables() {}
 
-  /**
-   * Returns the durability table of a run. The run may be incomplete.
-   */
+  /** Returns the durability table of a run. The run may be incomplete. */
   public static DurabilityTable of(Plan plan, Findings findings) {
     DurabilityPlan durability = plan.durability();
     List<Row> rows = new ArrayList<>();
@@ -48,9 +46,7 @@ public final class DurabilityTables {
     return new DurabilityTable(rows);
   }
 
-  /**
-   * Returns the planned cell that a table row describes.
-   */
+  /** Returns the planned cell that a table row describes. */
   public static Cell cell(Plan plan, Row row) {
     return Objects.requireNonNull(plan.durability()).cells().stream()
         .filter(cell -> cell.name().equals(row.cell()))
@@ -59,7 +55,8 @@ public final class DurabilityTables {
   }
 
   /**
-   * Whether a trial violated its guarantee. If record loss is allowed, divergence is allowed too, because a log that lost its tail reuses those offsets.
+   * Whether a trial violated its guarantee. If record loss is allowed, divergence is allowed too,
+   * because a log that lost its tail reuses those offsets.
    */
   private static boolean isBroken(Promise promise, DurabilityFinding.Trial trial) {
     Set<String> allowed = promise == Promise.KEPT ? Set.of() : Set.of("LOST", "DIVERGED");

@@ -161,9 +161,7 @@ final class DurabilityTrial {
         seen.resumption().afterRestartMs());
   }
 
-  /**
-   * What the trial observed up to the point at which all replicas had restarted.
-   */
+  /** What the trial observed up to the point at which all replicas had restarted. */
   private record Seen(
       long faultNs,
       List<NodeId> acknowledging,
@@ -173,7 +171,8 @@ final class DurabilityTrial {
       Resumption resumption) {}
 
   /**
-   * How long it took for writes to resume, after the fault and after the restart. Both times are null if writes did not resume.
+   * How long it took for writes to resume, after the fault and after the restart. Both times are
+   * null if writes did not resume.
    */
   private record Resumption(
       @Nullable Boolean withoutRest, @Nullable Long outageMs, @Nullable Long afterRestartMs) {}
@@ -215,7 +214,8 @@ final class DurabilityTrial {
   }
 
   /**
-   * Restarts the replicas. Those in {@code last} stay down until it is known whether the others can resume writes without them.
+   * Restarts the replicas. Those in {@code last} stay down until it is known whether the others can
+   * resume writes without them.
    */
   private Resumption restart(RecordedProducer producer, List<NodeId> last, long faultNs)
       throws TrialException, InterruptedException {
@@ -303,7 +303,8 @@ final class DurabilityTrial {
   }
 
   /**
-   * Returns the replicas that restart last. They stay down until the trial has seen whether the others serve without them.
+   * Returns the replicas that restart last. They stay down until the trial has seen whether the
+   * others serve without them.
    */
   private List<NodeId> comesLast(List<NodeId> acknowledging, List<NodeId> victims) {
     return switch (event) {
@@ -320,7 +321,8 @@ final class DurabilityTrial {
   }
 
   /**
-   * Waits until the failed nodes have left the ISR, because the outcome depends on the order in which replicas leave it. A majority protocol has no ISR, so there is nothing to wait for.
+   * Waits until the failed nodes have left the ISR, because the outcome depends on the order in
+   * which replicas leave it. A majority protocol has no ISR, so there is nothing to wait for.
    */
   private void awaitRemoval(List<NodeId> failed) throws TrialException, InterruptedException {
     BooleanSupplier isRemoved =
@@ -361,7 +363,8 @@ final class DurabilityTrial {
   }
 
   /**
-   * Adds a remark that names the current leader. The remark distinguishes an outage from a slow client, and shows whose log was adopted.
+   * Adds a remark that names the current leader. The remark distinguishes an outage from a slow
+   * client, and shows whose log was adopted.
    */
   private void remarkLeader(String when) {
     remark(

@@ -13,7 +13,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the records that were truncated after an unclean election, according to the nodes' log files. The count has two bounds. If a node was the only in-sync replica when it died, its whole log was committed, but it may not remember its latest high watermark. The lower bound therefore counts the truncated records that the node knows were committed, and the upper bound counts all truncated records.
+ * Counts the records that were truncated after an unclean election, according to the nodes' log
+ * files. The count has two bounds. If a node was the only in-sync replica when it died, its whole
+ * log was committed, but it may not remember its latest high watermark. The lower bound therefore
+ * counts the truncated records that the node knows were committed, and the upper bound counts all
+ * truncated records.
  */
 final class NodeLosses {
   // The truncated records are kept as sets of offsets, so that a record counts once even if several

@@ -16,16 +16,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether the cluster serves requests again after its replicas restart. If the cluster is so slow that this cannot be decided, the trial is void.
+ * Checks whether the cluster serves requests again after its replicas restart. If the cluster is so
+ * slow that this cannot be decided, the trial is void.
  */
 record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   /**
-   * The number of appends in a probe. It is enough to give a new leader some records that it wrote itself.
+   * The number of appends in a probe. It is enough to give a new leader some records that it wrote
+   * itself.
    */
   private static final int APPENDS = 10;
 
   /**
-   * Returns what the theory says about an outage that continues after all replicas have restarted. Such an outage is excluded if the settings guarantee that no record is lost. Otherwise the outage is permitted but not predicted, because the replicas usually serve the remaining records, although they may be slow to start.
+   * Returns what the theory says about an outage that continues after all replicas have restarted.
+   * Such an outage is excluded if the settings guarantee that no record is lost. Otherwise the
+   * outage is permitted but not predicted, because the replicas usually serve the remaining
+   * records, although they may be slow to start.
    */
   static StopTheory withAllBack(DurabilityEvent event, Cell cell) {
     return event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
@@ -34,7 +39,8 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /**
-   * Returns what the theory says about an outage that continues after the first group of replicas has restarted. Replicas that acknowledged records may still be down at that point.
+   * Returns what the theory says about an outage that continues after the first group of replicas
+   * has restarted. Replicas that acknowledged records may still be down at that point.
    */
   static StopTheory withFirstBack(DurabilityEvent event, Cell cell) {
     return Scenarios.mixesFailures(event) && needsIntactReplica(event, cell)
@@ -63,7 +69,8 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /**
-   * Returns what the theory says about an outage of reads. If appends have already stopped, a permitted outage counts as predicted, so that the reads need not prove it a second time.
+   * Returns what the theory says about an outage of reads. If appends have already stopped, a
+   * permitted outage counts as predicted, so that the reads need not prove it a second time.
    */
   static StopTheory forReads(DurabilityEvent event, Cell cell, boolean haveAppendsStopped) {
     StopTheory theory = withAllBack(event, cell);

@@ -24,9 +24,7 @@ import java.util.concurrent.TimeUnit;
  * Times a power loss relative to the kernel's write-back, which determines how much data is lost.
  */
 public final class WriteBacks {
-  /**
-   * The write-back period under Linux's default settings.
-   */
+  /** The write-back period under Linux's default settings. */
   static final Duration LINUX_DEFAULT = Duration.ofSeconds(35);
 
   private static final Duration BEFORE_SIMULATED_MAX = Duration.ofSeconds(2);
@@ -41,7 +39,11 @@ public final class WriteBacks {
   private WriteBacks() {}
 
   /**
-   * Whether an event's power loss must be timed relative to write-back. This is normally not needed if no record may be lost: an early power loss is then the harder test, because it destroys everything that was not synced. The exceptions are the two events that mix power loss and crashes, when they run without fsync. They are used to compare the protocols, so they must hit every design at the same points of the write-back period.
+   * Whether an event's power loss must be timed relative to write-back. This is normally not needed
+   * if no record may be lost: an early power loss is then the harder test, because it destroys
+   * everything that was not synced. The exceptions are the two events that mix power loss and
+   * crashes, when they run without fsync. They are used to compare the protocols, so they must hit
+   * every design at the same points of the write-back period.
    */
   public static boolean matter(Cell cell, DurabilityEvent event) {
     return Scenarios.mixesFailures(event)
@@ -50,7 +52,8 @@ public final class WriteBacks {
   }
 
   /**
-   * Whether the power loss of one trial is timed relative to write-back. If no record may be lost, the first trial always loses power early instead, which is the harder test.
+   * Whether the power loss of one trial is timed relative to write-back. If no record may be lost,
+   * the first trial always loses power early instead, which is the harder test.
    */
   static boolean matter(Cell cell, DurabilityEvent event, int trial) {
     return matter(cell, event)
@@ -58,14 +61,16 @@ public final class WriteBacks {
   }
 
   /**
-   * Returns this kernel's write-back period, or empty if the period is unknown or periodic write-back is off.
+   * Returns this kernel's write-back period, or empty if the period is unknown or periodic
+   * write-back is off.
    */
   static Optional<Duration> ofKernel() {
     return Linux.file("/proc/sys/vm").flatMap(WriteBacks::ofKernel);
   }
 
   /**
-   * Computes the write-back period from the sysctl files in a directory. Dirty data is written when the flusher first wakes up after the data has expired.
+   * Computes the write-back period from the sysctl files in a directory. Dirty data is written when
+   * the flusher first wakes up after the data has expired.
    */
   static Optional<Duration> ofKernel(Path settings) {
     try {
@@ -85,7 +90,9 @@ public final class WriteBacks {
   }
 
   /**
-   * Returns how long a trial keeps writing after the first write-back period. The power losses of the trials are spread evenly over the second period. On average they then behave like a power loss at a random moment, and every design gets the same moments.
+   * Returns how long a trial keeps writing after the first write-back period. The power losses of
+   * the trials are spread evenly over the second period. On average they then behave like a power
+   * loss at a random moment, and every design gets the same moments.
    */
   static Duration phase(Duration period, int trial, int trials) {
     return period.multipliedBy(2L * trial + 1).dividedBy(2L * trials);

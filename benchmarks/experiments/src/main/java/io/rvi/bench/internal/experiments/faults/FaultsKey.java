@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses the value of the {@code faults} setting.
- */
+/** Parses the value of the {@code faults} setting. */
 public final class FaultsKey {
   private static final Duration LENGTH_MAX = Duration.ofDays(365);
 

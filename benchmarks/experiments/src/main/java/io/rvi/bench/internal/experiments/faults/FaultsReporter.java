@@ -66,9 +66,7 @@ public final class FaultsReporter implements ExperimentReport {
     return finding.trial().events().stream().map(event -> new Row(finding, event)).toList();
   }
 
-  /**
-   * Returns CSV text with a row for each injected fault.
-   */
+  /** Returns CSV text with a row for each injected fault. */
   public static String csv(List<FaultFinding> findings) {
     return columns().csvText(findings.stream().flatMap(one -> rows(one).stream()).toList());
   }

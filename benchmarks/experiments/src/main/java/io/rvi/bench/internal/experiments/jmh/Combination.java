@@ -14,7 +14,8 @@ import tools.jackson.databind.JsonNode;
  * One benchmark with one value for each of its parameters.
  *
  * @param benchmark JMH's name: package, class and method
- * @param params the parameter values, which include a {@link #LOCATIONS location} only if the command varies it
+ * @param params the parameter values, which include a {@link #LOCATIONS location} only if the
+ *     command varies it
  * @param cells the measured cells; there is exactly one unless {@link #isPaired} is true
  * @param forks the number of fresh clusters that each cell is measured on
  */
@@ -47,9 +48,7 @@ public record Combination(
     return benchmark.replaceFirst(".*\\.(\\w+)\\.\\w+$", "$1");
   }
 
-  /**
-   * Whether each fork measures several cells in alternating slices.
-   */
+  /** Whether each fork measures several cells in alternating slices. */
   public boolean isPaired() {
     return params.containsKey(BACKENDS);
   }

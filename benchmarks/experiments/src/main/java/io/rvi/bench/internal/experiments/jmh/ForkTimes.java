@@ -22,7 +22,8 @@ public final class ForkTimes {
   private ForkTimes() {}
 
   /**
-   * Returns the latency of each fork in nanoseconds, by figure id. A figure is left out if it has too few forks for a confidence interval.
+   * Returns the latency of each fork in nanoseconds, by figure id. A figure is left out if it has
+   * too few forks for a confidence interval.
    */
   public static Map<FigureId, double[]> of(RunData run) {
     Map<FigureId, double[]> times = new HashMap<>();
@@ -43,7 +44,8 @@ public final class ForkTimes {
   }
 
   /**
-   * Returns a score's value in each fork. In JMH's sampling mode, the p99 is pooled over the forks and so has only one value. Like a pooled p99 in an ordinary run, it gets no verdict.
+   * Returns a score's value in each fork. In JMH's sampling mode, the p99 is pooled over the forks
+   * and so has only one value. Like a pooled p99 in an ordinary run, it gets no verdict.
    */
   private static DoubleStream forks(Score score) {
     JsonNode histograms = score.entry().json().at("/primaryMetric/rawDataHistogram");
@@ -55,7 +57,8 @@ public final class ForkTimes {
   }
 
   /**
-   * Returns the median of one fork in JMH's sampling mode. Each iteration of the fork is a list of (value, count) pairs.
+   * Returns the median of one fork in JMH's sampling mode. Each iteration of the fork is a list of
+   * (value, count) pairs.
    */
   private static double median(JsonNode fork) {
     List<JsonNode> pairs =

@@ -54,7 +54,8 @@ public final class JmhAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Adds the problems in a JMH command's results to a verdict. This also works for a command that wrote no bundle.
+   * Adds the problems in a JMH command's results to a verdict. This also works for a command that
+   * wrote no bundle.
    */
   public static void judge(JmhResults results, Losses losses, RunVerdict verdict) {
     Set<String> unplanned = new HashSet<>(losses.cells());
@@ -144,7 +145,8 @@ public final class JmhAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Returns the verdict for one cell. {@code title} names the benchmark and its variant for display, and {@code part} names them in figure ids.
+   * Returns the verdict for one cell. {@code title} names the benchmark and its variant for
+   * display, and {@code part} names them in figure ids.
    */
   private static CellVerdict of(RunVerdict verdict, Cell cell, String title, String part) {
     return verdict.cell(NAME, cell.name(), cell.name() + " under " + title).part(part);

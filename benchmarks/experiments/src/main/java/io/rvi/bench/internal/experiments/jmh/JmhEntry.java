@@ -36,9 +36,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     return combination.name() + variant;
   }
 
-  /**
-   * Returns the number of forks that ended with a result.
-   */
+  /** Returns the number of forks that ended with a result. */
   int forks() {
     JsonNode primary = json.path("primaryMetric");
     return Math.max(primary.path("rawData").size(), primary.path("rawDataHistogram").size());
@@ -80,15 +78,14 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
   }
 
   /**
-   * Returns the number of trials in each iteration of a single-shot benchmark. JMH reports their average.
+   * Returns the number of trials in each iteration of a single-shot benchmark. JMH reports their
+   * average.
    */
   int batch() {
     return Math.max(1, json.path("measurementBatchSize").asInt(1));
   }
 
-  /**
-   * Returns the total number of trials that a single-shot benchmark measured.
-   */
+  /** Returns the total number of trials that a single-shot benchmark measured. */
   int trials() {
     return batch() * values(json.path("primaryMetric")).stream().mapToInt(List::size).sum();
   }
@@ -102,9 +99,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     return !reported("kills").isEmpty();
   }
 
-  /**
-   * Whether this entry's benchmark runs trials that store their samples.
-   */
+  /** Whether this entry's benchmark runs trials that store their samples. */
   boolean hasSamples() {
     return combination.isPaired() || hasCrashes() || !reported("committed").isEmpty();
   }
@@ -114,7 +109,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
   }
 
   /**
-   * Whether the percentile that JMH reported in sampling mode agrees with its histogram of samples. The rank may be off by one.
+   * Whether the percentile that JMH reported in sampling mode agrees with its histogram of samples.
+   * The rank may be off by one.
    */
   boolean ranksRightly(double percent) {
     JsonNode primary = json.path("primaryMetric");
@@ -226,7 +222,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
   }
 
   /**
-   * Returns the mean of one fork in JMH's sampling mode. Each iteration of the fork is a list of (value, count) pairs.
+   * Returns the mean of one fork in JMH's sampling mode. Each iteration of the fork is a list of
+   * (value, count) pairs.
    */
   private static double meanOfSamples(JsonNode fork) {
     List<JsonNode> pairs = fork.valueStream().flatMap(JsonNode::valueStream).toList();

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param conditions the options that a citation names, such as {@code -t 4}; none in version 1
  * @param changedParameters the parameters that differ from their defaults; none in version 1
- * @param fsyncDelay the simulated delay of each fsync; empty if there is no delay or the version is below 4
+ * @param fsyncDelay the simulated delay of each fsync; empty if there is no delay or the version is
+ *     below 4
  * @param coldJvms whether a warm-up was too short for its cluster; absent before version 4
  */
 public record JmhPlan(
@@ -25,7 +26,8 @@ public record JmhPlan(
   public static final int VERSION = 4;
 
   /**
-   * The file name that is used both for this record in {@code config/} and for JMH's results in {@code raw/}.
+   * The file name that is used both for this record in {@code config/} and for JMH's results in
+   * {@code raw/}.
    */
   public static final String FILE = "jmh.json";
 
@@ -50,7 +52,8 @@ public record JmhPlan(
   }
 
   /**
-   * Returns the JMH plan stored in a bundle. The plan has no combinations if the bundle is not from a JMH run.
+   * Returns the JMH plan stored in a bundle. The plan has no combinations if the bundle is not from
+   * a JMH run.
    */
   public static JmhPlan of(RunData run) {
     return run.derived(
@@ -68,14 +71,16 @@ public record JmhPlan(
   }
 
   /**
-   * Whether the p99 is pooled over the forks if a single fork is too short for a p99. This is the case from version 4 on.
+   * Whether the p99 is pooled over the forks if a single fork is too short for a p99. This is the
+   * case from version 4 on.
    */
   boolean poolsTails() {
     return version > 3;
   }
 
   /**
-   * Whether each trial stores its findings and reports every value derived from them to JMH. This is the case from version 3 on.
+   * Whether each trial stores its findings and reports every value derived from them to JMH. This
+   * is the case from version 3 on.
    */
   boolean storesFindings() {
     return version > 2;

@@ -26,9 +26,7 @@ import tools.jackson.databind.JsonNode;
 /** JMH's JSON results, matched with the combinations that were asked for. */
 public final class JmhResults {
 
-  /**
-   * The parameters that are already shown in a cell's name or in a table's rows and columns.
-   */
+  /** The parameters that are already shown in a cell's name or in a table's rows and columns. */
   private static final Set<String> OF_CELLS =
       Set.of(
           "backend",
@@ -47,7 +45,9 @@ public final class JmhResults {
   private static final String SETTINGS = "settings";
 
   /**
-   * The maximum length of a variant, which is the suffix that lists parameter values in a figure id. A metric name is limited to 100 characters, which must also include the benchmark and figure names.
+   * The maximum length of a variant, which is the suffix that lists parameter values in a figure
+   * id. A metric name is limited to 100 characters, which must also include the benchmark and
+   * figure names.
    */
   private static final int VARIANT_LENGTH_MAX = 50;
 
@@ -55,7 +55,8 @@ public final class JmhResults {
   private final List<JmhEntry> entries = new ArrayList<>();
 
   /**
-   * Matches JMH's results with the planned combinations. {@code json} is the array that JMH writes with {@code -rf json}.
+   * Matches JMH's results with the planned combinations. {@code json} is the array that JMH writes
+   * with {@code -rf json}.
    */
   public JmhResults(List<Combination> planned, JsonNode json) {
     this.planned = List.copyOf(planned);
@@ -69,7 +70,8 @@ public final class JmhResults {
   }
 
   /**
-   * Returns the results from which figures are derived. They are empty if the bundle is not from a JMH run.
+   * Returns the results from which figures are derived. They are empty if the bundle is not from a
+   * JMH run.
    */
   static JmhResults of(RunData run) {
     JmhPlan asked = JmhPlan.of(run);
@@ -125,7 +127,8 @@ public final class JmhResults {
   }
 
   /**
-   * Describes the settings that distinguish a combination from the other combinations of the same benchmark.
+   * Describes the settings that distinguish a combination from the other combinations of the same
+   * benchmark.
    */
   private String ownSettings(Combination combination) {
     List<List<String>> all =
@@ -152,7 +155,8 @@ public final class JmhResults {
   }
 
   /**
-   * Returns a description of each figure's variant. The description includes the JMH mode if the benchmark ran in several modes.
+   * Returns a description of each figure's variant. The description includes the JMH mode if the
+   * benchmark ran in several modes.
    */
   Map<FigureId, String> variantsInWords(List<Score> pooled) {
     Map<FigureId, String> words = new HashMap<>();
@@ -170,9 +174,7 @@ public final class JmhResults {
         entry.scores().stream(), pooled.stream().filter(one -> one.entry().equals(entry)));
   }
 
-  /**
-   * Returns the display name of a combination, which consists of its benchmark and its variant.
-   */
+  /** Returns the display name of a combination, which consists of its benchmark and its variant. */
   String title(Combination combination) {
     return (combination.name() + " " + variantInWords(combination)).strip();
   }
@@ -192,9 +194,7 @@ public final class JmhResults {
     return entries;
   }
 
-  /**
-   * Returns a combination's entries, one for each JMH mode that gave a result.
-   */
+  /** Returns a combination's entries, one for each JMH mode that gave a result. */
   List<JmhEntry> entriesOf(Combination combination) {
     return entries.stream().filter(entry -> entry.combination().equals(combination)).toList();
   }
@@ -204,7 +204,8 @@ public final class JmhResults {
   }
 
   /**
-   * Returns the summary for a command that has no complete bundle. It consists of the table, its notes and any lost records.
+   * Returns the summary for a command that has no complete bundle. It consists of the table, its
+   * notes and any lost records.
    *
    * @param changed see {@link JmhPlan#changedParameters}
    * @param isCold see {@link JmhPlan#coldJvms}

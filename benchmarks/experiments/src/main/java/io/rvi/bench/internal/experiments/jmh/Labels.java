@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The names of JMH's secondary results. The forks that write the results and the code that reads them both use these names.
+ * The names of JMH's secondary results. The forks that write the results and the code that reads
+ * them both use these names.
  */
 public final class Labels {
 
   /**
-   * This label and the next three are the names of error counts. Each count is above 0 only if something went wrong in a trial.
+   * This label and the next three are the names of error counts. Each count is above 0 only if
+   * something went wrong in a trial.
    */
   public static final String VIOLATIONS = "violations";
 
@@ -36,7 +38,8 @@ public final class Labels {
   }
 
   /**
-   * Returns the name of the ratio of a cell's median to another backend's median. Ordinary runs use the same name.
+   * Returns the name of the ratio of a cell's median to another backend's median. Ordinary runs use
+   * the same name.
    */
   public static String against(Cell cell, Cell other) {
     return "p50.against-"
@@ -45,7 +48,9 @@ public final class Labels {
   }
 
   /**
-   * Returns the cells whose medians are the denominators of this cell's ratios. As in an ordinary run, they belong to other backends. Each has either a weaker flush class, or the same flush class and a backend name that is earlier in the alphabet.
+   * Returns the cells whose medians are the denominators of this cell's ratios. As in an ordinary
+   * run, they belong to other backends. Each has either a weaker flush class, or the same flush
+   * class and a backend name that is earlier in the alphabet.
    */
   public static List<Cell> denominators(Cell cell, List<Cell> all) {
     return all.stream()

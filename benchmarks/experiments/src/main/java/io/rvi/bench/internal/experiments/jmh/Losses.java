@@ -27,7 +27,8 @@ public record Losses(int version, List<String> cells) {
   }
 
   /**
-   * Returns the name of a cell in this record. The cell's combination is identified by its {@link Combination#directory}.
+   * Returns the name of a cell in this record. The cell's combination is identified by its {@link
+   * Combination#directory}.
    */
   public static String name(String directory, String cell) {
     return directory + "/" + cell;

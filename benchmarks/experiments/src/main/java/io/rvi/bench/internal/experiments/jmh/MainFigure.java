@@ -13,7 +13,8 @@ import java.util.List;
 record MainFigure(String name, Kind kind, String meaning) {
 
   /**
-   * The kind of figure. It determines how values are combined, and whether higher or lower is better.
+   * The kind of figure. It determines how values are combined, and whether higher or lower is
+   * better.
    */
   enum Kind {
     LATENCY,
@@ -25,7 +26,8 @@ record MainFigure(String name, Kind kind, String meaning) {
     RATE,
     OUTAGE,
     /**
-     * A count of tolerated failures. The minimum over all trials is reported, because a count is valid only if every trial reached it.
+     * A count of tolerated failures. The minimum over all trials is reported, because a count is
+     * valid only if every trial reached it.
      */
     TOLERANCE,
     TOTAL;

@@ -61,7 +61,9 @@ record PooledTail(Score score, long operations) {
   }
 
   /**
-   * Returns the plan and findings of each fork, provided that each fork stored exactly one trial. Otherwise returns an empty list, because the stored trials would include warm-ups or failures, or would not be independent.
+   * Returns the plan and findings of each fork, provided that each fork stored exactly one trial.
+   * Otherwise returns an empty list, because the stored trials would include warm-ups or failures,
+   * or would not be independent.
    */
   private static List<Fork> forks(RunData run, JmhEntry entry) {
     Combination combination = entry.combination();

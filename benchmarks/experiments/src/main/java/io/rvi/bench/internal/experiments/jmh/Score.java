@@ -35,7 +35,8 @@ record Score(
   }
 
   /**
-   * Returns the reasons why this score must not be cited. The rules are the same as those that {@code Caveats} applies to a bundle.
+   * Returns the reasons why this score must not be cited. The rules are the same as those that
+   * {@code Caveats} applies to a bundle.
    */
   Set<Uncitable> against(boolean isInvalid, boolean isCold) {
     Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);

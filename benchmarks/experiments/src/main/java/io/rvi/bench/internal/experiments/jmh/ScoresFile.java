@@ -21,7 +21,8 @@ final class ScoresFile {
   static final String NAME = "jmh-scores.json";
 
   /**
-   * The name of the parameter that distinguishes the JMH modes of one benchmark. It is needed because two modes can produce the same figure.
+   * The name of the parameter that distinguishes the JMH modes of one benchmark. It is needed
+   * because two modes can produce the same figure.
    */
   static final String MODE = "jmhMode";
 

@@ -99,7 +99,9 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
   }
 
   /**
-   * Returns whether JMH's values for a label match the values derived from the trials, in order. JMH may have fewer values, because warm-ups and failed trials store samples but are not reported.
+   * Returns whether JMH's values for a label match the values derived from the trials, in order.
+   * JMH may have fewer values, because warm-ups and failed trials store samples but are not
+   * reported.
    */
   private boolean follows(String label, List<Map<String, TrialScores.Value>> trials) {
     Deque<Double> reported = new ArrayDeque<>(entry.reported(label));

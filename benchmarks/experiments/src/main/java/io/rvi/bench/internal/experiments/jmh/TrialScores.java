@@ -59,7 +59,8 @@ public final class TrialScores {
   private TrialScores() {}
 
   /**
-   * Returns the results, by label, of a trial that measured all cells of its plan in alternating slices.
+   * Returns the results, by label, of a trial that measured all cells of its plan in alternating
+   * slices.
    */
   public static Map<String, Value> paired(Plan plan, Findings findings) {
     TrialScores scores = new TrialScores();
@@ -98,7 +99,8 @@ public final class TrialScores {
   }
 
   /**
-   * Returns the baseline's p99 in milliseconds, or null if the baseline failed or had too few appends.
+   * Returns the baseline's p99 in milliseconds, or null if the baseline failed or had too few
+   * appends.
    */
   private static @Nullable Double baselineP99Ms(Plan plan, Findings findings, Cell cell) {
     return BaselineSpecs.measured(cell, plan.shape(), findings).stream()
@@ -112,9 +114,7 @@ public final class TrialScores {
         .orElse(null);
   }
 
-  /**
-   * Returns the results, by label, of a trial that measured only one cell.
-   */
+  /** Returns the results, by label, of a trial that measured only one cell. */
   public static Map<String, Value> of(CellFinding finding) {
     TrialScores scores = new TrialScores();
     Optional.ofNullable(finding.load()).ifPresent(scores::addLoad);

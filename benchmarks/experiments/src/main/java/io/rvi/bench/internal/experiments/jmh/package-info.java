@@ -1,5 +1,6 @@
 /**
- * Judges and reports the results of the JMH benchmarks, and registers them as an experiment. Start with {@code JmhExperiment}. The benchmarks themselves are in {@code io.rvi.bench.jmh}.
+ * Judges and reports the results of the JMH benchmarks, and registers them as an experiment. Start
+ * with {@code JmhExperiment}. The benchmarks themselves are in {@code io.rvi.bench.jmh}.
  */
 @NullMarked
 package io.rvi.bench.internal.experiments.jmh;

@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The topic of one cell. Its load runs in slices that alternate with those of the other cells' topics. It also counts the bytes that its slices add.
+ * The topic of one cell. Its load runs in slices that alternate with those of the other cells'
+ * topics. It also counts the bytes that its slices add.
  */
 final class CellTopic {
   /**
-   * The number of slices per topic in which bytes are counted. It is small because each count has to list every file.
+   * The number of slices per topic in which bytes are counted. It is small because each count has
+   * to list every file.
    */
   private static final int COUNTED_SLICES = 3;
 

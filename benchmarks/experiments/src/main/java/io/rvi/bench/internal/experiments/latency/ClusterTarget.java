@@ -190,7 +190,10 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Returns the loads that are mixed into priming, so that the JIT's profiles cover them. They include bursts, because code that was compiled without bursts is discarded at the first burst, and is then recompiled while the bursts use all CPUs. Third-party products normally get no bursts here, because some of them keep their log in the heap.
+   * Returns the loads that are mixed into priming, so that the JIT's profiles cover them. They
+   * include bursts, because code that was compiled without bursts is discarded at the first burst,
+   * and is then recompiled while the bursts use all CPUs. Third-party products normally get no
+   * bursts here, because some of them keep their log in the heap.
    */
   private WarmUpLoad shapes(List<LoadTrial> primed) {
     WarmUpLoad paced = WarmUpLoad.inTurn(LoadLevel.of(plan).stream().map(this::paced).toList());
@@ -258,7 +261,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Whether the nodes are embedded. They then all run in one JVM, so the clusters of different flush classes need not have the same size or leader.
+   * Whether the nodes are embedded. They then all run in one JVM, so the clusters of different
+   * flush classes need not have the same size or leader.
    */
   private boolean isEmbedded() {
     return spec.topology() == Topology.EMBEDDED;
@@ -324,7 +328,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Returns the warm-up curve to put in the findings. If several cells share the curve, the full curve is written to one file, in the directory of the cell with the most replicas. The findings then get only the curve's stages.
+   * Returns the warm-up curve to put in the findings. If several cells share the curve, the full
+   * curve is written to one file, in the directory of the cell with the most replicas. The findings
+   * then get only the curve's stages.
    */
   private WarmUpCurve store(WarmUpCurve curve, String file) throws IOException {
     if (topics.size() == 1) {

@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs each follow-up of a repetition exactly once. A follow-up is work of another experiment that runs after the latency loads. It reuses warm JVMs if suitable ones are still running.
+ * Runs each follow-up of a repetition exactly once. A follow-up is work of another experiment that
+ * runs after the latency loads. It reuses warm JVMs if suitable ones are still running.
  */
 final class FollowUpRunner {
   private final TrialContext context;
@@ -25,7 +26,8 @@ final class FollowUpRunner {
   }
 
   /**
-   * Runs the pending follow-ups that can reuse a target's JVMs, after the target's loads have finished. Stops at the first follow-up that fails.
+   * Runs the pending follow-ups that can reuse a target's JVMs, after the target's loads have
+   * finished. Stops at the first follow-up that fails.
    */
   void runAfter(LoadTarget target) throws InterruptedException {
     if (target instanceof ClusterTarget host) {

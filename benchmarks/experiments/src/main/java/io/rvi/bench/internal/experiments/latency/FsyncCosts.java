@@ -65,7 +65,8 @@ final class FsyncCosts {
   }
 
   /**
-   * Adds the fsync cost for two cells that differ only in fsync, if any repetition measured them as a pair.
+   * Adds the fsync cost for two cells that differ only in fsync, if any repetition measured them as
+   * a pair.
    */
   void add(LoadLevel level, DecisionTable.Row with, DecisionTable.Row without, List<Mark> marks) {
     List<Series> over = Pairing.medians(run.findings(), with.cell(), level);

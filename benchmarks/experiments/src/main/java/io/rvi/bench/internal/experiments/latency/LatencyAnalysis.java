@@ -77,7 +77,9 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Judges a cell's loads at the high rate. Warning marks on the median degrade the bundle, as at the base rate. The exception is a design that exhausts the CPUs by itself. At the high rate that is a valid result, so its figures are marked but the bundle is not degraded.
+   * Judges a cell's loads at the high rate. Warning marks on the median degrade the bundle, as at
+   * the base rate. The exception is a design that exhausts the CPUs by itself. At the high rate
+   * that is a valid result, so its figures are marked but the bundle is not degraded.
    */
   private void judgeHighRate(RunData run, Cell cell, RunVerdict verdict) {
     List<LoadFinding> loads = LoadLevel.HIGH.loads(run.findings(), cell.name());
@@ -107,7 +109,11 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Whether any design without fsync ran at the high rate. If so, only the steal time of such designs is judged. A hypervisor may emulate the disk on the guest's cores, so that thousands of fsyncs per second appear as steal time. Designs without fsync are measured in alternation with the others, so their steal time shows whether another guest took the CPUs. Such interference degrades the bundle.
+   * Whether any design without fsync ran at the high rate. If so, only the steal time of such
+   * designs is judged. A hypervisor may emulate the disk on the guest's cores, so that thousands of
+   * fsyncs per second appear as steal time. Designs without fsync are measured in alternation with
+   * the others, so their steal time shows whether another guest took the CPUs. Such interference
+   * degrades the bundle.
    */
   private static boolean hasHighRateWithoutFsync(RunData run) {
     return run.plan().cells().stream()

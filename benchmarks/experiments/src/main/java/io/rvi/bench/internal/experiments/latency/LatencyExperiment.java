@@ -119,7 +119,8 @@ public final class LatencyExperiment implements Experiment {
           LatencyExperiment::validateDelay);
 
   /**
-   * The failure detection time must be at least this many times the mean round-trip time that {@code linkDelay} adds.
+   * The failure detection time must be at least this many times the mean round-trip time that
+   * {@code linkDelay} adds.
    */
   private static final int TRIPS_A_DETECTION = 4;
 

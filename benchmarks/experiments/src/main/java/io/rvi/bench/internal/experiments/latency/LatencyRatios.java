@@ -54,9 +54,7 @@ final class LatencyRatios {
   private final RatioTable others = new RatioTable();
   private final FsyncCosts fsync;
 
-  /**
-   * A cell's load at one rate, for which a median latency is available.
-   */
+  /** A cell's load at one rate, for which a median latency is available. */
   private record Load(Cell cell, DecisionTable.Row row, LoadLevel level, Figure p50) {}
 
   LatencyRatios(RunData run) {

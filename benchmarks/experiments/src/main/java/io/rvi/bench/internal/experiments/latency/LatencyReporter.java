@@ -38,9 +38,7 @@ public final class LatencyReporter implements ExperimentReport {
   static final String P50 = "append.response.p50";
   static final String P99 = "append.response.p99";
 
-  /**
-   * Figures and problems at the high rate are listed under this part of the experiment.
-   */
+  /** Figures and problems at the high rate are listed under this part of the experiment. */
   static final String HIGH_RATE = "high-rate";
 
   private static final String NOISY = "noisy repetitions";
@@ -88,7 +86,8 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   /**
-   * Describes how a cell's loads at the base rate were measured. Each figure of these loads has its own warning marks.
+   * Describes how a cell's loads at the base rate were measured. Each figure of these loads has its
+   * own warning marks.
    */
   static Measurement loads(String cell, int repetitions) {
     return Measurement.ofLoads(NAME, cell, repetitions)
@@ -97,7 +96,8 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   /**
-   * Describes how a cell's loads at the base or high rate were measured. Problems at the high rate apply only to the {@link #HIGH_RATE} part.
+   * Describes how a cell's loads at the base or high rate were measured. Problems at the high rate
+   * apply only to the {@link #HIGH_RATE} part.
    */
   static Measurement loads(String cell, int repetitions, LoadLevel level) {
     Measurement base = loads(cell, repetitions);
@@ -217,7 +217,8 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   /**
-   * Whether a finding's high-rate load matches the plan. Without this check, the worst repetition at the high rate could be missing unnoticed.
+   * Whether a finding's high-rate load matches the plan. Without this check, the worst repetition
+   * at the high rate could be missing unnoticed.
    */
   private static boolean hasPlannedHighRate(Plan plan, CellFinding finding) {
     boolean isPlanned = LoadLevel.of(plan).contains(LoadLevel.HIGH);

@@ -199,9 +199,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return LoadLevel.of(plan).contains(LoadLevel.HIGH);
   }
 
-  /**
-   * Formats the base or high rate, for example as {@code 2000/s}.
-   */
+  /** Formats the base or high rate, for example as {@code 2000/s}. */
   String rate(LoadLevel level) {
     return Math.round(level.shape(plan).ratePerSecond()) + "/s";
   }
@@ -229,7 +227,8 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   /**
-   * Returns the planned load of cells that share JVMs. The warm-ups alternate between their topics, so each topic receives only a share of the warm-up load.
+   * Returns the planned load of cells that share JVMs. The warm-ups alternate between their topics,
+   * so each topic receives only a share of the warm-up load.
    */
   private PlannedLoad atBothRates(List<Cell> cells) {
     Shape high = LoadLevel.HIGH.shape(plan);
@@ -256,9 +255,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
         .collect(Collectors.joining(", "));
   }
 
-  /**
-   * Returns the expected duration of the repetition in seconds.
-   */
+  /** Returns the expected duration of the repetition in seconds. */
   double seconds() {
     Shape shape = plan.shape();
     double seconds =

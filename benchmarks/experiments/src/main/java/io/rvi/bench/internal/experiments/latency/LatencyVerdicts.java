@@ -32,7 +32,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Compares the latency of cells that differ only in their backend. As a noise check, it also compares one half of each cell's repetitions with the other half. If the halves differ at a percentile, the cell's unpaired comparisons at that percentile get no verdict. Paired comparisons still get one.
+ * Compares the latency of cells that differ only in their backend. As a noise check, it also
+ * compares one half of each cell's repetitions with the other half. If the halves differ at a
+ * percentile, the cell's unpaired comparisons at that percentile get no verdict. Paired comparisons
+ * still get one.
  */
 public final class LatencyVerdicts {
   private static final List<String> LEGEND =
@@ -167,7 +170,8 @@ public final class LatencyVerdicts {
   }
 
   /**
-   * Whether the backends were measured in alternating slices. If so, the host's drift between repetitions cancels out in {@link LatencyRatios} and is not reported as a problem of the run.
+   * Whether the backends were measured in alternating slices. If so, the host's drift between
+   * repetitions cancels out in {@link LatencyRatios} and is not reported as a problem of the run.
    */
   private boolean isSuperseded() {
     return findings.cells().stream()
@@ -176,7 +180,8 @@ public final class LatencyVerdicts {
   }
 
   /**
-   * Returns a problem for each cell and percentile at which the two halves of the repetitions differ.
+   * Returns a problem for each cell and percentile at which the two halves of the repetitions
+   * differ.
    */
   public List<Problem> problems() {
 

@@ -12,7 +12,8 @@ import io.rvi.bench.stats.Mark;
 import java.util.List;
 
 /**
- * Computes the share of the median latency that replication adds, by comparing paired loads with and without replication.
+ * Computes the share of the median latency that replication adds, by comparing paired loads with
+ * and without replication.
  */
 final class ReplicationShares {
   static final Share.Kind KIND =
@@ -63,7 +64,8 @@ final class ReplicationShares {
   }
 
   /**
-   * Returns the percentage of the median that replication adds. The figure has no value if the two loads were paired in too few repetitions for a confidence interval.
+   * Returns the percentage of the median that replication adds. The figure has no value if the two
+   * loads were paired in too few repetitions for a confidence interval.
    */
   static Figure added(List<Series> single, List<Series> replicated) {
     return PairedRatio.of(single, replicated)

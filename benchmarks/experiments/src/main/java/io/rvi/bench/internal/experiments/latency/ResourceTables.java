@@ -97,7 +97,8 @@ public final class ResourceTables {
   }
 
   /**
-   * The operation count and the CPU times of one repetition. A repetition is left out of the table if it has no operations or the kernel counted no CPU time for the nodes.
+   * The operation count and the CPU times of one repetition. A repetition is left out of the table
+   * if it has no operations or the kernel counted no CPU time for the nodes.
    */
   private record Load(
       double perSecond, double operations, long nodesRanNs, long nodesWaitedNs, long clientRanNs) {

@@ -73,7 +73,8 @@ record Share(Cell cell, Figure own, Figure baseline) {
   }
 
   /**
-   * Returns the cells for which shares are reported. These are only the cells whose times may be cited, because a percentage never gets the dagger that marks a figure as not citable.
+   * Returns the cells for which shares are reported. These are only the cells whose times may be
+   * cited, because a percentage never gets the dagger that marks a figure as not citable.
    */
   static Stream<Cell> cells(RunData run) {
     Repetitions repetitions = Repetitions.of(run.plan());
@@ -88,9 +89,7 @@ record Share(Cell cell, Figure own, Figure baseline) {
                         >= CitingRule.MEASUREMENTS_MIN);
   }
 
-  /**
-   * Returns the warning marks of a cell's median latency. The cell's shares inherit them.
-   */
+  /** Returns the warning marks of a cell's median latency. The cell's shares inherit them. */
   static List<Mark> marks(RunData run, Cell cell) {
     return new LoadFigures(run.plan())
         .percentile(Loads.found(run.findings(), cell.name()), LoadFinding::p50)

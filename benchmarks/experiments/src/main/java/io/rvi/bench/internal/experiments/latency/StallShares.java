@@ -15,7 +15,9 @@ import org.apache.commons.math3.stat.StatUtils;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Computes the share of appends that were delayed by a simulated disk's stalls. If that share is near 1%, it is more stable than the p99, because chance then decides whether the p99 falls on a stalled append.
+ * Computes the share of appends that were delayed by a simulated disk's stalls. If that share is
+ * near 1%, it is more stable than the p99, because chance then decides whether the p99 falls on a
+ * stalled append.
  */
 final class StallShares {
   static final Share.Kind KIND =

@@ -19,7 +19,8 @@ record Control(List<OutageFinding> clusters) {
   private static final double MEDIAN_FACTOR = 1.25;
 
   /**
-   * The maximum ratio of the event's longest gap to the longest gap in the control trials. This is checked because the median alone would hide a minority of trials that did stall.
+   * The maximum ratio of the event's longest gap to the longest gap in the control trials. This is
+   * checked because the median alone would hide a minority of trials that did stall.
    */
   private static final double LONGEST_FACTOR = 2;
 

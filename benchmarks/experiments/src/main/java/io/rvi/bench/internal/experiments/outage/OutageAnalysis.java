@@ -38,7 +38,8 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   public static final String NAME = "outage";
 
   /**
-   * The maximum number of trials per cluster for a fault that blocks writes until it is healed. The number is low because each such trial runs until its timeout.
+   * The maximum number of trials per cluster for a fault that blocks writes until it is healed. The
+   * number is low because each such trial runs until its timeout.
    */
   private static final int OF_WHAT_DOES_NOT_RESUME = 3;
 
@@ -104,7 +105,8 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Returns the number of a scope's first cluster. A cell can have several scopes in the plan, and its clusters are numbered consecutively across them.
+   * Returns the number of a scope's first cluster. A cell can have several scopes in the plan, and
+   * its clusters are numbered consecutively across them.
    */
   private static int firstFork(OutagePlan plan, OutagePlan.Scope scope) {
     return plan.cells().subList(0, plan.cells().indexOf(scope)).stream()
@@ -143,7 +145,10 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * Returns how many trials an event type gets, given the usual number of trials. Fewer trials are needed for the control, which has no fault, and for events whose verdict matters more than their duration, such as losing one of three ZooKeeper servers, which has no visible effect. A rolling restart also needs fewer, because each trial stops every replica.
+   * Returns how many trials an event type gets, given the usual number of trials. Fewer trials are
+   * needed for the control, which has no fault, and for events whose verdict matters more than
+   * their duration, such as losing one of three ZooKeeper servers, which has no visible effect. A
+   * rolling restart also needs fewer, because each trial stops every replica.
    */
   private static int trialsOf(OutageEvent event, int trials) {
     return switch (event) {

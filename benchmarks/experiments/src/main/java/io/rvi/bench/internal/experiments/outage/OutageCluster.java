@@ -41,7 +41,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs outage trials on one cluster under one open-loop load. Each fault is injected after the cluster has settled, at a seeded random point in the cycle of its failure detectors. Every append is recorded in a history that is checked at the end.
+ * Runs outage trials on one cluster under one open-loop load. Each fault is injected after the
+ * cluster has settled, at a seeded random point in the cycle of its failure detectors. Every append
+ * is recorded in a history that is checked at the end.
  */
 public final class OutageCluster implements AutoCloseable {
   /** The number of ZooKeeper servers or controllers. */
@@ -54,7 +56,8 @@ public final class OutageCluster implements AutoCloseable {
   public static final Duration LOAD_MAX = Duration.ofMinutes(60);
 
   /**
-   * How long to observe a fault that does not remove the leader, as a multiple of the failure detection time.
+   * How long to observe a fault that does not remove the leader, as a multiple of the failure
+   * detection time.
    */
   private static final int DETECTIONS_WATCHED = 2;
 
@@ -159,7 +162,9 @@ public final class OutageCluster implements AutoCloseable {
   }
 
   /**
-   * Waits for a seeded random time, and returns that time in nanoseconds. Recovery restarts the timers of the failure detectors, so after a fixed wait every fault would occur at the same point of their cycle.
+   * Waits for a seeded random time, and returns that time in nanoseconds. Recovery restarts the
+   * timers of the failure detectors, so after a fixed wait every fault would occur at the same
+   * point of their cycle.
    */
   public long awaitPhase() throws InterruptedException {
     long phaseNs = phases.nextLong(timers.cycle().toNanos());

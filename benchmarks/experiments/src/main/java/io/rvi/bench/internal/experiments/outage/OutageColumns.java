@@ -33,7 +33,8 @@ public final class OutageColumns {
   }
 
   /**
-   * Returns the columns of a table with one row per cell and event type. The events are compared with the given control trials.
+   * Returns the columns of a table with one row per cell and event type. The events are compared
+   * with the given control trials.
    */
   static Columns<Row> events(Control control) {
     Columns<Row> c = new Columns<>(OutageColumns::prefix);
@@ -82,7 +83,8 @@ public final class OutageColumns {
   }
 
   /**
-   * Returns the columns of a table with one row per cell and event type. They show the mean outage, split into the failure detection timer and the remaining overhead.
+   * Returns the columns of a table with one row per cell and event type. They show the mean outage,
+   * split into the failure detection timer and the remaining overhead.
    */
   static Columns<Overheads.Row> overheads() {
     Columns<Overheads.Row> c = new Columns<>(row -> prefix(row.cell(), row.event()));
@@ -141,9 +143,7 @@ public final class OutageColumns {
     return figure.value() == null ? "-" : figure.text();
   }
 
-  /**
-   * Returns CSV text with one row per trial.
-   */
+  /** Returns CSV text with one row per trial. */
   static String trialsCsv(List<OutageFinding> clusters) {
     Csv<TrialRow<OutageFinding, Trial>> csv =
         new Csv<TrialRow<OutageFinding, Trial>>()

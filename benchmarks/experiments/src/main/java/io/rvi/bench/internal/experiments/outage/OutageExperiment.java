@@ -109,18 +109,19 @@ public final class OutageExperiment implements Experiment {
               + " dropped.",
           KeyChecks::validateList);
 
-  /**
-   * The minimum number of trials for a confidence interval.
-   */
+  /** The minimum number of trials for a confidence interval. */
   private static final int MINOR_TRIALS = 5;
 
   /**
-   * The approximate number of trials of each event type that run on one cluster. The cluster is then replaced, because a restarted Raft replica reads its whole log, which takes longer as the log grows.
+   * The approximate number of trials of each event type that run on one cluster. The cluster is
+   * then replaced, because a restarted Raft replica reads its whole log, which takes longer as the
+   * log grows.
    */
   private static final int TRIALS_A_CLUSTER = 6;
 
   /**
-   * The number of ZooKeeper servers that an outage cluster starts. Most other trials start only one.
+   * The number of ZooKeeper servers that an outage cluster starts. Most other trials start only
+   * one.
    */
   private static final int OUTAGE_ZOOKEEPERS = 3;
 
@@ -131,7 +132,8 @@ public final class OutageExperiment implements Experiment {
   private static final double ZOOKEEPER_SETTLING_S = 0.4;
 
   /**
-   * The estimated time for two ZooKeeper servers to start and elect a leader, and for clients to reconnect.
+   * The estimated time for two ZooKeeper servers to start and elect a leader, and for clients to
+   * reconnect.
    */
   private static final double ENSEMBLE_RESTART_S = 1.3;
 
@@ -220,7 +222,8 @@ public final class OutageExperiment implements Experiment {
   }
 
   /**
-   * Whether any of the events applies to the cell. Adds a note to the plan about the events that do not apply.
+   * Whether any of the events applies to the cell. Adds a note to the plan about the events that do
+   * not apply.
    */
   private static boolean hasAny(PlanDraft draft, Cell cell, List<OutageEvent> events) {
     SkippedEvents.note(draft, cell, events);

@@ -190,7 +190,8 @@ public final class OutageReporter implements ExperimentReport {
   }
 
   /**
-   * Returns the longest gap between acknowledgements, starting from the last acknowledgement before the event. A gap that has not ended counts up to {@code untilNs}.
+   * Returns the longest gap between acknowledgements, starting from the last acknowledgement before
+   * the event. A gap that has not ended counts up to {@code untilNs}.
    */
   public static long longestGapNs(long[] acksNs, long eventNs, long untilNs) {
     long[] seen = Arrays.stream(acksNs).filter(ack -> ack <= untilNs).toArray();

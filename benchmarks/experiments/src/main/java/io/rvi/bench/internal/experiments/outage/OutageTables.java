@@ -24,16 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class OutageTables {
   private static final double NS_PER_MS = 1e6;
 
-  /**
-   * An outage counts as long if it exceeds this multiple of the failure detection time.
-   */
+  /** An outage counts as long if it exceeds this multiple of the failure detection time. */
   private static final int LONG_DETECTIONS = 3;
 
   private OutageTables() {}
 
-  /**
-   * Returns the outage table of a run. The run may be incomplete.
-   */
+  /** Returns the outage table of a run. The run may be incomplete. */
   public static OutageTable of(Plan plan, Findings findings) {
     List<Row> rows = new ArrayList<>();
     for (List<OutageFinding> clusters :
@@ -58,7 +54,9 @@ public final class OutageTables {
   }
 
   /**
-   * Returns the time that latency took to recover. Returns a missing figure if that time does not exceed the time in the control trials, which have no fault. Such a time is noise, because a single slow append is enough to exceed the limit of normal latency.
+   * Returns the time that latency took to recover. Returns a missing figure if that time does not
+   * exceed the time in the control trials, which have no fault. Such a time is noise, because a
+   * single slow append is enough to exceed the limit of normal latency.
    */
   private static Figure withoutNoise(Figure back, Figure control) {
     return back.value() != null && control.value() != null && control.value() >= back.value()

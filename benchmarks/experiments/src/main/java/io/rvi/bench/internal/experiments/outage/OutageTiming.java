@@ -58,7 +58,8 @@ final class OutageTiming {
   }
 
   /**
-   * Returns the time from the event until latency stayed within the band again. Returns 0 if latency never left the band, and null if it did not recover before the fault was healed.
+   * Returns the time from the event until latency stayed within the band again. Returns 0 if
+   * latency never left the band, and null if it did not recover before the fault was healed.
    */
   private static @Nullable Long back(
       OperationLog operations, OutageFinding.Times times, long gapEndNs, long bandNs) {

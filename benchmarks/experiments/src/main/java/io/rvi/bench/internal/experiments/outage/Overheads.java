@@ -17,7 +17,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Splits each mean outage into the failure detection timer, which is a setting, and the remaining overhead. Means are used because a detector fires after a random time, so the two parts add up only on average.
+ * Splits each mean outage into the failure detection timer, which is a setting, and the remaining
+ * overhead. Means are used because a detector fires after a random time, so the two parts add up
+ * only on average.
  *
  * @param rows ordered by cell, then by event
  */

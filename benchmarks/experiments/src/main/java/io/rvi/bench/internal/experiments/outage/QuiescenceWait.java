@@ -28,7 +28,8 @@ import java.util.concurrent.TimeUnit;
  */
 record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
   /**
-   * The minimum number of attempts to find the cluster settled. With long timers, these attempts may take longer than the usual time limit.
+   * The minimum number of attempts to find the cluster settled. With long timers, these attempts
+   * may take longer than the usual time limit.
    */
   private static final int ATTEMPTS_MIN = 3;
 

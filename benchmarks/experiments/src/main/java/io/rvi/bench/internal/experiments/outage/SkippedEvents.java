@@ -54,7 +54,8 @@ final class SkippedEvents {
   }
 
   /**
-   * Returns the requested events. If ZooKeeper is external, omits the events that stop ZooKeeper servers, because rvi cannot stop those servers.
+   * Returns the requested events. If ZooKeeper is external, omits the events that stop ZooKeeper
+   * servers, because rvi cannot stop those servers.
    */
   static List<OutageEvent> withoutExternal(PlanDraft draft, List<OutageEvent> wanted) {
     String skipped = labels(wanted, OF_SERVERS);

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param leader the timer that detects an unresponsive leader
  * @param killed the timer that detects a killed leader
  * @param follower the timer after which the leader stops waiting for a dead follower
- * @param cycle a whole multiple of the detectors' periods, so that a uniformly random wait up to this length is equally likely to end at any point of a period
+ * @param cycle a whole multiple of the detectors' periods, so that a uniformly random wait up to
+ *     this length is equally likely to end at any point of a period
  * @param quiet the time after which any detector that was already running has fired
  */
 public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle, Duration quiet) {
@@ -38,7 +39,8 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
   public record Timer(String name, @Nullable Double meanMs) {}
 
   /**
-   * Derives a cell's timers. This has to load the cell's backend, so trials store the timer values for later analysis.
+   * Derives a cell's timers. This has to load the cell's backend, so trials store the timer values
+   * for later analysis.
    */
   public static Timers of(Cell cell) {
     ClusterSpec spec = CellCluster.spec(cell);

@@ -19,9 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Determines the order of the rate sweeps, and judges their loads.
- */
+/** Determines the order of the rate sweeps, and judges their loads. */
 public final class RateAnalysis implements ExperimentAnalysis {
   /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "rate";

@@ -18,7 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Checks the findings at each offered rate against the recorded operations. Also checks the order of the rates against the plan.
+ * Checks the findings at each offered rate against the recorded operations. Also checks the order
+ * of the rates against the plan.
  */
 record RateCheck(Plan run, RatePlan plan, RawCheck check) {
   private static final String FINDINGS = RunFiles.FINDINGS;
@@ -72,7 +73,8 @@ record RateCheck(Plan run, RatePlan plan, RawCheck check) {
   }
 
   /**
-   * Whether the percentile has the given quantile, and correctly states whether there were enough operations for that quantile.
+   * Whether the percentile has the given quantile, and correctly states whether there were enough
+   * operations for that quantile.
    */
   private static boolean isAt(double quantile, Percentile percentile, OperationTimes times) {
     return percentile.quantile() == quantile

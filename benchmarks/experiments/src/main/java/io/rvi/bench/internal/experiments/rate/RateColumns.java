@@ -28,9 +28,7 @@ import java.util.function.ToIntFunction;
 final class RateColumns {
   private RateColumns() {}
 
-  /**
-   * Returns the columns of a table with one row per cell and rate.
-   */
+  /** Returns the columns of a table with one row per cell and rate. */
   static Columns<Row> rates(RateTable table) {
     Columns<Row> c = new Columns<>(row -> "rate/" + row.cell() + "/" + row.rate() + ".");
     c.about(row -> row.rate() + " appends/s");
@@ -98,7 +96,8 @@ final class RateColumns {
   }
 
   /**
-   * Returns a function that computes a column's count over the trials at one rate. The function returns empty for a rate that was never offered.
+   * Returns a function that computes a column's count over the trials at one rate. The function
+   * returns empty for a rate that was never offered.
    */
   private static Function<Row, Optional<Figure>> count(ToDoubleFunction<Row> count, String unit) {
     return row ->
@@ -116,7 +115,8 @@ final class RateColumns {
   }
 
   /**
-   * Returns {@code sustained} for the highest rate that the row's cell sustained, and {@code not sustained} for the next higher rate. Returns an empty string for any other rate.
+   * Returns {@code sustained} for the highest rate that the row's cell sustained, and {@code not
+   * sustained} for the next higher rate. Returns an empty string for any other rate.
    */
   private static String bracket(RateTable.Row row, RateTable table) {
     return table.sustained().stream()
@@ -134,7 +134,8 @@ final class RateColumns {
   }
 
   /**
-   * Returns CSV text with one row for each cluster and rate, in the order in which the rates were offered.
+   * Returns CSV text with one row for each cluster and rate, in the order in which the rates were
+   * offered.
    */
   static String trialsCsv(Plan run, RatePlan plan, List<RateFinding> clusters) {
     Csv<TrialRow<RateFinding, RateFinding.Rung>> csv = new Csv<>();

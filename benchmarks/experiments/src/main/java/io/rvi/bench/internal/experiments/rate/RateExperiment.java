@@ -176,7 +176,8 @@ public final class RateExperiment implements Experiment {
   }
 
   /**
-   * Returns the heaviest load that each sweep can send. The load is heaviest if the cluster sustains every rate but the last, so that the sweep then bisects just below the last rate.
+   * Returns the heaviest load that each sweep can send. The load is heaviest if the cluster
+   * sustains every rate but the last, so that the sweep then bisects just below the last rate.
    */
   @Override
   public List<PlannedLoad> loadsAtOwnRates(Plan plan) {

@@ -42,9 +42,7 @@ public final class RateReporter implements ExperimentReport {
   /** The metric name of the next higher rate that was tried. */
   static final String NEXT = SUSTAINED + ".next";
 
-  /**
-   * The metric name for the median, over the clusters, of the highest sustained rate.
-   */
+  /** The metric name for the median, over the clusters, of the highest sustained rate. */
   static final String MEDIAN = SUSTAINED + ".median";
 
   /** The metric name of the highest p99 that a sustained rate may have. */
@@ -112,9 +110,7 @@ public final class RateReporter implements ExperimentReport {
     return table;
   }
 
-  /**
-   * Returns the figures of a rate table.
-   */
+  /** Returns the figures of a rate table. */
   public static List<DescribedFigure> figures(RateTable table) {
     List<DescribedFigure> figures =
         new ArrayList<>(RateColumns.rates(table).described(table.rows(), RateReporter::how));

@@ -46,12 +46,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RateRun {
   /**
-   * How long to wait for appends that are still in flight after their deadline. Normally there are none.
+   * How long to wait for appends that are still in flight after their deadline. Normally there are
+   * none.
    */
   private static final Duration END_MAX = Duration.ofSeconds(60);
 
   /**
-   * The number of slices into which each load is split to detect a latency trend. It is large enough that a single stall does not decide the trend.
+   * The number of slices into which each load is split to detect a latency trend. It is large
+   * enough that a single stall does not decide the trend.
    */
   private static final int PARTS = 5;
 

@@ -42,9 +42,7 @@ public final class RateTables {
 
   private RateTables() {}
 
-  /**
-   * Returns the rate table of a run. The run may be incomplete.
-   */
+  /** Returns the rate table of a run. The run may be incomplete. */
   public static RateTable of(Plan plan, Findings findings) {
     RatePlan rate = plan.rate();
     if (rate == null) {
@@ -190,7 +188,9 @@ public final class RateTables {
     }
 
     /**
-     * Returns the loads that are the evidence for a sustained rate. Each cluster contributes the load at its lowest sustained rate that is at least {@code rate}. Older rules versions use only the loads at exactly {@code rate}.
+     * Returns the loads that are the evidence for a sustained rate. Each cluster contributes the
+     * load at its lowest sustained rate that is at least {@code rate}. Older rules versions use
+     * only the loads at exactly {@code rate}.
      */
     private List<LoadFinding> showing(int rate) {
       if (!Rules.of(run).groupsHighRates()) {
@@ -243,7 +243,8 @@ public final class RateTables {
     }
 
     /**
-     * Whether a cluster sustained a rate. If the cluster was not offered that rate, it is enough that it sustained a higher one.
+     * Whether a cluster sustained a rate. If the cluster was not offered that rate, it is enough
+     * that it sustained a higher one.
      */
     private static boolean holds(NavigableMap<Integer, RungVerdict> climb, int rate) {
       RungVerdict verdict = climb.get(rate);
@@ -257,7 +258,8 @@ public final class RateTables {
     }
 
     /**
-     * Returns the lowest rate that at least one cluster failed to sustain, considering only rates above the highest one that all clusters sustained.
+     * Returns the lowest rate that at least one cluster failed to sustain, considering only rates
+     * above the highest one that all clusters sustained.
      */
     private Figure next(List<NavigableMap<Integer, RungVerdict>> climbs) {
       Integer held = heldByAll(climbs);

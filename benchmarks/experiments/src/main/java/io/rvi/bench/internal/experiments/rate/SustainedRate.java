@@ -40,7 +40,8 @@ public final class SustainedRate {
   private record Limit(RateFinding.Rung held, @Nullable Integer next) {}
 
   /**
-   * Returns the median of the clusters' highest sustained rates, by cell name. Cells without findings are left out.
+   * Returns the median of the clusters' highest sustained rates, by cell name. Cells without
+   * findings are left out.
    */
   public static Map<String, Figure> medians(Plan run, Findings findings) {
     Map<String, Figure> medians = new LinkedHashMap<>();
@@ -58,7 +59,9 @@ public final class SustainedRate {
   }
 
   /**
-   * Returns the median of the clusters' highest sustained rates. A cluster's true capacity lies between that rate and the next higher rate that it was offered. The interval therefore takes its lower bound from the sustained rates, and its upper bound from the next higher rates.
+   * Returns the median of the clusters' highest sustained rates. A cluster's true capacity lies
+   * between that rate and the next higher rate that it was offered. The interval therefore takes
+   * its lower bound from the sustained rates, and its upper bound from the next higher rates.
    */
   private static Figure median(Plan run, RatePlan plan, List<RateFinding> found) {
     List<Limit> limits = found.stream().flatMap(one -> limit(one, plan).stream()).toList();
@@ -87,7 +90,8 @@ public final class SustainedRate {
   }
 
   /**
-   * Adds a warning mark to a rate if the sweep offered each rate too briefly. Such a run still went as planned, so this mark does not affect the run's verdict.
+   * Adds a warning mark to a rate if the sweep offered each rate too briefly. Such a run still went
+   * as planned, so this mark does not affect the run's verdict.
    */
   static Figure limited(Plan run, Figure rate) {
     return hasShortSteps(run) && rate.value() != null
@@ -96,7 +100,8 @@ public final class SustainedRate {
   }
 
   /**
-   * Adds a warning mark to each sustained rate and each next higher rate in a table, if the sweep offered each rate too briefly.
+   * Adds a warning mark to each sustained rate and each next higher rate in a table, if the sweep
+   * offered each rate too briefly.
    */
   static RateTable limited(Plan run, RateTable table) {
     return new RateTable(
@@ -113,9 +118,7 @@ public final class SustainedRate {
             .toList());
   }
 
-  /**
-   * Returns a sustained rate with the warning marks of the loads that are its evidence.
-   */
+  /** Returns a sustained rate with the warning marks of the loads that are its evidence. */
   static Figure marked(Plan run, Figure rate, List<LoadFinding> held) {
     return new LoadFigures(run)
         .marked(rate, held, load -> marks(run, load))
@@ -132,7 +135,10 @@ public final class SustainedRate {
   }
 
   /**
-   * Returns the warning marks of a load that sustained its rate. Marks on the tail latency are omitted, because a disturbed tail can make a rate fail but cannot make it pass. The mark for a busy sender is omitted for the same reason. At a high rate, the sender is busy with the client's work for each append.
+   * Returns the warning marks of a load that sustained its rate. Marks on the tail latency are
+   * omitted, because a disturbed tail can make a rate fail but cannot make it pass. The mark for a
+   * busy sender is omitted for the same reason. At a high rate, the sender is busy with the
+   * client's work for each append.
    */
   private static List<Mark> marks(Plan run, LoadFinding load) {
     return atLimit(load, load.p50()).stream()

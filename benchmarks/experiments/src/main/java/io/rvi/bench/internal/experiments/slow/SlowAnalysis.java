@@ -18,9 +18,7 @@ import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 
-/**
- * Determines the order of the slowdowns (called levels in the code), and judges their trials.
- */
+/** Determines the order of the slowdowns (called levels in the code), and judges their trials. */
 public final class SlowAnalysis implements ExperimentAnalysis {
   /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "slow";

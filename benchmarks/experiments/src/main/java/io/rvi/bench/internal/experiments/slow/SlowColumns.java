@@ -126,9 +126,7 @@ final class SlowColumns {
     return share == null ? "-" : String.format(Locale.ROOT, "%.2f %%", 100 * share);
   }
 
-  /**
-   * Returns CSV text with one row for each cluster and slowdown.
-   */
+  /** Returns CSV text with one row for each cluster and slowdown. */
   static String trialsCsv(List<SlowFinding> clusters) {
     return new Csv<TrialRow<SlowFinding, SlowFinding.Level>>()
         .column("cell", row -> row.cluster().cell())

@@ -184,7 +184,8 @@ public final class SlowExperiment implements Experiment {
   }
 
   /**
-   * Returns the slowdowns to repeat with matched in-flight windows, which are the link delays that apply to the cell.
+   * Returns the slowdowns to repeat with matched in-flight windows, which are the link delays that
+   * apply to the cell.
    */
   private static List<SlowLevel> matchedLevels(SlowPlan plan, Cell cell) {
     return plan.levels().stream()
@@ -269,7 +270,8 @@ public final class SlowExperiment implements Experiment {
   }
 
   /**
-   * Returns the task for a step. The first step of a repetition also runs the steps that are paired with it, so the paired steps have no task.
+   * Returns the task for a step. The first step of a repetition also runs the steps that are paired
+   * with it, so the paired steps have no task.
    */
   @Override
   public Optional<Task> task(Plan plan, Step step) {

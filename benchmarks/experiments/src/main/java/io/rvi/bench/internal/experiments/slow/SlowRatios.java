@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Computes the ratio between two backends' median latencies under each slowdown, once latency has settled. The clusters of the two backends were measured in alternation.
+ * Computes the ratio between two backends' median latencies under each slowdown, once latency has
+ * settled. The clusters of the two backends were measured in alternation.
  */
 public final class SlowRatios {
   private SlowRatios() {}
@@ -45,7 +46,8 @@ public final class SlowRatios {
   }
 
   /**
-   * Whether a cell and the matching cell of another backend ran at different times in at least one repetition.
+   * Whether a cell and the matching cell of another backend ran at different times in at least one
+   * repetition.
    */
   public static boolean wasApart(RunData run, Cell cell) {
     SlowPlan plan = run.plan().slow();

@@ -61,7 +61,8 @@ public final class SlowRun implements PairedGroup.Member {
   private static final String TOPIC = "slow";
 
   /**
-   * The interval between polls. The ISR and the leader change only as fast as failures are detected, and faster polling would add load.
+   * The interval between polls. The ISR and the leader change only as fast as failures are
+   * detected, and faster polling would add load.
    */
   private static final long BETWEEN_LOOKS_MS = 50;
 
@@ -100,9 +101,7 @@ public final class SlowRun implements PairedGroup.Member {
     this.detection = CellSettings.failureDetection(step.cell());
   }
 
-  /**
-   * A slowdown that has been applied. Its latencies are computed after the load has ended.
-   */
+  /** A slowdown that has been applied. Its latencies are computed after the load has ended. */
   private record Made(
       SlowLevel level,
       String what,
@@ -127,7 +126,9 @@ public final class SlowRun implements PairedGroup.Member {
   }
 
   /**
-   * Runs several steps on clusters that are up at the same time. Each slowdown is applied to one cluster after another while the others are idle, so that all clusters see similar host conditions.
+   * Runs several steps on clusters that are up at the same time. Each slowdown is applied to one
+   * cluster after another while the others are idle, so that all clusters see similar host
+   * conditions.
    */
   public static List<SlowFinding> run(List<SlowRun> runs, MemoryBudget memory, Random order)
       throws InterruptedException {
@@ -169,7 +170,8 @@ public final class SlowRun implements PairedGroup.Member {
   }
 
   /**
-   * Warms up on a separate topic, because the history must contain every record of the measured topic.
+   * Warms up on a separate topic, because the history must contain every record of the measured
+   * topic.
    */
   private void prime(SlowSet set)
       throws StartException, TrialException, IOException, InterruptedException {
@@ -221,9 +223,7 @@ public final class SlowRun implements PairedGroup.Member {
     }
   }
 
-  /**
-   * Evaluates the slowdowns that were applied, even after a failure, and closes the cluster.
-   */
+  /** Evaluates the slowdowns that were applied, even after a failure, and closes the cluster. */
   @Override
   public void close() throws StartException, IOException, InterruptedException {
     try {
@@ -295,9 +295,7 @@ public final class SlowRun implements PairedGroup.Member {
     }
   }
 
-  /**
-   * Pauses the same followers repeatedly until the slowdown ends.
-   */
+  /** Pauses the same followers repeatedly until the slowdown ends. */
   private static Done pauseAgainAndAgain(
       SlowLevel level, LoadedCluster loaded, Scene scene, long untilNs)
       throws StartException, InterruptedException {
@@ -338,7 +336,8 @@ public final class SlowRun implements PairedGroup.Member {
   }
 
   /**
-   * Injects a link delay or a link cut, which lasts until it is healed. Pauses are not supported here.
+   * Injects a link delay or a link cut, which lasts until it is healed. Pauses are not supported
+   * here.
    *
    * @throws LabException if the cluster's current state does not allow it
    */
@@ -378,7 +377,8 @@ public final class SlowRun implements PairedGroup.Member {
   }
 
   /**
-   * Returns an upper bound on the time that these slowdowns take when they run one after another on one cluster.
+   * Returns an upper bound on the time that these slowdowns take when they run one after another on
+   * one cluster.
    */
   private Duration lengthMax(List<SlowLevel> some) {
     // Each slowdown waits twice for the replicas to catch up, and twice for an acknowledgement.

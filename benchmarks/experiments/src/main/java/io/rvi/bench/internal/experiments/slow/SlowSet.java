@@ -3,7 +3,8 @@ package io.rvi.bench.internal.experiments.slow;
 /**
  * The contents of {@link #FILE}, which is stored with a cluster's other raw files.
  *
- * @param set identifies a group of clusters in a repetition; clusters that ran at the same time have the same number
+ * @param set identifies a group of clusters in a repetition; clusters that ran at the same time
+ *     have the same number
  */
 public record SlowSet(int set) {
   /** The name of the file. */

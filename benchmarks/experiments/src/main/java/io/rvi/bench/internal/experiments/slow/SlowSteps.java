@@ -12,21 +12,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds the steps of the slow-follower experiment. Within a repetition, the steps with the same record size run together as one paired trial.
+ * Builds the steps of the slow-follower experiment. Within a repetition, the steps with the same
+ * record size run together as one paired trial.
  */
 public final class SlowSteps {
   private SlowSteps() {}
 
-  /**
-   * Returns a step with the slowdowns that apply to the cell, in the given order.
-   */
+  /** Returns a step with the slowdowns that apply to the cell, in the given order. */
   public static Step.SlowStep step(Cell cell, int fork, List<SlowLevel> levels) {
     return new Step.SlowStep(
         cell, fork, levels.stream().filter(one -> SlowLevels.appliesTo(one, cell)).toList());
   }
 
   /**
-   * Returns the steps of all repetitions. Within a repetition, all cells run their slowdowns in the same shuffled order.
+   * Returns the steps of all repetitions. Within a repetition, all cells run their slowdowns in the
+   * same shuffled order.
    */
   static List<Step> paired(SlowPlan slow, StepOrder order) {
     List<Step> steps = new ArrayList<>();
@@ -43,7 +43,8 @@ public final class SlowSteps {
   }
 
   /**
-   * Returns the steps whose clusters are measured together with the cluster of {@code own}, including {@code own} itself.
+   * Returns the steps whose clusters are measured together with the cluster of {@code own},
+   * including {@code own} itself.
    */
   public static List<Step.SlowStep> together(Plan plan, Step.SlowStep own) {
     return !Rules.of(plan).pairsLoads() || !plan.steps().contains(own)

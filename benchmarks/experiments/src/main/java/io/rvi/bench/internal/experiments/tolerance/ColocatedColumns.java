@@ -22,9 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ColocatedColumns {
   private ColocatedColumns() {}
 
-  /**
-   * A table row with the results of one cell.
-   */
+  /** A table row with the results of one cell. */
   record Row(Cell cell, Tolerance tolerance, List<CrashFinding> crashes) {
     @Nullable Long total(ToLongFunction<AckAudit> count) {
       return crashes.isEmpty()
@@ -99,9 +97,7 @@ final class ColocatedColumns {
         .means("Acknowledged records " + title + " in machine failures.");
   }
 
-  /**
-   * Returns the report section with the table, or an empty list if no trial was run.
-   */
+  /** Returns the report section with the table, or an empty list if no trial was run. */
   static List<Section> sections(RunData run) {
     List<Colocation.Finding> trials = Colocation.findings(run);
     List<String> notes = new ArrayList<>();

@@ -40,7 +40,9 @@ public final class Colocation {
   }
 
   /**
-   * Returns how many machine failures a cell tolerates in theory, if the machines with ZooKeeper servers fail first. Each machine failure also takes down a replica. Replacing or evicting that replica needs a ZooKeeper majority.
+   * Returns how many machine failures a cell tolerates in theory, if the machines with ZooKeeper
+   * servers fail first. Each machine failure also takes down a replica. Replacing or evicting that
+   * replica needs a ZooKeeper majority.
    */
   public static int theory(Cell cell) {
     return Replication.of(cell) == Replication.IN_SYNC_SET
@@ -54,9 +56,7 @@ public final class Colocation {
     return count + (count == 1 ? " machine, " : " machines, ") + servers(count) + " with ZooKeeper";
   }
 
-  /**
-   * Returns the findings of all colocated trials of a run.
-   */
+  /** Returns the findings of all colocated trials of a run. */
   public static List<Finding> findings(RunData run) {
     return run.stored("tolerance", Finding.class);
   }

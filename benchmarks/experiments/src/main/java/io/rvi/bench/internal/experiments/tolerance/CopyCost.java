@@ -22,7 +22,8 @@ final class CopyCost {
   private static final int CRASHES_MAX = 3;
 
   /**
-   * The metric name for the number of copies that a healthy cluster waits for before it acknowledges a record. Its figure ids start with {@code cost}.
+   * The metric name for the number of copies that a healthy cluster waits for before it
+   * acknowledges a record. Its figure ids start with {@code cost}.
    */
   static final String AT_ACK = "copies.acknowledged";
 

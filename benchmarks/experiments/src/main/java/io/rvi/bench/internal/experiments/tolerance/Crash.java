@@ -33,7 +33,8 @@ record Crash(List<NodeId> nodes, int down, long atNs, @Nullable Recovery recover
   }
 
   /**
-   * Returns the longest gap between two acknowledgements in nanoseconds, or null if writes were not seen to resume.
+   * Returns the longest gap between two acknowledgements in nanoseconds, or null if writes were not
+   * seen to resume.
    */
   @Nullable Long outageNs(OperationLog operations, long untilNs) {
     return Outage.after(operations, atNs, untilNs)

@@ -91,7 +91,8 @@ public final class CrashSeries {
   }
 
   /**
-   * Renames the last trial's files to the base name, which has no trial number. Code that reads a bundle looks for a finding's files under that name.
+   * Renames the last trial's files to the base name, which has no trial number. Code that reads a
+   * bundle looks for a finding's files under that name.
    */
   private void giveLastTrialTheBaseName() throws IOException {
     String prefix = CrashFiles.trialName(isColocated, trials.size()) + ".";

@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Kills replicas under load, one after another or all at once, and checks after each kill whether writes resume. Then restarts all of them and reads every log back.
+ * Kills replicas under load, one after another or all at once, and checks after each kill whether
+ * writes resume. Then restarts all of them and reads every log back.
  *
- * @param restoredLeaders how many times the leader is killed and restarted beforehand, to measure the median stall after a leader crash
+ * @param restoredLeaders how many times the leader is killed and restarted beforehand, to measure
+ *     the median stall after a leader crash
  */
 public record CrashTrial(
     Machines machines,
@@ -36,9 +38,7 @@ public record CrashTrial(
   /** A safety limit on the load's duration. A trial normally stops the load earlier. */
   private static final Duration LOAD_MAX = Duration.ofMinutes(20);
 
-  /**
-   * The trial's finding, and the load from which the finding was computed.
-   */
+  /** The trial's finding, and the load from which the finding was computed. */
   public record Result(CrashFinding finding, LoadedCluster.Ended load) {}
 
   /** Runs the trial on a cluster whose nodes are all up. They are all up again afterwards. */

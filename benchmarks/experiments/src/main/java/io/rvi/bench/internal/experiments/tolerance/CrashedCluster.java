@@ -83,7 +83,9 @@ final class CrashedCluster {
   }
 
   /**
-   * Waits until the running replicas are in sync and keep up with the load. The theoretical crash tolerance applies only in that state, because a replica that is out of sync already counts as failed.
+   * Waits until the running replicas are in sync and keep up with the load. The theoretical crash
+   * tolerance applies only in that state, because a replica that is out of sync already counts as
+   * failed.
    *
    * @return the leader; empty if that state was not reached, which leaves the trial undecided
    */

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The scenarios that test whether a cluster serves again after disk losses. Each scenario destroys as many disks as possible without losing records.
+ * The scenarios that test whether a cluster serves again after disk losses. Each scenario destroys
+ * as many disks as possible without losing records.
  */
 public enum DiskRecovery {
   /** All replicas but one lose their disks while they are in sync (L_full losses). */
@@ -23,7 +24,8 @@ public enum DiskRecovery {
       "all replicas but one lost their disks while in sync, and restarted empty",
       "acknowledged appends and served every record again"),
   /**
-   * The number of replicas that lose their disks is the number that the cluster tolerates in the worst case (L losses).
+   * The number of replicas that lose their disks is the number that the cluster tolerates in the
+   * worst case (L losses).
    */
   WORST_CASE(
       "permanent-loss",
@@ -40,9 +42,7 @@ public enum DiskRecovery {
     this.success = success;
   }
 
-  /**
-   * Describes a trial's outcome in words.
-   */
+  /** Describes a trial's outcome in words. */
   public static String outcome(Revival revival) {
     if (revival.lost() > 0) {
       return "records lost";
@@ -60,9 +60,7 @@ public enum DiskRecovery {
     return metric + ".restarts";
   }
 
-  /**
-   * The metric name for the number of acknowledged records that were missing after the restart.
-   */
+  /** The metric name for the number of acknowledged records that were missing after the restart. */
   String lost() {
     return metric + ".lost";
   }

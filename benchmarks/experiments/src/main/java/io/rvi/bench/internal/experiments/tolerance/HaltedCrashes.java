@@ -21,14 +21,16 @@ import java.util.concurrent.Semaphore;
  */
 record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
   /**
-   * How many times the leader is killed and restarted before the counted kills begin. These kills and the first counted kill give three stalls, so the median stall tolerates one outlier.
+   * How many times the leader is killed and restarted before the counted kills begin. These kills
+   * and the first counted kill give three stalls, so the median stall tolerates one outlier.
    */
   private static final int RESTORED_LEADERS = 2;
 
   private static final double SECONDS = 21;
 
   /**
-   * The estimated length of a trial, in multiples of the failure detection time: two to watch the healthy cluster, one for each of five kills, and five to confirm that writes have stopped.
+   * The estimated length of a trial, in multiples of the failure detection time: two to watch the
+   * healthy cluster, one for each of five kills, and five to confirm that writes have stopped.
    */
   private static final int DETECTIONS = 12;
 

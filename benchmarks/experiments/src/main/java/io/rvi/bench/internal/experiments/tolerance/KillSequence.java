@@ -26,7 +26,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills the replicas one at a time, and checks after each kill whether writes resume. The check is skipped if writes have already stopped or no replica is left, because writes cannot resume then.
+ * Kills the replicas one at a time, and checks after each kill whether writes resume. The check is
+ * skipped if writes have already stopped or no replica is left, because writes cannot resume then.
  */
 final class KillSequence {
   /**
@@ -87,7 +88,10 @@ final class KillSequence {
   }
 
   /**
-   * Sends an append and a read while the leader is up but too few replicas are running, and returns the responses. If min.insync.replicas is above 1, the leader is expected to respond, so a timeout proves nothing and the attempt is repeated. Returns null if all of those attempts time out.
+   * Sends an append and a read while the leader is up but too few replicas are running, and returns
+   * the responses. If min.insync.replicas is above 1, the leader is expected to respond, so a
+   * timeout proves nothing and the attempt is repeated. Returns null if all of those attempts time
+   * out.
    */
   private CrashFinding.@Nullable Refusal askWhatIsRefused(int down)
       throws InterruptedException, StartException {

@@ -29,9 +29,7 @@ import java.util.concurrent.CompletableFuture;
  * and can be rechecked from that file alone.
  */
 record LossHistory(Cluster cluster, String topic, Path directory, int recordBytes) {
-  /**
-   * The time limit for an append to be acknowledged. The wait may include an ISR change.
-   */
+  /** The time limit for an append to be acknowledged. The wait may include an ISR change. */
   static final Duration ACK_MAX = Duration.ofSeconds(60);
 
   private Path appendsFile() {

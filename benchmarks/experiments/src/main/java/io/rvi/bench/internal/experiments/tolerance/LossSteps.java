@@ -14,7 +14,10 @@ import io.rvi.bench.internal.stored.plan.Rules;
  */
 record LossSteps(LossVariant variant, boolean observesRecovery) {
   /**
-   * Returns the steps of a repetition. Recovery is observed only in the first repetition, because that is the only repetition that runs for every flush class. A preview run does not observe recovery, to save time. JMH benchmarks do not observe it either, because they do not report it. A plan without rounds identifies a JMH benchmark.
+   * Returns the steps of a repetition. Recovery is observed only in the first repetition, because
+   * that is the only repetition that runs for every flush class. A preview run does not observe
+   * recovery, to save time. JMH benchmarks do not observe it either, because they do not report it.
+   * A plan without rounds identifies a JMH benchmark.
    */
   static LossSteps of(Plan plan, int fork) {
     return new LossSteps(
@@ -26,7 +29,9 @@ record LossSteps(LossVariant variant, boolean observesRecovery) {
   }
 
   /**
-   * Whether the trial restarts the replicas that remain after the predicted number of disk losses. If the cell tolerates no disk loss, the restart is not needed to observe recovery, because it would only repeat a crash trial.
+   * Whether the trial restarts the replicas that remain after the predicted number of disk losses.
+   * If the cell tolerates no disk loss, the restart is not needed to observe recovery, because it
+   * would only repeat a crash trial.
    */
   boolean revives(Cell cell) {
     return Variants.revives(variant)
@@ -34,7 +39,8 @@ record LossSteps(LossVariant variant, boolean observesRecovery) {
   }
 
   /**
-   * Whether the trial also starts a second cluster, and wipes all but one of that cluster's disks while its replicas are in sync.
+   * Whether the trial also starts a second cluster, and wipes all but one of that cluster's disks
+   * while its replicas are in sync.
    */
   boolean replacesDisks(Cell cell) {
     return observesRecovery && cell.replicas() > 1;

@@ -40,11 +40,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Counts the disk losses that an acknowledged record survives. One set of records is acknowledged while all replicas are in sync. A second set is acknowledged while only the minimum number of replicas is running; those replicas are the acknowledging set. Then every replica is killed and the data directories are wiped one at a time, starting with the acknowledging set. After each loss, the remaining disks are read.
+ * Counts the disk losses that an acknowledged record survives. One set of records is acknowledged
+ * while all replicas are in sync. A second set is acknowledged while only the minimum number of
+ * replicas is running; those replicas are the acknowledging set. Then every replica is killed and
+ * the data directories are wiped one at a time, starting with the acknowledging set. After each
+ * loss, the remaining disks are read.
  *
- * <p>The replicas outside the acknowledging set are excluded by killing them, which works with every topology and wiring and leaves their disks intact. A directory is wiped while its replica is down. This is equivalent to losing the disk of a running replica, because other nodes cannot tell a crash from a disk loss until the replica restarts, and the wiped replicas never restart.
+ * <p>The replicas outside the acknowledging set are excluded by killing them, which works with
+ * every topology and wiring and leaves their disks intact. A directory is wiped while its replica
+ * is down. This is equivalent to losing the disk of a running replica, because other nodes cannot
+ * tell a crash from a disk loss until the replica restarts, and the wiped replicas never restart.
  *
- * <p>The trial may restart the surviving replicas, which then copy records to each other. It therefore counts the effect of any further losses before that restart, by ignoring disks instead of wiping them.
+ * <p>The trial may restart the surviving replicas, which then copy records to each other. It
+ * therefore counts the effect of any further losses before that restart, by ignoring disks instead
+ * of wiping them.
  */
 public final class LossTrial {
   private static final String FULL = "loss-full";
@@ -58,7 +67,8 @@ public final class LossTrial {
   private static final String PROBE = "loss-probe";
 
   /**
-   * The pause after each kill when replicas are killed one at a time, in multiples of the failure detection time. It lets the other replicas react.
+   * The pause after each kill when replicas are killed one at a time, in multiples of the failure
+   * detection time. It lets the other replicas react.
    */
   private static final int DETECTIONS_BETWEEN = 2;
 
@@ -130,7 +140,8 @@ public final class LossTrial {
   }
 
   /**
-   * Runs the disk-replacement trial, which is an alternative to {@link #run}. All replicas except one follower lose their disks while they are in sync, and restart empty.
+   * Runs the disk-replacement trial, which is an alternative to {@link #run}. All replicas except
+   * one follower lose their disks while they are in sync, and restart empty.
    *
    * @param counted the finding that the same repetition produced on another cluster
    * @return a copy of {@code counted} with the outcome of this trial added
@@ -191,9 +202,7 @@ public final class LossTrial {
     }
   }
 
-  /**
-   * Returns the acknowledging replicas in the order in which they are lost.
-   */
+  /** Returns the acknowledging replicas in the order in which they are lost. */
   private List<NodeId> inOrder(List<NodeId> ackSet) {
     List<NodeId> order = new ArrayList<>(ackSet);
     if (!Variants.leaderFirst(variant)) {
@@ -264,7 +273,10 @@ public final class LossTrial {
   }
 
   /**
-   * Whether theory allows the log to stay unavailable when only these replicas are running. A majority protocol needs a majority of the replicas. ISR needs either all replicas, or one replica that acknowledged the records. With the trait {@code ELECTS_LAST_LEADER}, any missing replica may keep the log unavailable.
+   * Whether theory allows the log to stay unavailable when only these replicas are running. A
+   * majority protocol needs a majority of the replicas. ISR needs either all replicas, or one
+   * replica that acknowledged the records. With the trait {@code ELECTS_LAST_LEADER}, any missing
+   * replica may keep the log unavailable.
    */
   private boolean mayStop(List<NodeId> replicas, int losses) {
     if (Replication.of(cell) == Replication.MAJORITY) {

@@ -15,7 +15,10 @@ import java.util.Optional;
 /**
  * Simulates failures and restarts of a cluster's machines, where each replica has its own machine.
  *
- * <p>All servers actually run on one host, so any ZooKeeper server can be treated as running on the failed machine. Each machine failure therefore also kills one of the remaining ZooKeeper servers, starting with the ensemble's leader. This is the worst-case placement, regardless of which replicas a trial kills.
+ * <p>All servers actually run on one host, so any ZooKeeper server can be treated as running on the
+ * failed machine. Each machine failure therefore also kills one of the remaining ZooKeeper servers,
+ * starting with the ensemble's leader. This is the worst-case placement, regardless of which
+ * replicas a trial kills.
  *
  * @param hostZooKeeper whether the machines also run ZooKeeper; if not, ZooKeeper never fails
  */

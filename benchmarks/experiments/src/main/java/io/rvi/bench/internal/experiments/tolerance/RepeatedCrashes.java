@@ -19,7 +19,8 @@ final class RepeatedCrashes {
   private static final int UNDECIDED_MAX = 2;
 
   /**
-   * The reduced append rate that is used after an undecided trial. Reducing the rate is safe, because the number of tolerated crashes does not depend on the load.
+   * The reduced append rate that is used after an undecided trial. Reducing the rate is safe,
+   * because the number of tolerated crashes does not depend on the load.
    */
   private static final double LIGHT_RATE_PER_SECOND = 20;
 
@@ -38,9 +39,7 @@ final class RepeatedCrashes {
     return trials.size();
   }
 
-  /**
-   * Returns the append rate of the next trial, which is reduced after an undecided trial.
-   */
+  /** Returns the append rate of the next trial, which is reduced after an undecided trial. */
   double rate(double planned) {
     return decided().size() < trials.size() ? Math.min(planned, LIGHT_RATE_PER_SECOND) : planned;
   }

@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills and restarts one replica before the counted kills begin. This lets a trial measure several stalls on one cluster, each starting with all replicas up.
+ * Kills and restarts one replica before the counted kills begin. This lets a trial measure several
+ * stalls on one cluster, each starting with all replicas up.
  */
 final class RestoredCrash {
   private final CrashedCluster scene;
@@ -31,7 +32,8 @@ final class RestoredCrash {
   }
 
   /**
-   * Whether a trial begins by killing and restarting a replica. That step is skipped if one crash is expected to stop writes, because there would be no stall to measure.
+   * Whether a trial begins by killing and restarting a replica. That step is skipped if one crash
+   * is expected to stop writes, because there would be no stall to measure.
    */
   static boolean precedes(CrashVariant variant, Cell cell) {
     int theory = Predictions.tolerance(cell).writesResume();
@@ -40,7 +42,8 @@ final class RestoredCrash {
   }
 
   /**
-   * Returns how long to watch the cluster after a follower's crash. This is longer than the failure detection time, because the stall may not begin until the crash is detected.
+   * Returns how long to watch the cluster after a follower's crash. This is longer than the failure
+   * detection time, because the stall may not begin until the crash is detected.
    */
   static Duration watched(Cell cell) {
     return CellSettings.failureDetection(cell).multipliedBy(2);

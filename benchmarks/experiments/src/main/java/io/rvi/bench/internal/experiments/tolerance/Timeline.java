@@ -13,9 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Derives the timeline of committed records during each cell's first crash trial.
- */
+/** Derives the timeline of committed records during each cell's first crash trial. */
 final class Timeline {
   private static final int INTERVAL_MS = 100;
   private static final int INTERVALS_MAX = 600;

@@ -20,9 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ToleranceColumns {
   private ToleranceColumns() {}
 
-  /**
-   * Returns the columns of the CSV file that has one row per cell.
-   */
+  /** Returns the columns of the CSV file that has one row per cell. */
   static Csv<Row> cells() {
     return new Csv<Row>()
         .column("cell", Row::cell)
@@ -54,9 +52,7 @@ final class ToleranceColumns {
     return tolerance.hasTheory() ? tolerance.theory() : null;
   }
 
-  /**
-   * Returns the text of the CSV file that has one row per crash trial or disk-loss trial.
-   */
+  /** Returns the text of the CSV file that has one row per crash trial or disk-loss trial. */
   static String trialsCsv(List<CellFinding> findings) {
     return new Csv<TrialRow<CellFinding, Object>>()
         .column("cell", row -> row.cluster().cell())

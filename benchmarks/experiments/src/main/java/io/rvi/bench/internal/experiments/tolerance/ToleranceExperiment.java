@@ -91,7 +91,8 @@ public final class ToleranceExperiment implements Experiment {
   private static final double LOSS_S = 2.5;
 
   /**
-   * The estimated length of a trial, in multiples of the failure detection time: one for each of two kills, and five to confirm that writes have stopped.
+   * The estimated length of a trial, in multiples of the failure detection time: one for each of
+   * two kills, and five to confirm that writes have stopped.
    */
   private static final int DETECTIONS_PER_TRIAL = 7;
 
@@ -182,7 +183,9 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * Whether the failure counts of a grid point are only predicted, not measured. A crash leaves the page cache intact, so fsync does not change the counts. The default preview therefore runs trials only for the main flush class, unless the user has asked for other classes.
+   * Whether the failure counts of a grid point are only predicted, not measured. A crash leaves the
+   * page cache intact, so fsync does not change the counts. The default preview therefore runs
+   * trials only for the main flush class, unless the user has asked for other classes.
    */
   private static boolean isLeftToTheory(RunConfig config, Grid.Point point) {
     return point.flush() != config.grid().mainFlush()
@@ -191,7 +194,8 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * Returns the number of coordinators that a trial starts. In this experiment, a trial without a plan step is always a trial with co-located ZooKeeper.
+   * Returns the number of coordinators that a trial starts. In this experiment, a trial without a
+   * plan step is always a trial with co-located ZooKeeper.
    */
   @Override
   public int coordinators(Trial trial) {
@@ -317,7 +321,8 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * Estimates the duration of the disk-replacement trial in seconds. A majority protocol stops accepting writes in that trial, and confirming this takes a full observation window.
+   * Estimates the duration of the disk-replacement trial in seconds. A majority protocol stops
+   * accepting writes in that trial, and confirming this takes a full observation window.
    */
   private static double replacement(Shape shape, Cell cell) {
     return Estimates.start(cell, 1)

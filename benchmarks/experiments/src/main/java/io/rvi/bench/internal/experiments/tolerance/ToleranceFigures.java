@@ -35,9 +35,7 @@ public final class ToleranceFigures {
 
   private ToleranceFigures() {}
 
-  /**
-   * Returns the fault tolerance figures for a row of the decision table.
-   */
+  /** Returns the fault tolerance figures for a row of the decision table. */
   public static List<DescribedFigure> of(Row row) {
     List<DescribedFigure> figures = new ArrayList<>();
     DecisionTable.Faults faults = row.faults();
@@ -140,9 +138,7 @@ public final class ToleranceFigures {
         : Figure.of((double) count, "records", 1);
   }
 
-  /**
-   * Returns figures for the time of each kill in a trial, and for the outage that followed it.
-   */
+  /** Returns figures for the time of each kill in a trial, and for the outage that followed it. */
   static List<DescribedFigure> kills(CellFinding finding, CrashFinding crash) {
     List<DescribedFigure> figures = new ArrayList<>();
     Measurement how = crashes(finding.cell(), 1);

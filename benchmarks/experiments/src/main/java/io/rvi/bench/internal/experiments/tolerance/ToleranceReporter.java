@@ -134,7 +134,8 @@ public final class ToleranceReporter implements ExperimentReport {
   }
 
   /**
-   * Checks the disk-replacement trial against its history. The history does not record the writes that were attempted after the replacement, so it cannot confirm that writes stopped.
+   * Checks the disk-replacement trial against its history. The history does not record the writes
+   * that were attempted after the replacement, so it cannot confirm that writes stopped.
    */
   private static void checkReplacement(
       RawCheck check, String path, LossFinding.@Nullable Revival replaced) {

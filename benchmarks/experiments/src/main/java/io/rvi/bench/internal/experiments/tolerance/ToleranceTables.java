@@ -23,9 +23,7 @@ public final class ToleranceTables {
 
   private ToleranceTables() {}
 
-  /**
-   * Builds the tolerance table of a run. The run may be incomplete.
-   */
+  /** Builds the tolerance table of a run. The run may be incomplete. */
   public static ToleranceTable of(Plan plan, Findings findings) {
     DecisionTable decision = DecisionTables.of(plan, findings);
     return new ToleranceTable(

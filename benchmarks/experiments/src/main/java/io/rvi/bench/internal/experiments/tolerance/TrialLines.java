@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats the progress line of a repetition. On a narrow terminal, the last clauses of the line are dropped.
+ * Formats the progress line of a repetition. On a narrow terminal, the last clauses of the line are
+ * dropped.
  */
 final class TrialLines {
   private TrialLines() {}
@@ -24,7 +25,8 @@ final class TrialLines {
   }
 
   /**
-   * Returns the progress line for several cells. It gives only the total number of lost records, because a table with each cell's counts is printed afterwards.
+   * Returns the progress line for several cells. It gives only the total number of lost records,
+   * because a table with each cell's counts is printed afterwards.
    */
   static String of(List<CellFinding> found) {
     List<CrashFinding> trials =

@@ -20,7 +20,10 @@ public final class Variants {
   }
 
   /**
-   * Whether a cell's replicas may be killed one at a time. A group without fixed membership shrinks between kills and keeps working until two members are left, so the number of crashes that it tolerates would depend on the pace of the kills. With up to three replicas, that number is the same as for a fixed majority, so such a group may still be killed one at a time.
+   * Whether a cell's replicas may be killed one at a time. A group without fixed membership shrinks
+   * between kills and keeps working until two members are left, so the number of crashes that it
+   * tolerates would depend on the pace of the kills. With up to three replicas, that number is the
+   * same as for a fixed majority, so such a group may still be killed one at a time.
    */
   static boolean killsInTurn(Cell cell) {
     return !cell.has(Cell.Trait.NO_FIXED_MEMBERSHIP) || cell.replicas() <= 3;
@@ -45,7 +48,8 @@ public final class Variants {
   }
 
   /**
-   * Whether this variant has a step, before any disk is lost, that restarts only the replicas that did not acknowledge the last records.
+   * Whether this variant has a step, before any disk is lost, that restarts only the replicas that
+   * did not acknowledge the last records.
    */
   public static boolean triesLeftBehind(LossVariant loss) {
     return loss == LossVariant.IN_TURN_LEADER_LAST;

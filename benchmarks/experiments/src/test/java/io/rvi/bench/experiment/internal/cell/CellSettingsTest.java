@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests that backend-specific settings are applied to the trials and to their time estimates.
- */
+/** Tests that backend-specific settings are applied to the trials and to their time estimates. */
 final class CellSettingsTest {
   private static final Shape SHAPE =
       new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests how the stall of one partition is measured. An append is scheduled every 100 time units, and the failure occurs at time 1,000.
+ * Tests how the stall of one partition is measured. An append is scheduled every 100 time units,
+ * and the failure occurs at time 1,000.
  */
 final class StallTest {
   private static final long THRESHOLD = 150;

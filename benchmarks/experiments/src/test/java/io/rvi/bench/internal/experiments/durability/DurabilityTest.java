@@ -44,7 +44,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests that the verdicts of durability trials are derived from their findings, whether or not the findings match theory.
+ * Tests that the verdicts of durability trials are derived from their findings, whether or not the
+ * findings match theory.
  */
 class DurabilityTest {
   private static final Shape SHAPE =
@@ -319,7 +320,8 @@ class DurabilityTest {
   }
 
   /**
-   * Returns a copy of the finding in which the nodes reported these lower and upper bounds on the loss.
+   * Returns a copy of the finding in which the nodes reported these lower and upper bounds on the
+   * loss.
    */
   private static DurabilityFinding saying(DurabilityFinding found, long least, long most) {
     DurabilityFinding.Trial trial = Objects.requireNonNull(found.trial());

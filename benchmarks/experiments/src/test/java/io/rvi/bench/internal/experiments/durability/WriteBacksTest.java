@@ -14,9 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the timing of power losses, and how many seconds of writes each one discards.
- */
+/** Tests the timing of power losses, and how many seconds of writes each one discards. */
 class WriteBacksTest {
   private static final Duration PERIOD = Duration.ofSeconds(35);
 

@@ -401,9 +401,7 @@ final class JmhResultsTest {
         .containsExactly(tuple(Severity.UNSAFE, ISR.name()), tuple(Severity.UNSAFE, ""));
   }
 
-  /**
-   * Builds the result of one fork of {@link #APPENDS}, with a score that JMH measured itself.
-   */
+  /** Builds the result of one fork of {@link #APPENDS}, with a score that JMH measured itself. */
   private static ObjectNode timed(String mode, String unit, double value) {
     ObjectNode entry = entry(APPENDS, Map.of("warmup", List.of(1.0))).put("mode", mode);
     metric(entry.putObject("primaryMetric"), unit, List.of(value));

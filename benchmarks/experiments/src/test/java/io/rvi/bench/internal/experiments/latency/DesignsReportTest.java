@@ -63,7 +63,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the figures, findings and validity of latency measurements at two rates, using synthetic loads.
+ * Tests the figures, findings and validity of latency measurements at two rates, using synthetic
+ * loads.
  */
 final class DesignsReportTest {
   private static final Cell ISR = cell("isr", Flush.NONE);

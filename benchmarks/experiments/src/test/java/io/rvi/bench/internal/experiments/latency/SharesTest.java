@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how two shares are computed: the share of the latency that replication adds, and the share of appends that stalled.
+ * Tests how two shares are computed: the share of the latency that replication adds, and the share
+ * of appends that stalled.
  */
 final class SharesTest {
   private static List<Series> medians(double... ofEachRepetition) {

@@ -14,9 +14,7 @@ import java.util.Objects;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how outage lengths are computed from known acknowledgement times.
- */
+/** Tests how outage lengths are computed from known acknowledgement times. */
 class OutageTimingTest {
   private static final long ONE_MS_NS = 1_000_000;
   private static final long EVENT_NS = 2_000 * ONE_MS_NS;

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how synthetic outages are split into the time spent waiting for a timer and the remaining overhead.
+ * Tests how synthetic outages are split into the time spent waiting for a timer and the remaining
+ * overhead.
  */
 final class OverheadsTest {
   private static final OutageEvent KILL = OutageEvent.LEADER_KILL;

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that a trial waits until the effects of earlier faults are gone, and then waits for a random time that is drawn from the seed.
+ * Tests that a trial waits until the effects of earlier faults are gone, and then waits for a
+ * random time that is drawn from the seed.
  */
 @Tag("slow")
 final class SettlingTest {

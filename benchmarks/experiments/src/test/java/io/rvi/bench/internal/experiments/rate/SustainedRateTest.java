@@ -196,9 +196,7 @@ final class SustainedRateTest {
     return SampleLoads.with(HELD, Map.of("unsteady", true, "slices", new Slices(0, parts, null)));
   }
 
-  /**
-   * Returns the findings of six clusters that sustain the lowest rate but not the highest.
-   */
+  /** Returns the findings of six clusters that sustain the lowest rate but not the highest. */
   private static List<RateFinding> clusters(IntFunction<LoadFinding> middle) {
     List<RateFinding> found = new ArrayList<>();
     for (int fork = 0; fork < 6; fork++) {

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the trials that repeat the follower delays with the same in-flight windows for both backends: when they are planned, and which figures are derived from them.
+ * Tests the trials that repeat the follower delays with the same in-flight windows for both
+ * backends: when they are planned, and which figures are derived from them.
  */
 final class MatchedWindowsTest {
   @TempDir Path bundle;

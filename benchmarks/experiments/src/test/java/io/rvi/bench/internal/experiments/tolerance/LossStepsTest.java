@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests which repetitions check whether service returns after disk losses.
- */
+/** Tests which repetitions check whether service returns after disk losses. */
 final class LossStepsTest {
   private static Plan plan(String... properties) {
     return PlanDraft.plan(

@@ -9,12 +9,14 @@ import java.util.stream.Collectors;
  */
 final class AgentScript {
   /**
-   * The prefix of each line that the script prints. It distinguishes these lines from the output of login scripts.
+   * The prefix of each line that the script prints. It distinguishes these lines from the output of
+   * login scripts.
    */
   static final String MARK = "rvi: ";
 
   /**
-   * The marker that the script prints first, on both standard output and standard error. Anything before it was printed during login.
+   * The marker that the script prints first, on both standard output and standard error. Anything
+   * before it was printed during login.
    */
   static final String LOGGED_IN = MARK + "login";
 
@@ -22,8 +24,14 @@ final class AgentScript {
   static final String ERROR = "error ";
 
   /**
-   * The text of the script. It first reads the host's settings from its input. It then reads one line for each file to cache, with the file's name, size and timeout. An empty line ends that list, and may be followed by a main class to run with those files.
-   * <p>The script contains no single quote, backslash or exclamation mark, and is sent as one line, so every login shell passes it on unchanged. It detects Java 17 or later by the option {@code --enable-native-access}. Relative paths are resolved against {@code $HOME}, because a login script may have changed the working directory.
+   * The text of the script. It first reads the host's settings from its input. It then reads one
+   * line for each file to cache, with the file's name, size and timeout. An empty line ends that
+   * list, and may be followed by a main class to run with those files.
+   *
+   * <p>The script contains no single quote, backslash or exclamation mark, and is sent as one line,
+   * so every login shell passes it on unchanged. It detects Java 17 or later by the option {@code
+   * --enable-native-access}. Relative paths are resolved against {@code $HOME}, because a login
+   * script may have changed the working directory.
    */
   static final String SCRIPT =
       """
@@ -70,9 +78,7 @@ final class AgentScript {
 
   private AgentScript() {}
 
-  /**
-   * Returns the host's settings, formatted as the first lines of the script's input.
-   */
+  /** Returns the host's settings, formatted as the first lines of the script's input. */
   static String settings(HostSpec host) {
     // The script replaces a leading dot with the home directory.
     String java = host.java().matches("\\w[^/]*") ? host.java() : anchored(host.java());

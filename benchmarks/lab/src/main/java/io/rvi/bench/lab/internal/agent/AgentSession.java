@@ -17,14 +17,10 @@ import org.jspecify.annotations.Nullable;
 public final class AgentSession implements AutoCloseable {
   private static final long SETUP_MAX_S = 90;
 
-  /**
-   * The minimum transfer rate. A file copy that is slower than this counts as stalled.
-   */
+  /** The minimum transfer rate. A file copy that is slower than this counts as stalled. */
   private static final long BYTES_PER_SECOND_MIN = 50_000;
 
-  /**
-   * The time allowed for the remote command to clean up after its input has ended.
-   */
+  /** The time allowed for the remote command to clean up after its input has ended. */
   private static final long END_MAX_S = 30;
 
   private static final long LAST_WORDS_MAX_S = 2;
@@ -54,7 +50,8 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /**
-   * Starts the process with SIGINT ignored. Ctrl-C reaches the whole process group, and the harness still needs its connections afterwards in order to clean up.
+   * Starts the process with SIGINT ignored. Ctrl-C reaches the whole process group, and the harness
+   * still needs its connections afterwards in order to clean up.
    */
   private static Process launch(Transport transport) throws IOException {
     List<String> line =
@@ -64,7 +61,8 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /**
-   * Copies the files that are missing from the host's cache, and returns the remote paths of all the given files.
+   * Copies the files that are missing from the host's cache, and returns the remote paths of all
+   * the given files.
    *
    * @throws IOException with the cause and the remedy
    */
@@ -191,7 +189,8 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /**
-   * Explains why the agent no longer responds and what to do. For a pod, this queries the Kubernetes API.
+   * Explains why the agent no longer responds and what to do. For a pod, this queries the
+   * Kubernetes API.
    */
   public String explainLoss() {
     Ending last = end(false);
@@ -213,7 +212,8 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /**
-   * Reads the script's next message, which must start with one of the prefixes, and returns the text after that prefix.
+   * Reads the script's next message, which must start with one of the prefixes, and returns the
+   * text after that prefix.
    */
   private String expect(String... prefixes) throws IOException {
     next();
@@ -245,7 +245,9 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /**
-   * Kills the process, which releases any threads that are blocked on it. Also kills the proxies that ssh started for jump hosts. Those proxies were recorded at login, because they can no longer be found as descendants once ssh has died.
+   * Kills the process, which releases any threads that are blocked on it. Also kills the proxies
+   * that ssh started for jump hosts. Those proxies were recorded at login, because they can no
+   * longer be found as descendants once ssh has died.
    */
   public void abort() {
     List<ProcessHandle> children = process.descendants().toList();

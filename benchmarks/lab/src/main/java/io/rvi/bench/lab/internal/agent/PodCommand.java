@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reaches a pod through {@code kubectl exec}. kubectl exits with the same code for most failures, so this class asks the Kubernetes API for the cause.
+ * Reaches a pod through {@code kubectl exec}. kubectl exits with the same code for most failures,
+ * so this class asks the Kubernetes API for the cause.
  */
 record PodCommand(Pod pod) implements Transport {
   /** A process that was killed by a signal exits with this value plus the signal number. */
@@ -44,7 +45,8 @@ record PodCommand(Pod pod) implements Transport {
   }
 
   /**
-   * Explains why kubectl itself ended. Returns empty if kubectl only passed on the exit code of the remote command.
+   * Explains why kubectl itself ended. Returns empty if kubectl only passed on the exit code of the
+   * remote command.
    */
   static Optional<Failure> ofKubectl(Ending ending) {
     Integer code = ending.exitCode();

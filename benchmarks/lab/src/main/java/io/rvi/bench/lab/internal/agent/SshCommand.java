@@ -43,7 +43,8 @@ record SshCommand(HostSpec host) implements Transport {
   }
 
   /**
-   * Returns the ssh command line. It does not override the user's configuration of host key checks, keys or jump hosts.
+   * Returns the ssh command line. It does not override the user's configuration of host key checks,
+   * keys or jump hosts.
    */
   @Override
   public List<String> line() {

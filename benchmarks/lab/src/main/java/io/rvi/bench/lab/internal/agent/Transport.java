@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A local program that runs {@link AgentScript} on a host and forwards the script's standard streams.
+ * A local program that runs {@link AgentScript} on a host and forwards the script's standard
+ * streams.
  */
 interface Transport {
   static Transport of(HostSpec host) {
@@ -19,13 +20,12 @@ interface Transport {
   /** Returns the command line that a user would type to run a shell command on the host. */
   String typed(String command);
 
-  /**
-   * Explains why the script did not start.
-   */
+  /** Explains why the script did not start. */
   Failure beforeLogin(Ending ending);
 
   /**
-   * Explains why the connection broke, or returns empty if the script or the agent exited on its own.
+   * Explains why the connection broke, or returns empty if the script or the agent exited on its
+   * own.
    */
   Optional<Failure> afterLogin(Ending ending);
 }

@@ -48,7 +48,8 @@ public final class BackendPath {
   private BackendPath() {}
 
   /**
-   * Sets the paths that extend the class path, replacing any earlier ones. An empty list removes them all.
+   * Sets the paths that extend the class path, replacing any earlier ones. An empty list removes
+   * them all.
    *
    * @throws IOException if the paths cannot be used, in which case nothing changes
    */
@@ -81,9 +82,7 @@ public final class BackendPath {
     return load(loader == null ? Thread.currentThread().getContextClassLoader() : loader);
   }
 
-  /**
-   * Returns the given backends, plus the backends that are loaded from {@code backendPath}.
-   */
+  /** Returns the given backends, plus the backends that are loaded from {@code backendPath}. */
   public static synchronized List<LogBackend> addTo(Collection<LogBackend> given) {
     Map<String, LogBackend> all = new TreeMap<>();
     backends().stream()

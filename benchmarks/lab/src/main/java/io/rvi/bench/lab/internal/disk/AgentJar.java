@@ -58,7 +58,8 @@ final class AgentJar {
   }
 
   /**
-   * Calls {@link FsyncAgent#pause} by reflection. A direct call would need the agent on the boot class path, which would disable the servers' class data sharing archive.
+   * Calls {@link FsyncAgent#pause} by reflection. A direct call would need the agent on the boot
+   * class path, which would disable the servers' class data sharing archive.
    */
   private static final class PauseFirst extends MethodVisitor {
     PauseFirst(MethodVisitor method) {

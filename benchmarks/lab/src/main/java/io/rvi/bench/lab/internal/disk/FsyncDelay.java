@@ -8,8 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The delay that is added to fsyncs. Every fsync is delayed by {@code usual}, and a fraction of them also by {@code stall}.
- * <p>Each delay is drawn independently, and does not depend on the run's {@code seed}. The calibration measures the delayed fsync, and stops the run if the delay has no effect.
+ * The delay that is added to fsyncs. Every fsync is delayed by {@code usual}, and a fraction of
+ * them also by {@code stall}.
+ *
+ * <p>Each delay is drawn independently, and does not depend on the run's {@code seed}. The
+ * calibration measures the delayed fsync, and stops the run if the delay has no effect.
  */
 public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
   private static final Pattern WITH_STALLS =
@@ -25,7 +28,8 @@ public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
           FsyncDelay::validate);
 
   /**
-   * The size of the delay table. At the lowest allowed stall fraction, 0.01%, ten entries are stalls.
+   * The size of the delay table. At the lowest allowed stall fraction, 0.01%, ten entries are
+   * stalls.
    */
   private static final int DRAWS = 100_000;
 

@@ -68,7 +68,8 @@ public final class Fleet implements AutoCloseable {
   }
 
   /**
-   * Returns the index of a coordinator's host. Coordinators use the hosts after the last node's host, and wrap around to the first host.
+   * Returns the index of a coordinator's host. Coordinators use the hosts after the last node's
+   * host, and wrap around to the first host.
    */
   public static int coordinatorHost(int coordinator, int nodes, int hosts) {
     return (nodes + coordinator) % hosts;
@@ -108,7 +109,9 @@ public final class Fleet implements AutoCloseable {
   }
 
   /**
-   * Replaces each key of {@code names} in the text with its value. The longest keys are replaced first, because the path of a run directory contains both the host's root directory and the host's address.
+   * Replaces each key of {@code names} in the text with its value. The longest keys are replaced
+   * first, because the path of a run directory contains both the host's root directory and the
+   * host's address.
    */
   static String redact(String text, Map<String, String> names) {
     String redacted = text;

@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A remote host with a running agent. Error messages refer to the host by its anonymous name, because they are written to result bundles.
+ * A remote host with a running agent. Error messages refer to the host by its anonymous name,
+ * because they are written to result bundles.
  */
 public final class RemoteHost implements AutoCloseable {
   /** The agent's main class is in the lab package because it starts the lab's servers. */
@@ -96,7 +97,8 @@ public final class RemoteHost implements AutoCloseable {
   }
 
   /**
-   * Explains a {@link #loss} and its remedy. The text contains the host's real name, so it must not be written to a result bundle.
+   * Explains a {@link #loss} and its remedy. The text contains the host's real name, so it must not
+   * be written to a result bundle.
    */
   public String explainLoss() {
     isExplained = true;
@@ -128,7 +130,8 @@ public final class RemoteHost implements AutoCloseable {
   }
 
   /**
-   * Disconnects. If the connection was lost and the loss has not been explained yet, as can happen before a run, this logs the explanation.
+   * Disconnects. If the connection was lost and the loss has not been explained yet, as can happen
+   * before a run, this logs the explanation.
    */
   @Override
   public void close() {

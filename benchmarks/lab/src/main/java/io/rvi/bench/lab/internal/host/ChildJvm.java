@@ -6,7 +6,8 @@ import java.util.List;
 /** Starts JVMs of this JDK with only the options that the harness gives them. */
 public final class ChildJvm {
   /**
-   * The environment variables that would add to, or override, the JVM flags that a result bundle records.
+   * The environment variables that would add to, or override, the JVM flags that a result bundle
+   * records.
    */
   public static final List<String> OPTION_VARIABLES =
       List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");

@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 /** Runs the system commands that manage mounts, loop devices and network namespaces. */
 public final class Commands {
   /**
-   * The timeout for a command. These commands take milliseconds, so one that times out is stuck in the kernel.
+   * The timeout for a command. These commands take milliseconds, so one that times out is stuck in
+   * the kernel.
    */
   private static final long WAIT_SECONDS = 20;
 

@@ -21,12 +21,14 @@ import java.util.stream.Stream;
  */
 public record CpuTicks(long stolen, long busy, long ioWait, long total) {
   /**
-   * A reading with all counters at zero. It is also returned if the kernel provides no CPU statistics.
+   * A reading with all counters at zero. It is also returned if the kernel provides no CPU
+   * statistics.
    */
   public static final CpuTicks ZERO = new CpuTicks(0, 0, 0, 0);
 
   /**
-   * The number of {@code /proc/stat} columns to read. Steal time is the eighth, and the later columns are already included in the first two.
+   * The number of {@code /proc/stat} columns to read. Steal time is the eighth, and the later
+   * columns are already included in the first two.
    */
   private static final int COLUMNS = 8;
 
@@ -51,7 +53,8 @@ public record CpuTicks(long stolen, long busy, long ioWait, long total) {
   }
 
   /**
-   * Sums the lines of {@code /proc/stat} for a CPU list such as {@code 0-3,8}. If the file contains none of the listed CPUs, this uses the total of all CPUs.
+   * Sums the lines of {@code /proc/stat} for a CPU list such as {@code 0-3,8}. If the file contains
+   * none of the listed CPUs, this uses the total of all CPUs.
    */
   static CpuTicks parse(List<String> stat, String permitted) {
     Set<String> names = new HashSet<>();

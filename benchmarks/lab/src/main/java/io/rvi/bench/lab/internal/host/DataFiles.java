@@ -23,7 +23,8 @@ public final class DataFiles {
   private static final byte[] ZEROS = new byte[SCAN_BYTES];
 
   /**
-   * The minimum size of a file that is flushed to disk. The limit excludes lock files, because closing one in an embedded node's JVM would release its lock.
+   * The minimum size of a file that is flushed to disk. The limit excludes lock files, because
+   * closing one in an embedded node's JVM would release its lock.
    */
   private static final long FILE_BYTES_MIN = 1 << 20;
 
@@ -57,7 +58,8 @@ public final class DataFiles {
   }
 
   /**
-   * Returns the file's length without trailing zeros. This approximates the bytes written, because preallocated space contains zeros and payloads are random.
+   * Returns the file's length without trailing zeros. This approximates the bytes written, because
+   * preallocated space contains zeros and payloads are random.
    */
   private static long bytesWritten(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file)) {

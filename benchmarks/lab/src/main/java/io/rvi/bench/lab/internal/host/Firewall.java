@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drops packets on the ports of link proxies, using a dedicated nftables table.
- * <p>The rules match only the data address and the ports that rvi has reserved, so SSH is never affected. A watchdog deletes the table if this JVM dies, and entries expire unless they are renewed.
+ *
+ * <p>The rules match only the data address and the ports that rvi has reserved, so SSH is never
+ * affected. A watchdog deletes the table if this JVM dies, and entries expire unless they are
+ * renewed.
  */
 public final class Firewall implements AutoCloseable {
   private static final int EXPIRY_S = 10;
@@ -82,7 +85,8 @@ public final class Firewall implements AutoCloseable {
   }
 
   /**
-   * Waits until the kernel has applied all earlier changes. Throws if a change failed or had no effect.
+   * Waits until the kernel has applied all earlier changes. Throws if a change failed or had no
+   * effect.
    */
   void awaitApplied() {
     if (!applied.equals(wanted)) {
@@ -97,7 +101,8 @@ public final class Firewall implements AutoCloseable {
   }
 
   /**
-   * Clears a recorded failure, so that it does not affect the next cluster. Does nothing while any port is still meant to drop packets.
+   * Clears a recorded failure, so that it does not affect the next cluster. Does nothing while any
+   * port is still meant to drop packets.
    */
   void reset() {
     CompletableFuture.runAsync(this::recover, worker)
@@ -148,7 +153,9 @@ public final class Firewall implements AutoCloseable {
   }
 
   /**
-   * Connects to a port locally, to test that its packets are dropped. Local packets pass through the same nftables hooks as remote ones, and the drop counter shows that a rule blocked the attempt.
+   * Connects to a port locally, to test that its packets are dropped. Local packets pass through
+   * the same nftables hooks as remote ones, and the drop counter shows that a rule blocked the
+   * attempt.
    */
   private void probe(int port) {
     // Bypass the JVM's proxy settings, because a socket that might use a proxy can spend its whole

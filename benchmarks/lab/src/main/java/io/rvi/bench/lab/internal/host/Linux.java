@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The single point through which the harness uses Linux facilities that macOS lacks. Callers must also work without these facilities.
+ * The single point through which the harness uses Linux facilities that macOS lacks. Callers must
+ * also work without these facilities.
  */
 public final class Linux {
   /** Properties that turn off epoll in Netty and in Ratis's relocated copy of it. */

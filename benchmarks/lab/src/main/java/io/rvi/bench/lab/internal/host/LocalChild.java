@@ -18,7 +18,8 @@ import java.util.concurrent.TimeoutException;
 /** A child process of this JVM. */
 final class LocalChild implements Child {
   /**
-   * The timeout for an expected line of output. It is long because a JVM on a loaded host takes a while to print its first line.
+   * The timeout for an expected line of output. It is long because a JVM on a loaded host takes a
+   * while to print its first line.
    */
   private static final long LINE_MAX_S = 30;
 

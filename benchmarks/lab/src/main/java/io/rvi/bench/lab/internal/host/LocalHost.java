@@ -36,7 +36,8 @@ public final class LocalHost implements Host, AutoCloseable {
   }
 
   /**
-   * Creates a host whose servers listen on the given address. If a firewall is given, a silent cut also drops the link's packets.
+   * Creates a host whose servers listen on the given address. If a firewall is given, a silent cut
+   * also drops the link's packets.
    */
   public LocalHost(InetAddress address, @Nullable Firewall firewall) {
     this.address = address;

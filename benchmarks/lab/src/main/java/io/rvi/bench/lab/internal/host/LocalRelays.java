@@ -28,9 +28,7 @@ public final class LocalRelays implements Relays {
     this.firewall = firewall;
   }
 
-  /**
-   * Returns the link behind a relay, or empty if the relay is on another host.
-   */
+  /** Returns the link behind a relay, or empty if the relay is on another host. */
   public static Optional<Link> link(Relay relay) {
     return relay instanceof Local local ? Optional.of(local.link()) : Optional.empty();
   }
@@ -64,7 +62,8 @@ public final class LocalRelays implements Relays {
     }
 
     /**
-     * Silences the proxy immediately and updates the firewall in the background, so that cutting many links does not wait for the nft command.
+     * Silences the proxy immediately and updates the firewall in the background, so that cutting
+     * many links does not wait for the nft command.
      */
     @Override
     public void silence(Direction direction) {

@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Manages the native libraries of JNA and Netty's epoll transport. Each is unpacked into a directory and loaded from there.
+ * Manages the native libraries of JNA and Netty's epoll transport. Each is unpacked into a
+ * directory and loaded from there.
  */
 public final class NativeLibraries {
   private static final String JNA_DIRECTORY = "jna.tmpdir";
@@ -21,7 +22,9 @@ public final class NativeLibraries {
   private NativeLibraries() {}
 
   /**
-   * Chooses the directory in which JNA unpacks its library. Call this before JNA loads. JNA's default directory is only a fallback, because it is below {@code user.home}, which is {@code ?} for a user id without a passwd entry.
+   * Chooses the directory in which JNA unpacks its library. Call this before JNA loads. JNA's
+   * default directory is only a fallback, because it is below {@code user.home}, which is {@code ?}
+   * for a user id without a passwd entry.
    */
   static synchronized void prepare() {
     if (!isPrepared) {
@@ -38,15 +41,14 @@ public final class NativeLibraries {
   }
 
   /**
-   * Makes JNA unpack its library in the given directory, unless a directory has already been chosen.
+   * Makes JNA unpack its library in the given directory, unless a directory has already been
+   * chosen.
    */
   public static void unpackIn(Path directory) {
     System.getProperties().putIfAbsent(JNA_DIRECTORY, directory.toString());
   }
 
-  /**
-   * Loads JNA, which is needed to pause processes. Returns the reason if loading fails.
-   */
+  /** Loads JNA, which is needed to pause processes. Returns the reason if loading fails. */
   public static Optional<String> failure() {
     prepare();
     try {
@@ -58,7 +60,9 @@ public final class NativeLibraries {
   }
 
   /**
-   * Like {@link #failure}, but for a process that exits by halting. If JNA cannot load its library, it deletes the unpacked file only on a normal exit. This method therefore unpacks the library in a temporary subdirectory, and removes that subdirectory afterwards.
+   * Like {@link #failure}, but for a process that exits by halting. If JNA cannot load its library,
+   * it deletes the unpacked file only on a normal exit. This method therefore unpacks the library
+   * in a temporary subdirectory, and removes that subdirectory afterwards.
    */
   public static Optional<String> failureBelow(Path directory) throws IOException {
     Path own = Files.createTempDirectory(directory, "jna");
@@ -76,7 +80,8 @@ public final class NativeLibraries {
   }
 
   /**
-   * Whether epoll works both in this process and in nodes that unpack its native library below {@code work}.
+   * Whether epoll works both in this process and in nodes that unpack its native library below
+   * {@code work}.
    */
   public static boolean hasEpoll(Path work) {
     return Linux.isAvailable() && Epoll.isAvailable() && canLoadFrom(work);

@@ -30,7 +30,8 @@ import java.util.stream.IntStream;
  */
 public final class PortPool implements AutoCloseable {
   /**
-   * The number of ports in a block. A block is large enough for a cluster, but small enough that it rarely includes a port that is in use.
+   * The number of ports in a block. A block is large enough for a cluster, but small enough that it
+   * rarely includes a port that is in use.
    */
   private static final int BLOCK_PORTS = 32;
 
@@ -139,7 +140,9 @@ public final class PortPool implements AutoCloseable {
   }
 
   /**
-   * Tests whether a port is free by binding it without listening. If another thread is starting a child process, that process briefly keeps a copy of the socket after it is closed here. A copy of a listening socket would block the port.
+   * Tests whether a port is free by binding it without listening. If another thread is starting a
+   * child process, that process briefly keeps a copy of the socket after it is closed here. A copy
+   * of a listening socket would block the port.
    */
   private boolean isFree(int port) {
     try (Socket socket = new Socket()) {

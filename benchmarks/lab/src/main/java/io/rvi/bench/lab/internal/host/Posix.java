@@ -67,7 +67,8 @@ public final class Posix {
   }
 
   /**
-   * Returns the part of a stat line after the process name. The name is in parentheses and may itself contain parentheses.
+   * Returns the part of a stat line after the process name. The name is in parentheses and may
+   * itself contain parentheses.
    */
   private static String afterName(String stat) {
     return stat.substring(stat.lastIndexOf(')') + 1).strip();
@@ -127,7 +128,8 @@ public final class Posix {
   }
 
   /**
-   * The bindings to the C library. All of these functions are bound together at the first call, so each must also exist on macOS.
+   * The bindings to the C library. All of these functions are bound together at the first call, so
+   * each must also exist on macOS.
    */
   private static final class Calls {
     static final Calls C = new Calls();

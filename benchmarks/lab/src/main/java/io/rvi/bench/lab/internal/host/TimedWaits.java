@@ -5,11 +5,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Precise waits, for delays that become part of a measured latency. macOS lengthens a timed wait by up to a quarter, so outside Linux each wait approaches its deadline in steps. Deadlines are {@link System#nanoTime} values.
+ * Precise waits, for delays that become part of a measured latency. macOS lengthens a timed wait by
+ * up to a quarter, so outside Linux each wait approaches its deadline in steps. Deadlines are
+ * {@link System#nanoTime} values.
  */
 public final class TimedWaits {
   /**
-   * The longest wait that is done in a single step. Such a short wait overruns by less than an extra wake-up would cost.
+   * The longest wait that is done in a single step. Such a short wait overruns by less than an
+   * extra wake-up would cost.
    */
   private static final long LAST_STEP_NS = 100_000;
 

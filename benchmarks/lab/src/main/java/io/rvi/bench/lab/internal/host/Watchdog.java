@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Kills a process when this JVM ends for any reason, even if that process is paused. The watchdog is a shell that waits on a pipe that only this JVM keeps open. This works on both Linux and macOS.
+ * Kills a process when this JVM ends for any reason, even if that process is paused. The watchdog
+ * is a shell that waits on a pipe that only this JVM keeps open. This works on both Linux and
+ * macOS.
  */
 public final class Watchdog {
   private static final long END_MAX_S = 10;

@@ -11,9 +11,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the user's kubectl against one fixed cluster and namespace. It never uses kubectl's current context, which may point to a production cluster and may change during a run. Its methods throw {@link IllegalArgumentException} with a cause and a remedy.
+ * Runs the user's kubectl against one fixed cluster and namespace. It never uses kubectl's current
+ * context, which may point to a production cluster and may change during a run. Its methods throw
+ * {@link IllegalArgumentException} with a cause and a remedy.
  *
- * @param context the kubectl context, or empty to use the cluster and service account of the pod that rvi runs in
+ * @param context the kubectl context, or empty to use the cluster and service account of the pod
+ *     that rvi runs in
  */
 public record Kubectl(String context, String namespace) {
   /** Where Kubernetes mounts a pod's credentials. */
@@ -21,7 +24,8 @@ public record Kubectl(String context, String namespace) {
       Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
   /**
-   * Validates the namespace, because kubectl would replace an empty one with the context's default namespace.
+   * Validates the namespace, because kubectl would replace an empty one with the context's default
+   * namespace.
    */
   public Kubectl {
     if (!namespace.matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?")) {
@@ -31,7 +35,9 @@ public record Kubectl(String context, String namespace) {
   }
 
   /**
-   * Creates an instance for the given context and namespace. If rvi runs in a pod, an empty context selects that pod's service account. The namespace may then be empty too, which selects that pod's namespace.
+   * Creates an instance for the given context and namespace. If rvi runs in a pod, an empty context
+   * selects that pod's service account. The namespace may then be empty too, which selects that
+   * pod's namespace.
    */
   public static Kubectl of(String context, String namespace, Path serviceAccount) {
     Path own = serviceAccount.resolve("namespace");
@@ -48,7 +54,8 @@ public record Kubectl(String context, String namespace) {
   }
 
   /**
-   * Builds a kubectl command line. It uses the form {@code --option=value}, so that no value is parsed as an option.
+   * Builds a kubectl command line. It uses the form {@code --option=value}, so that no value is
+   * parsed as an option.
    */
   public List<String> command(String... arguments) {
     List<String> line = new ArrayList<>(List.of("kubectl"));
@@ -73,7 +80,8 @@ public record Kubectl(String context, String namespace) {
   }
 
   /**
-   * Whether the API server explicitly denies an action. Returns false if the server does not respond.
+   * Whether the API server explicitly denies an action. Returns false if the server does not
+   * respond.
    */
   boolean denies(String verb, String resource, String... options) {
     List<String> line = command("auth", "can-i", verb, resource);

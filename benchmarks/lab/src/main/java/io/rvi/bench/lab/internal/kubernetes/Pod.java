@@ -50,7 +50,8 @@ public record Pod(
   }
 
   /**
-   * Asks the Kubernetes API why a command in this pod has failed. Returns empty if the API shows no reason.
+   * Asks the Kubernetes API why a command in this pod has failed. Returns empty if the API shows no
+   * reason.
    */
   public Optional<Trouble> trouble() {
     try {
@@ -69,7 +70,8 @@ public record Pod(
   }
 
   /**
-   * Determines what happened to this pod by comparing it with the current pod of the same name, if there is one.
+   * Determines what happened to this pod by comparing it with the current pod of the same name, if
+   * there is one.
    */
   Optional<Trouble> trouble(JsonNode now) {
     String wait = "keep drains and autoscalers off its node, and wait until it runs again";

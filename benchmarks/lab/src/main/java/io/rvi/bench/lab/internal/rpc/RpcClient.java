@@ -25,13 +25,15 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The harness's end of a connection to an agent. It is thread-safe, and never reconnects once the connection is lost.
+ * The harness's end of a connection to an agent. It is thread-safe, and never reconnects once the
+ * connection is lost.
  */
 public final class RpcClient {
   private static final int HEARTBEATS_PER_LEASE = 10;
 
   /**
-   * The timeout for a call. It is longer than the timeout of any remote operation, such as starting a server.
+   * The timeout for a call. It is longer than the timeout of any remote operation, such as starting
+   * a server.
    */
   private static final long CALL_MAX_S = 600;
 

@@ -21,7 +21,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The agent's end of a connection to the harness. When the connection's lease ends, it closes every object that it returned to the harness.
+ * The agent's end of a connection to the harness. When the connection's lease ends, it closes every
+ * object that it returned to the harness.
  */
 public final class RpcServer {
   private static final int CHECKS_PER_LEASE = 20;
@@ -43,9 +44,7 @@ public final class RpcServer {
     this.out = out;
   }
 
-  /**
-   * Registers an object that the harness can obtain through {@link RpcClient#root}.
-   */
+  /** Registers an object that the harness can obtain through {@link RpcClient#root}. */
   public <T extends Remote> RpcServer offer(Class<T> type, T root) {
     targets.put(type.getName(), new Target(type, root));
     return this;

@@ -24,7 +24,8 @@ public final class Wire {
   public static final int VERSION = 5;
 
   /**
-   * The lease duration. Each end treats the connection as lost after receiving nothing for this long.
+   * The lease duration. Each end treats the connection as lost after receiving nothing for this
+   * long.
    */
   public static final Duration LEASE = Duration.ofSeconds(10);
 

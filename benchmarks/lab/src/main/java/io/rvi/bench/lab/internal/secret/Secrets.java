@@ -36,7 +36,8 @@ public final class Secrets {
       Pattern.compile("(?i)(" + NAME + "[\"']?\\s*+[:=]\\s*+|[._]" + NAME + "\\h++).+");
 
   /**
-   * Matches a secret's key and value in a message. An unquoted value extends to the end of the line or, if it is part of some quoted input, to the closing quote of that input.
+   * Matches a secret's key and value in a message. An unquoted value extends to the end of the line
+   * or, if it is part of some quoted input, to the closing quote of that input.
    */
   private static final Pattern IN_MESSAGE =
       Pattern.compile(
@@ -64,7 +65,8 @@ public final class Secrets {
   }
 
   /**
-   * Redacts lines from a user's file or command. It hides everything from the start of a secret value to the end of the line.
+   * Redacts lines from a user's file or command. It hides everything from the start of a secret
+   * value to the end of the line.
    */
   public static String inSource(String text) {
     return hide(LOGIN, hide(IN_SOURCE, text));

@@ -62,7 +62,9 @@ final class ClassArchiveTraining {
   }
 
   /**
-   * Runs the training for one backend. Returns false if it fails, for example because an append misses its deadline on a busy machine. The classes that were loaded until then are still worth archiving, and servers load the remaining classes normally.
+   * Runs the training for one backend. Returns false if it fails, for example because an append
+   * misses its deadline on a busy machine. The classes that were loaded until then are still worth
+   * archiving, and servers load the remaining classes normally.
    */
   private static boolean attempt(Lab lab, String backend) {
     try {

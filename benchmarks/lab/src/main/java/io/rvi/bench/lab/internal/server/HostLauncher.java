@@ -7,7 +7,8 @@ import io.rvi.spi.server.ServerLaunch;
 import java.nio.file.Path;
 
 /**
- * The remote interface to a {@code ProcessLauncher} on another host. All of its arguments can be sent over the connection to that host.
+ * The remote interface to a {@code ProcessLauncher} on another host. All of its arguments can be
+ * sent over the connection to that host.
  */
 public interface HostLauncher extends Remote, AutoCloseable {
   Server startNode(NodeFile spec) throws StartException;

@@ -11,14 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Runs another program's main class while answering {@link ServerLine} requests on a background thread, so that the warm-up can treat the program's JVM like the JVM of an rvi server. This single class file is added to the program's class path, so it may use only the JDK.
+ * Runs another program's main class while answering {@link ServerLine} requests on a background
+ * thread, so that the warm-up can treat the program's JVM like the JVM of an rvi server. This
+ * single class file is added to the program's class path, so it may use only the JDK.
  */
 public final class JvmProbe {
   private JvmProbe() {}
 
-  /**
-   * Runs the main class that the first argument names, and passes it the remaining arguments.
-   */
+  /** Runs the main class that the first argument names, and passes it the remaining arguments. */
   public static void main(String[] arguments) throws ReflectiveOperationException {
     PrintStream responses = System.out;
     System.setOut(System.err);

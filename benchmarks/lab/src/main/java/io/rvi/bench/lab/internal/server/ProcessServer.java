@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** A server that runs as a child process. */
 public final class ProcessServer implements Server {
   /**
-   * The capacity of the queue of output lines. Normally, at most two lines are pending: a response and the line before it.
+   * The capacity of the queue of output lines. Normally, at most two lines are pending: a response
+   * and the line before it.
    */
   private static final int LINES_MAX = 16;
 
@@ -98,7 +99,8 @@ public final class ProcessServer implements Server {
   }
 
   /**
-   * Waits until the server accepts connections. Use this for a server that does not print a ready line.
+   * Waits until the server accepts connections. Use this for a server that does not print a ready
+   * line.
    */
   public void awaitOpen(Endpoint port) throws StartException {
     long deadline = System.nanoTime() + Timeouts.READY_WAIT.toNanos();

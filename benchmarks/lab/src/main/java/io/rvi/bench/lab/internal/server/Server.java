@@ -22,7 +22,8 @@ public interface Server extends Remote {
   NodeStatus status();
 
   /**
-   * Stops the server gracefully and waits for it to end. The server is killed if it is still running after {@link Timeouts#STOP_WAIT}.
+   * Stops the server gracefully and waits for it to end. The server is killed if it is still
+   * running after {@link Timeouts#STOP_WAIT}.
    */
   void stop();
 

@@ -17,13 +17,12 @@ public record ServerLine(String event, String kind, String text) {
   public static final String ASK_STATUS = "status";
 
   /**
-   * Requests the JVM's total JIT compilation time in milliseconds. The response has the same event name.
+   * Requests the JVM's total JIT compilation time in milliseconds. The response has the same event
+   * name.
    */
   public static final String COMPILATION = "compilation";
 
-  /**
-   * Requests a garbage collection. The response has the same event name.
-   */
+  /** Requests a garbage collection. The response has the same event name. */
   public static final String COLLECT = "collect";
 
   /**

@@ -67,9 +67,7 @@ public final class ServerSlot {
     return current != null && current.alive();
   }
 
-  /**
-   * Returns the status that the server reports, or STOPPED if the slot is empty.
-   */
+  /** Returns the status that the server reports, or STOPPED if the slot is empty. */
   public NodeStatus status() {
     Server current = server;
     return current == null

@@ -14,7 +14,8 @@ public final class SlowStarts {
   private SlowStarts() {}
 
   /**
-   * Starts a node, and retries a few times if the node failed to reach a service that is still running.
+   * Starts a node, and retries a few times if the node failed to reach a service that is still
+   * running.
    */
   public static <T> T retried(Attempt<T> attempt, BooleanSupplier serviceRuns)
       throws StartException {
@@ -31,9 +32,7 @@ public final class SlowStarts {
     }
   }
 
-  /**
-   * One attempt to start the node.
-   */
+  /** One attempt to start the node. */
   public interface Attempt<T> {
     T start() throws StartException;
   }

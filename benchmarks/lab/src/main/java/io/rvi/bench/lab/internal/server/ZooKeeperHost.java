@@ -18,7 +18,8 @@ public final class ZooKeeperHost implements AutoCloseable {
   private static final int SESSION_TICKS_MAX = 10_000;
 
   /**
-   * The time that an ensemble member may take to join and load the leader's state. It does not depend on the tick length.
+   * The time that an ensemble member may take to join and load the leader's state. It does not
+   * depend on the tick length.
    */
   private static final int INIT_LIMIT_MS = 20_000;
 

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The SSH connection settings that Ansible takes from {@code ansible.cfg} and {@code ANSIBLE_*} variables.
+ * The SSH connection settings that Ansible takes from {@code ansible.cfg} and {@code ANSIBLE_*}
+ * variables.
  */
 record AnsibleConfig(Map<String, String> values) {
   static final AnsibleConfig NONE = new AnsibleConfig(Map.of());
@@ -16,7 +17,8 @@ record AnsibleConfig(Map<String, String> values) {
   private static final Pattern LINE = Pattern.compile("(?m)^(\\w+)\\(.*?\\) = (.*)$");
 
   /**
-   * Connection settings that rvi ignores. They are not rejected, because nearly every {@code ansible.cfg} has some of them.
+   * Connection settings that rvi ignores. They are not rejected, because nearly every {@code
+   * ansible.cfg} has some of them.
    */
   private static final List<String> NOT_APPLIED =
       List.of(

@@ -48,8 +48,10 @@ public final class Inventory {
   /**
    * Returns the hosts, in Ansible's order.
    *
-   * @param group the group that the user chose; if empty, the group {@code rvi} is used. Without such a group, all hosts are used, provided that every non-empty group contains all of them.
-   * @param defaults the values for anything that neither the inventory nor Ansible's configuration sets
+   * @param group the group that the user chose; if empty, the group {@code rvi} is used. Without
+   *     such a group, all hosts are used, provided that every non-empty group contains all of them.
+   * @param defaults the values for anything that neither the inventory nor Ansible's configuration
+   *     sets
    * @param directory where Ansible looks for {@code ansible.cfg}
    * @param notes receives notes about settings that are not applied
    * @throws IllegalArgumentException with the cause and the remedy
@@ -132,7 +134,8 @@ public final class Inventory {
   }
 
   /**
-   * Chooses the group of hosts to use. An ambiguous choice is an error, because an inventory may also list bastion and production hosts.
+   * Chooses the group of hosts to use. An ambiguous choice is an error, because an inventory may
+   * also list bastion and production hosts.
    */
   private static String choose(JsonNode root, String given) {
     // Include child groups, because a group without hosts appears only as a child of another group.
@@ -175,7 +178,8 @@ public final class Inventory {
   }
 
   /**
-   * Adds the hosts of a group and its descendants to {@code names}. The recursion terminates because Ansible rejects cyclic groups.
+   * Adds the hosts of a group and its descendants to {@code names}. The recursion terminates
+   * because Ansible rejects cyclic groups.
    */
   private static void collect(JsonNode root, String group, Set<String> names) {
     root.path(group).path("hosts").forEach(host -> names.add(text(host)));
@@ -227,7 +231,8 @@ public final class Inventory {
   }
 
   /**
-   * Returns the value of the first key that is set, or the fallback if none is. The keys are synonyms.
+   * Returns the value of the first key that is set, or the fallback if none is. The keys are
+   * synonyms.
    */
   private static String value(JsonNode variables, String fallback, String... keys) {
     for (String key : keys) {
@@ -243,7 +248,8 @@ public final class Inventory {
   }
 
   /**
-   * Returns a value as text. Ansible wraps text in an object if it comes from an inventory plug-in, and this method unwraps such text.
+   * Returns a value as text. Ansible wraps text in an object if it comes from an inventory plug-in,
+   * and this method unwraps such text.
    */
   private static String text(JsonNode node) {
     JsonNode plain = node.has("__ansible_unsafe") ? node.get("__ansible_unsafe") : node;

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the simulated disk. Asserting a lower bound on a time is safe, because a busy machine can only lengthen a delay.
+ * Tests the simulated disk. Asserting a lower bound on a time is safe, because a busy machine can
+ * only lengthen a delay.
  */
 final class SimulatedDiskTest {
   @TempDir private Path temp;

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks how CPU steal time is computed from the kernel's counters.
- */
+/** Checks how CPU steal time is computed from the kernel's counters. */
 final class CpuTicksTest {
   @Test
   void shouldGiveTheStolenShareWithoutCountingGuestTimeTwice() {

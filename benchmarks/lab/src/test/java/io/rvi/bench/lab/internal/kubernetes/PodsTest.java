@@ -18,7 +18,8 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tests the parsing of Kubernetes API objects. These tests do not run kubectl, but the tests in {@code .ci/kubernetes} do.
+ * Tests the parsing of Kubernetes API objects. These tests do not run kubectl, but the tests in
+ * {@code .ci/kubernetes} do.
  */
 final class PodsTest {
   private static final Kubectl KUBECTL = new Kubectl("test", "rvi");

@@ -31,9 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests both ends of a connection over loopback. The agent's end uses a real host.
- */
+/** Tests both ends of a connection over loopback. The agent's end uses a real host. */
 final class RpcClientTest {
   private static final Duration SHORT_LEASE = Duration.ofMillis(200);
 

@@ -33,16 +33,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The result bundle of one run. It contains no addresses, no paths and no text from a client configuration file. The only command in it is the one that repeats the run.
+ * The result bundle of one run. It contains no addresses, no paths and no text from a client
+ * configuration file. The only command in it is the one that repeats the run.
  */
 final class AttachBundle implements RawPlace {
   private final AttachConfig config;
   private final Plan plan;
   private final BundleWriter writer;
 
-  /**
-   * The report and the verdict of a bundle that has been closed.
-   */
+  /** The report and the verdict of a bundle that has been closed. */
   record Closed(RunReport report, RunVerdict verdict) {}
 
   /** Writes the plan, the settings and the client's environment. */

@@ -33,7 +33,8 @@ public final class AttachSession implements AutoCloseable {
   private final Leftovers earlier;
 
   /**
-   * The run's random name, which is part of its topic names. It is not derived from the seed, because two runs with equal settings must never share a topic.
+   * The run's random name, which is part of its topic names. It is not derived from the seed,
+   * because two runs with equal settings must never share a topic.
    */
   private final String run = randomName();
 
@@ -91,7 +92,8 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Reads the cluster's health. A run with faults is refused unless the cluster is known to be healthy. A watch may start on an unhealthy cluster, because a watch does no harm.
+   * Reads the cluster's health. A run with faults is refused unless the cluster is known to be
+   * healthy. A watch may start on an unhealthy cluster, because a watch does no harm.
    */
   private void checkHealth(Site site) throws StartException, InterruptedException {
     try {
@@ -163,7 +165,8 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Reserves the right to inject faults into each cluster. This prevents a new fault from overlapping an unhealed or concurrent fault, which could stop the cluster.
+   * Reserves the right to inject faults into each cluster. This prevents a new fault from
+   * overlapping an unhealed or concurrent fault, which could stop the cluster.
    */
   private void reserveFaults() throws StartException, IOException {
     Set<String> reserved = new HashSet<>();

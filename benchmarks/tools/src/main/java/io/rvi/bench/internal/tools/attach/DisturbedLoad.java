@@ -30,7 +30,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A steady load that keeps running during a fault or a maintenance operation. It uses a fresh topic.
+ * A steady load that keeps running during a fault or a maintenance operation. It uses a fresh
+ * topic.
  */
 final class DisturbedLoad implements AutoCloseable {
   private static final Duration FAULT_LOAD_MAX = Duration.ofMinutes(10);
@@ -107,9 +108,7 @@ final class DisturbedLoad implements AutoCloseable {
     load.loop().stop();
   }
 
-  /**
-   * Polls the cluster's state once, and stops the load if a quota throttles it.
-   */
+  /** Polls the cluster's state once, and stops the load if a quota throttles it. */
   void look() throws InterruptedException {
     Optional<Disturbance.Change> change = placement.look(this::nowNs);
     noteEndedStalls();
@@ -130,7 +129,9 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Adds a stall to the timeline if it lasted longer than twice the usual stall, or longer than 1 s. The usual stall is the longest one seen in the second half of the control period, which is the undisturbed start of the load.
+   * Adds a stall to the timeline if it lasted longer than twice the usual stall, or longer than 1
+   * s. The usual stall is the longest one seen in the second half of the control period, which is
+   * the undisturbed start of the load.
    */
   private void note(Stall stall) {
     if (stall.endNs() > beginNs) {
@@ -239,7 +240,8 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Waits until every partition has acknowledged an append that was sent after this call began. Returns whether that happened in time.
+   * Waits until every partition has acknowledged an append that was sent after this call began.
+   * Returns whether that happened in time.
    */
   private boolean awaitWrites() throws InterruptedException {
     int first = topic.ledger.next();
@@ -251,7 +253,8 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Like {@link #awaitWrites}, but first lets one control period pass, because a fault or heal command may return before it takes effect.
+   * Like {@link #awaitWrites}, but first lets one control period pass, because a fault or heal
+   * command may return before it takes effect.
    */
   private boolean awaitLastingWrites() throws InterruptedException {
     var unused = await(() -> !isRunning(), config.control());
@@ -259,7 +262,8 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * Runs the fault command and then the heal command. The heal command always runs, even if something fails in between.
+   * Runs the fault command and then the heal command. The heal command always runs, even if
+   * something fails in between.
    */
   Disturbance.Commands inject(Target.Commands commands, Journal journal, Consumer<String> steps)
       throws IOException, InterruptedException {
@@ -334,9 +338,7 @@ final class DisturbedLoad implements AutoCloseable {
     return exitCode;
   }
 
-  /**
-   * Ends the load, reads its records back, and stores the result in the site.
-   */
+  /** Ends the load, reads its records back, and stores the result in the site. */
   void finish(Disturbance.@Nullable Commands commands, RawPlace raw)
       throws IOException, InterruptedException {
     stop();

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Records the actions that one run still has to undo. The journal is a directory with one file for each topic to delete and each pending heal command. An entry is written to disk before its action starts, so that a later run finds it after any crash. The run holds a lock on its journal, so that no other run mistakes its topics for leftovers.
+ * Records the actions that one run still has to undo. The journal is a directory with one file for
+ * each topic to delete and each pending heal command. An entry is written to disk before its action
+ * starts, so that a later run finds it after any crash. The run holds a lock on its journal, so
+ * that no other run mistakes its topics for leftovers.
  */
 final class Journal implements AutoCloseable {
   private static final int VERSION = 1;
@@ -152,9 +155,7 @@ final class Journal implements AutoCloseable {
     return new Pending(Files.move(draft, directory.resolve(name + EXTENSION)), entry);
   }
 
-  /**
-   * Returns the entries of the given kind whose actions have not been undone yet.
-   */
+  /** Returns the entries of the given kind whose actions have not been undone yet. */
   List<Pending> pending(Kind kind) throws IOException {
     List<Pending> all = new ArrayList<>();
     for (Path file : entries()) {

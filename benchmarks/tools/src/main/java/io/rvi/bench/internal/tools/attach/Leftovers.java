@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 /** The topics and heal commands that a set of journals still lists as pending. */
 record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCloseable {
   /**
-   * Returns the label that identifies a target in a journal, so that a user can find the target again.
+   * Returns the label that identifies a target in a journal, so that a user can find the target
+   * again.
    */
   static String label(Site site) {
     return "target " + site.name() + " (" + site.target.file().toAbsolutePath().normalize() + ")";
@@ -41,7 +42,8 @@ record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCl
   }
 
   /**
-   * Prints each pending heal command. This works without a connection to the cluster, because the fault may have made the cluster unreachable.
+   * Prints each pending heal command. This works without a connection to the cluster, because the
+   * fault may have made the cluster unreachable.
    */
   void nameHeals() throws IOException {
     for (Pending heal : pending(Kind.HEAL)) {

@@ -29,7 +29,8 @@ import java.util.stream.IntStream;
 /** A fresh topic on a target, with its clients. Closing it deletes the topic. */
 final class LoadedTopic implements AutoCloseable {
   /**
-   * How long a load waits for its last appends. This equals the default delivery timeout of Kafka's producer.
+   * How long a load waits for its last appends. This equals the default delivery timeout of Kafka's
+   * producer.
    */
   private static final Duration DEADLINE = Duration.ofMinutes(2);
 
@@ -98,7 +99,8 @@ final class LoadedTopic implements AutoCloseable {
   }
 
   /**
-   * Returns a plan without a limit on the appends in flight, so that no append is dropped. The caller must end the load if a backlog grows.
+   * Returns a plan without a limit on the appends in flight, so that no append is dropped. The
+   * caller must end the load if a backlog grows.
    */
   static OpenLoopPlan plan(Arrivals arrivals, Duration uncounted, Duration counted) {
     return new OpenLoopPlan(arrivals, uncounted, counted, Integer.MAX_VALUE, DEADLINE);
@@ -154,7 +156,8 @@ final class LoadedTopic implements AutoCloseable {
   }
 
   /**
-   * Closes the producers, and drops the records that they have not sent. No load may be started afterwards.
+   * Closes the producers, and drops the records that they have not sent. No load may be started
+   * afterwards.
    */
   void stopWriting() {
     writers.forEach(Writer::close);
@@ -178,9 +181,7 @@ final class LoadedTopic implements AutoCloseable {
     return records;
   }
 
-  /**
-   * Checks that every partition can be written and read. No load may be started afterwards.
-   */
+  /** Checks that every partition can be written and read. No load may be started afterwards. */
   void checkAccess() throws StartException, InterruptedException {
     try {
       if (scan().size() == layout.partitions()) {
@@ -204,7 +205,9 @@ final class LoadedTopic implements AutoCloseable {
   }
 
   /**
-   * Appends a marker record to each partition, and reads the partition up to that record. Reading up to the end offset would not be reliable, because a new leader may report a stale end offset, and the records beyond it would then look lost.
+   * Appends a marker record to each partition, and reads the partition up to that record. Reading
+   * up to the end offset would not be reliable, because a new leader may report a stale end offset,
+   * and the records beyond it would then look lost.
    *
    * @return the start offsets of the partitions whose marker record was reached
    */

@@ -17,7 +17,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Runs the measurements in order: latency, the rate sweep and the faults. A watch, which observes the clusters during the user's own maintenance, replaces all three.
+ * Runs the measurements in order: latency, the rate sweep and the faults. A watch, which observes
+ * the clusters during the user's own maintenance, replaces all three.
  */
 record Measuring(
     AttachConfig config,
@@ -27,9 +28,7 @@ record Measuring(
     Consumer<String> steps,
     Consumer<String> timeline,
     Consumer<String> warnings) {
-  /**
-   * A task that runs on a list of fresh topics, one for each site.
-   */
+  /** A task that runs on a list of fresh topics, one for each site. */
   private interface Work {
     void run(List<LoadedTopic> topics) throws StartException, IOException, InterruptedException;
   }
@@ -67,7 +66,8 @@ record Measuring(
   }
 
   /**
-   * Whether any target has failed to recover. If so, no further faults are injected into any target, because targets may share machines.
+   * Whether any target has failed to recover. If so, no further faults are injected into any
+   * target, because targets may share machines.
    */
   boolean isUnhealed() {
     return sites.stream()

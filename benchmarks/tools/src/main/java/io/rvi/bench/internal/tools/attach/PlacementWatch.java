@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the placement of one topic, that is, the brokers, leaders and in-sync replicas that the cluster reports for it.
+ * Tracks the placement of one topic, that is, the brokers, leaders and in-sync replicas that the
+ * cluster reports for it.
  */
 final class PlacementWatch {
 
@@ -67,7 +68,8 @@ final class PlacementWatch {
   }
 
   /**
-   * Returns the brokers that have the given role for a partition in {@code from}, but no longer have it in {@code to}.
+   * Returns the brokers that have the given role for a partition in {@code from}, but no longer
+   * have it in {@code to}.
    */
   private static List<Integer> lost(
       Placement from, Placement to, Function<Partition, Set<Integer>> role) {
@@ -109,7 +111,8 @@ final class PlacementWatch {
   }
 
   /**
-   * Returns the brokers that lead no partition of the topic. A failure of such a broker might not cause any stall.
+   * Returns the brokers that lead no partition of the topic. A failure of such a broker might not
+   * cause any stall.
    */
   List<Integer> unwatched() {
     return idle(topic.site, latest);

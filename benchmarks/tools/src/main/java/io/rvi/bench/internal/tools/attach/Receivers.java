@@ -69,7 +69,8 @@ final class Receivers implements AutoCloseable {
   }
 
   /**
-   * Starts recording arrival times. Before this call and after {@link #endTiming}, records are consumed without being timed.
+   * Starts recording arrival times. Before this call and after {@link #endTiming}, records are
+   * consumed without being timed.
    */
   void beginTiming() {
     receivedNs.clear();
@@ -77,7 +78,9 @@ final class Receivers implements AutoCloseable {
   }
 
   /**
-   * Stops recording arrival times, and returns the operations of a finished load. In the result, each operation ends when a consumer received its record. {@code first} is the number of the load's first record.
+   * Stops recording arrival times, and returns the operations of a finished load. In the result,
+   * each operation ends when a consumer received its record. {@code first} is the number of the
+   * load's first record.
    */
   OperationLog endTiming(OpenLoop loop, int first) throws StartException, InterruptedException {
     long endNs = System.nanoTime() + RECEIPT_MAX.toNanos();
@@ -102,7 +105,8 @@ final class Receivers implements AutoCloseable {
   }
 
   /**
-   * Tells each consumer to stop after its current poll, and does not wait for it. Consumers cannot create topics, so a late poll cannot recreate a deleted topic.
+   * Tells each consumer to stop after its current poll, and does not wait for it. Consumers cannot
+   * create topics, so a late poll cannot recreate a deleted topic.
    */
   @Override
   public void close() {

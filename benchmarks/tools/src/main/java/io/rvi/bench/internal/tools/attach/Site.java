@@ -61,9 +61,7 @@ final class Site implements AutoCloseable {
     this.run = run;
   }
 
-  /**
-   * Connects to a target without writing anything to it.
-   */
+  /** Connects to a target without writing anything to it. */
   static Site connect(Attachable backend, Target target, AttachConfig config, String run)
       throws StartException, InterruptedException {
     try {
@@ -74,7 +72,8 @@ final class Site implements AutoCloseable {
   }
 
   /**
-   * Checks that the run's clients can be built, and that its topics can be created and deleted. Nothing is written to the cluster.
+   * Checks that the run's clients can be built, and that its topics can be created and deleted.
+   * Nothing is written to the cluster.
    */
   void check() throws StartException, InterruptedException {
     Workload.Layout layout = Layouts.of(config.shape());
@@ -146,9 +145,7 @@ final class Site implements AutoCloseable {
     return target.prefix() + run + "-" + name() + "-";
   }
 
-  /**
-   * Returns the definition of a new topic, whose name has not been used before.
-   */
+  /** Returns the definition of a new topic, whose name has not been used before. */
   ExistingCluster.Topic nextTopic() {
     return topic(++topics);
   }

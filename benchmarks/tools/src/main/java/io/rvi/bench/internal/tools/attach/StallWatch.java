@@ -35,9 +35,7 @@ final class StallWatch {
     this.waiting = IntStream.range(0, partitions).toArray();
   }
 
-  /**
-   * Returns the stalls that have ended since the last call, at most one for each leader.
-   */
+  /** Returns the stalls that have ended since the last call, at most one for each leader. */
   List<Stall> ended() {
     for (; seen < log.size(); seen++) {
       pauses.add(log.intendedNs(seen), log.sentNs(seen));

@@ -38,12 +38,14 @@ import org.HdrHistogram.Histogram;
  */
 final class SteadyLoads {
   /**
-   * The largest allowed backlog, in seconds of load. A load with a larger backlog is stopped to protect the cluster.
+   * The largest allowed backlog, in seconds of load. A load with a larger backlog is stopped to
+   * protect the cluster.
    */
   private static final int BEHIND_MAX_S = 5;
 
   /**
-   * The minimum backlog limit, in appends. It keeps a single burst of arrivals from stopping a load with a low rate.
+   * The minimum backlog limit, in appends. It keeps a single burst of arrivals from stopping a load
+   * with a low rate.
    */
   private static final int BACKLOG_MIN = 100;
 
@@ -57,9 +59,7 @@ final class SteadyLoads {
   private long compiledMs;
   private boolean isWarm;
 
-  /**
-   * The results of one target's time slices in one repetition.
-   */
+  /** The results of one target's time slices in one repetition. */
   private record Slices(LoadedTopic topic, List<LoadResult> appends, List<LoadResult> receipts) {}
 
   SteadyLoads(AttachConfig config, RawPlace raw) {
@@ -78,7 +78,8 @@ final class SteadyLoads {
   }
 
   /**
-   * Runs one repetition of the latency measurement on these fresh topics. Once a quota throttles a target, that target gets no further load.
+   * Runs one repetition of the latency measurement on these fresh topics. Once a quota throttles a
+   * target, that target gets no further load.
    */
   void measureLatency(List<LoadedTopic> topics)
       throws StartException, IOException, InterruptedException {
@@ -222,7 +223,8 @@ final class SteadyLoads {
   }
 
   /**
-   * Offers each rate to the targets in turn. A target drops out at the first rate that it cannot sustain.
+   * Offers each rate to the targets in turn. A target drops out at the first rate that it cannot
+   * sustain.
    */
   void sweep(List<LoadedTopic> topics, RatePlan sweep) throws IOException, InterruptedException {
     List<LoadedTopic> climbing = new ArrayList<>(topics);

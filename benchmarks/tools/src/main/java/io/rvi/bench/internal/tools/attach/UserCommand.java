@@ -21,9 +21,7 @@ final class UserCommand {
 
   static final Duration TIME_MAX = Duration.ofMinutes(5);
 
-  /**
-   * The exit code that a shell reports for a process that was killed by SIGKILL.
-   */
+  /** The exit code that a shell reports for a process that was killed by SIGKILL. */
   private static final int KILLED = 137;
 
   /**
@@ -53,7 +51,9 @@ final class UserCommand {
   }
 
   /**
-   * Formats a command for messages: on one line, and without the values of options and variables whose names suggest a secret. Everything else is kept, because the user approves the command based on this text.
+   * Formats a command for messages: on one line, and without the values of options and variables
+   * whose names suggest a secret. Everything else is kept, because the user approves the command
+   * based on this text.
    */
   static String shown(String text) {
     StringBuilder shown = new StringBuilder();

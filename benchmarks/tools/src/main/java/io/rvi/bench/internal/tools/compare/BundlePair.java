@@ -35,9 +35,7 @@ public final class BundlePair {
     return Differences.of(a.bundle(), b.bundle());
   }
 
-  /**
-   * Returns a row for every figure id that occurs in either bundle.
-   */
+  /** Returns a row for every figure id that occurs in either bundle. */
   public List<Row> rows() {
     return Stream.concat(a.figures().ids().stream(), b.figures().ids().stream())
         .distinct()
@@ -53,7 +51,8 @@ public final class BundlePair {
   }
 
   /**
-   * Whether at least one figure id is a backend measurement in both bundles. Shared constants and baselines do not count.
+   * Whether at least one figure id is a backend measurement in both bundles. Shared constants and
+   * baselines do not count.
    */
   public boolean sharesMeasurement() {
     return a.figures().all().stream()

@@ -16,9 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Finds the run conditions in which two bundles differ.
- */
+/** Finds the run conditions in which two bundles differ. */
 final class Differences {
   private Differences() {}
 
@@ -42,7 +40,8 @@ final class Differences {
   }
 
   /**
-   * Returns the conditions that affect a bundle's figures, keyed by name. Conditions that vary from run to run anyway are left out.
+   * Returns the conditions that affect a bundle's figures, keyed by name. Conditions that vary from
+   * run to run anyway are left out.
    */
   private static Map<String, String> conditions(Bundle bundle) throws BundleException {
     Map<String, String> conditions = new TreeMap<>();

@@ -25,9 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The data that a comparison reads from one of its two bundles.
- */
+/** The data that a comparison reads from one of its two bundles. */
 final class Side {
   private final Bundle bundle;
   private final FigureIndex figures;

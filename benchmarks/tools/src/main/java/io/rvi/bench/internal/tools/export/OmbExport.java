@@ -19,13 +19,18 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Exports one repetition's latency results in the format of the OpenMessaging Benchmark (OMB), for the tools that read it.
- * <p>As in OMB, {@code publishLatency*} is the time from the actual send in milliseconds, {@code publishDelayLatency*} is the delay from the intended to the actual send in microseconds, and lists have one entry per {@value #INTERVAL_S} s. Without consumers, the consumer fields are 0, because OMB's chart script fails on empty lists. The warm-up is left out. Records that were not committed appear only in {@code publishErrorRate}. The bundle's own percentiles include those records, but OMB's percentiles cannot.
+ * Exports one repetition's latency results in the format of the OpenMessaging Benchmark (OMB), for
+ * the tools that read it.
+ *
+ * <p>As in OMB, {@code publishLatency*} is the time from the actual send in milliseconds, {@code
+ * publishDelayLatency*} is the delay from the intended to the actual send in microseconds, and
+ * lists have one entry per {@value #INTERVAL_S} s. Without consumers, the consumer fields are 0,
+ * because OMB's chart script fails on empty lists. The warm-up is left out. Records that were not
+ * committed appear only in {@code publishErrorRate}. The bundle's own percentiles include those
+ * records, but OMB's percentiles cannot.
  */
 public final class OmbExport {
-  /**
-   * The length of a sampling interval in seconds, which is the same as in OMB.
-   */
+  /** The length of a sampling interval in seconds, which is the same as in OMB. */
   static final int INTERVAL_S = 10;
 
   private static final long INTERVAL_NS = INTERVAL_S * 1_000_000_000L;
@@ -81,7 +86,8 @@ public final class OmbExport {
    * Returns the export as JSON text.
    *
    * @param file gzipped CSV of operations
-   * @param receipts the same operations, timed until a consumer received each record; ignored if there are no consumers
+   * @param receipts the same operations, timed until a consumer received each record; ignored if
+   *     there are no consumers
    * @throws IOException if a file cannot be read or a line is malformed
    */
   public static String json(Path file, Path receipts, Subject subject, boolean isStrict)
@@ -121,7 +127,8 @@ public final class OmbExport {
   }
 
   /**
-   * Adds a record's end-to-end latency to its sample. The record also counts towards the backlog of every sample that ends between its send and its receipt.
+   * Adds a record's end-to-end latency to its sample. The record also counts towards the backlog of
+   * every sample that ends between its send and its receipt.
    */
   private static void addReceipt(
       OperationLines.Line line, NavigableMap<Long, Sample> samples, Subject subject) {
@@ -153,7 +160,8 @@ public final class OmbExport {
   }
 
   /**
-   * Adds the fields for one kind of latency: lists with one entry per sample, and aggregates over all samples.
+   * Adds the fields for one kind of latency: lists with one entry per sample, and aggregates over
+   * all samples.
    */
   private static void addLatency(
       ObjectNode root, String name, Stream<LongStream.Builder> times, boolean isMs) {

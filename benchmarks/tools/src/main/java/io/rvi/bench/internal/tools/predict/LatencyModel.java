@@ -11,27 +11,38 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Estimates append latency on other networks and disks. An estimate is the theoretical latency on that hardware, plus the {@link Overhead} that the implementation had in one bundle. No parameter comes from a run over delayed links, so such runs can be used to check the model.
+ * Estimates append latency on other networks and disks. An estimate is the theoretical latency on
+ * that hardware, plus the {@link Overhead} that the implementation had in one bundle. No parameter
+ * comes from a run over delayed links, so such runs can be used to check the model.
  *
- * <p>Estimates are valid for the bundle's rate, record size and processors. They assume one partition, healthy replicas, and a client next to the leader. The model leaves out:
+ * <p>Estimates are valid for the bundle's rate, record size and processors. They assume one
+ * partition, healthy replicas, and a client next to the leader. The model leaves out:
  *
  * <ul>
- * <li>waits caused by a full client window or by a full replication window larger than 1, and Kafka's serial handling of a connection's requests. Estimates for which these matter are marked {@link Estimate#atLeast}. For an external product, they matter as soon as appends overlap.
- * <li>followers at different distances, a slow follower, packet loss and limited bandwidth;
- * <li>replica counts and flush classes that the bundle did not measure, which get no estimate.
+ *   <li>waits caused by a full client window or by a full replication window larger than 1, and
+ *       Kafka's serial handling of a connection's requests. Estimates for which these matter are
+ *       marked {@link Estimate#atLeast}. For an external product, they matter as soon as appends
+ *       overlap.
+ *   <li>followers at different distances, a slow follower, packet loss and limited bandwidth;
+ *   <li>replica counts and flush classes that the bundle did not measure, which get no estimate.
  * </ul>
  *
- * <p>On short links, the p99 can be far too low; {@code docs/reference/predict.md} gives the errors. The effect of the fsync time comes from theory and has not been checked against measurements.
+ * <p>On short links, the p99 can be far too low; {@code docs/reference/predict.md} gives the
+ * errors. The effect of the fsync time comes from theory and has not been checked against
+ * measurements.
  *
- * @param ratePerSecond the append rate at which the overheads were measured, and for which the estimates are valid
+ * @param ratePerSecond the append rate at which the overheads were measured, and for which the
+ *     estimates are valid
  * @param overheads the overhead of each cell that the bundle measured
  */
 public record LatencyModel(Bundle bundle, double ratePerSecond, List<Overhead> overheads) {
 
   /**
-   * Fits the model to a bundle's stored figures. The caller is responsible for checking that the bundle is valid.
+   * Fits the model to a bundle's stored figures. The caller is responsible for checking that the
+   * bundle is valid.
    *
-   * @return the model, or empty if the bundle has no suitable median and p99. They must come from appends to one partition, with each node in its own process and no added link delay.
+   * @return the model, or empty if the bundle has no suitable median and p99. They must come from
+   *     appends to one partition, with each node in its own process and no added link delay.
    */
   public static Optional<LatencyModel> fit(Bundle bundle) throws BundleException {
     if (!bundle.isComplete() || !bundle.has(RunFiles.TABLE)) {

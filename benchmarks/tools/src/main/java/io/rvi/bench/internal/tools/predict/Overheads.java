@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Reads each cell's overhead from a bundle's stored figures, without reading its raw files.
- */
+/** Reads each cell's overhead from a bundle's stored figures, without reading its raw files. */
 record Overheads(Plan plan, JsonNode parity) {
   /**
-   * Returns the overheads in the order of the table's rows. Cells to which the model does not apply are skipped, because the plan has no latency predictions for them.
+   * Returns the overheads in the order of the table's rows. Cells to which the model does not apply
+   * are skipped, because the plan has no latency predictions for them.
    */
   List<Overhead> of(DecisionTable table) {
     if (Loads.delay(plan.shape()).isPresent() || Pairing.isInOneJvm(plan)) {
@@ -63,7 +62,8 @@ record Overheads(Plan plan, JsonNode parity) {
   }
 
   /**
-   * Returns a cell's replication window, which is the number of messages in flight to one follower. An ISR follower has one fetch in flight, unless its backend declares otherwise.
+   * Returns a cell's replication window, which is the number of messages in flight to one follower.
+   * An ISR follower has one fetch in flight, unless its backend declares otherwise.
    */
   private int window(Cell cell) {
     int set = Design.of(cell).window();

@@ -37,9 +37,7 @@ record Advice(String purpose, List<String> settings) {
   /** The largest value that {@code ratePerSecond} accepts. */
   private static final int RATE_MAX = 20_000;
 
-  /**
-   * Placeholder host names. Their number is also the maximum replica count of a suggested run.
-   */
+  /** Placeholder host names. Their number is also the maximum replica count of a suggested run. */
   private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");
 
   /**
@@ -143,7 +141,8 @@ record Advice(String purpose, List<String> settings) {
   }
 
   /**
-   * Returns the settings for a latency load. Each repetition is long enough to yield its own p99, because a p99 that is pooled over repetitions cannot rule out a design.
+   * Returns the settings for a latency load. Each repetition is long enough to yield its own p99,
+   * because a p99 that is pooled over repetitions cannot rule out a design.
    */
   private static List<String> load(Load load) {
     Load run = runnable(load);

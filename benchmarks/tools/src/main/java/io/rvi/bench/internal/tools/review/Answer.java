@@ -63,9 +63,7 @@ public final class Answer {
     return all.isEmpty() ? List.of() : List.of(Recommendation.table(all, wanted));
   }
 
-  /**
-   * Returns the sentences of the answer that may cite figures.
-   */
+  /** Returns the sentences of the answer that may cite figures. */
   Stream<Sentence> cited() {
     return Stream.concat(
         all.stream().map(one -> one.evidence().summary()), times().items().stream());
@@ -101,7 +99,8 @@ public final class Answer {
   }
 
   /**
-   * Returns the answer for the terminal. It includes advice on further runs. The written files omit that advice, because they are meant for other readers.
+   * Returns the answer for the terminal. It includes advice on further runs. The written files omit
+   * that advice, because they are meant for other readers.
    *
    * @param duration describes how long a run with the given settings takes
    */
@@ -137,7 +136,10 @@ public final class Answer {
   }
 
   /**
-   * Whether a data loss is relevant to this answer. A loss is always relevant if it occurred in the reader's own runs or broke a guarantee. An expected loss is relevant only if it occurred on Kafka and the reader needs to survive a power loss. In that case, the loss shows why Kafka needs fsync.
+   * Whether a data loss is relevant to this answer. A loss is always relevant if it occurred in the
+   * reader's own runs or broke a guarantee. An expected loss is relevant only if it occurred on
+   * Kafka and the reader needs to survive a power loss. In that case, the loss shows why Kafka
+   * needs fsync.
    */
   private boolean concerns(Loss loss) {
     return isAlarming(loss)

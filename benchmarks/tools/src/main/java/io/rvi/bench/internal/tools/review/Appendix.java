@@ -17,7 +17,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The measurements of all designs, whether or not they are recommended. <p>The figures are for the measured cluster size that is nearest to three replicas. Two sets of published Kafka latencies come from runs of their own: those across zones, and those with one request in flight. A set is shown beside another run's figures only if the two runs had the same delay between zones, the same disk and the same load.
+ * The measurements of all designs, whether or not they are recommended.
+ *
+ * <p>The figures are for the measured cluster size that is nearest to three replicas. Two sets of
+ * published Kafka latencies come from runs of their own: those across zones, and those with one
+ * request in flight. A set is shown beside another run's figures only if the two runs had the same
+ * delay between zones, the same disk and the same load.
  */
 final class Appendix {
   private final Library library;

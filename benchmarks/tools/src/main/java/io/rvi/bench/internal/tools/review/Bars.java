@@ -13,7 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A bar chart of times. All bars come from the same run as the first bar, or from a {@link Library#ofKafkaAlone repetition of that run with Kafka}.
+ * A bar chart of times. All bars come from the same run as the first bar, or from a {@link
+ * Library#ofKafkaAlone repetition of that run with Kafka}.
  *
  * @param sample the sampling unit of the figures, such as {@code cluster}
  * @param groups the bars, keyed by the title of their group

@@ -21,7 +21,9 @@ final class Caveat {
   private Caveat() {}
 
   /**
-   * Returns the caveats for the HTML page. They always include the caveat on short failure detection times, because the page suggests such times as soon as the reader enters a stall limit.
+   * Returns the caveats for the HTML page. They always include the caveat on short failure
+   * detection times, because the page suggests such times as soon as the reader enters a stall
+   * limit.
    */
   static List<String> ofPage(Requirements wanted) {
     return of(wanted, true);

@@ -17,12 +17,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The input controls of the HTML page. The page holds a precomputed answer for every combination, so each control offers only a few values. The offered values include those of the requirements for which the page was generated.
+ * The input controls of the HTML page. The page holds a precomputed answer for every combination,
+ * so each control offers only a few values. The offered values include those of the requirements
+ * for which the page was generated.
  */
 @SuppressWarnings("EnumOrdinal") // Published URLs use the ordinals of ZoneLoss and PowerLoss.
 record Controls(Requirements wanted) {
   /**
-   * Returns every combination of failures that the controls offer, keyed by the string that {@code review.js} uses to look it up.
+   * Returns every combination of failures that the controls offer, keyed by the string that {@code
+   * review.js} uses to look it up.
    */
   Map<String, Survival> failures() {
     Map<String, Survival> all = new LinkedHashMap<>();
@@ -45,7 +48,8 @@ record Controls(Requirements wanted) {
   }
 
   /**
-   * Returns the requirements for every combination of round-trip time and fsync time, in the order of the controls' options.
+   * Returns the requirements for every combination of round-trip time and fsync time, in the order
+   * of the controls' options.
    */
   List<Requirements> hardware(Survival survival) {
     return roundTrips().stream()

@@ -25,13 +25,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The evidence that trials give for a sizing. Trials on any hardware can confirm or veto the sizing, but cannot change it. <p>Some trials are too weak to decide:
+ * The evidence that trials give for a sizing. Trials on any hardware can confirm or veto the
+ * sizing, but cannot change it.
+ *
+ * <p>Some trials are too weak to decide:
  *
  * <ul>
- * <li>A measured number of survived failures rules out nothing if it is only a lower bound, has a warning mark, or is affected by a problem in its run.
- * <li>A power-loss trial confirms nothing if the log could not be read back. With three or more replicas, only the event {@code acker-last} confirms {@code power=one}.
- * <li>No trial covers {@code zone+1}, and older zone trials cover only three replicas.
- * </ul> <p>The terminal and {@code review.md} name every design that lost records in the reader's own runs, or in violation of its guarantees. The appendix names every backend that lost records.
+ *   <li>A measured number of survived failures rules out nothing if it is only a lower bound, has a
+ *       warning mark, or is affected by a problem in its run.
+ *   <li>A power-loss trial confirms nothing if the log could not be read back. With three or more
+ *       replicas, only the event {@code acker-last} confirms {@code power=one}.
+ *   <li>No trial covers {@code zone+1}, and older zone trials cover only three replicas.
+ * </ul>
+ *
+ * <p>The terminal and {@code review.md} name every design that lost records in the reader's own
+ * runs, or in violation of its guarantees. The appendix names every backend that lost records.
  */
 final class Evidence {
   private final Library library;

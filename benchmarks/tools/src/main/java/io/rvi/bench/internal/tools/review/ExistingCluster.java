@@ -15,9 +15,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A cluster that the reader operates, as measured by {@code rvi attach}. It is judged as it is deployed, under the loads and faults of those runs.
+ * A cluster that the reader operates, as measured by {@code rvi attach}. It is judged as it is
+ * deployed, under the loads and faults of those runs.
  *
- * <p>A measured p99 shows that a limit is met only if the run's rate and record size were similar to the reader's or higher. It shows that a limit is missed only if they were similar or lower. The cluster meets a stall limit only if it always recovered and its longest stall has no warning mark.
+ * <p>A measured p99 shows that a limit is met only if the run's rate and record size were similar
+ * to the reader's or higher. It shows that a limit is missed only if they were similar or lower.
+ * The cluster meets a stall limit only if it always recovered and its longest stall has no warning
+ * mark.
  */
 record ExistingCluster(List<Source> sources, String name) {
   private static final String LOST = "records.lost";
@@ -141,7 +145,8 @@ record ExistingCluster(List<Source> sources, String name) {
   }
 
   /**
-   * Returns the reason why the cluster is ruled out. The reason names the run that showed the problem, because that may not be the latest run.
+   * Returns the reason why the cluster is ruled out. The reason names the run that showed the
+   * problem, because that may not be the latest run.
    */
   private static Sentence ruledOut(Sentence why, Found in) {
     return Verdict.missed(why.say(" in run " + in.source().key() + ".")).reason();

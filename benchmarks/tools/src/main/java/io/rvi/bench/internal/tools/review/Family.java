@@ -18,9 +18,7 @@ enum Family {
 
   final String title;
 
-  /**
-   * The name of the backend that is closest to what a reader would deploy.
-   */
+  /** The name of the backend that is closest to what a reader would deploy. */
   final String product;
 
   Family(Protocol protocol, String key, String title, String product) {

@@ -27,7 +27,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A table of the measurements of each backend and flush class, at the cluster size that is nearest to the usual three replicas. All times in one row or chart come from a single run, because the times of different runs must not be compared. The exception is a time from a {@link Library#ofKafkaAlone run of Kafka alone}, which is labelled with the name of that run.
+ * A table of the measurements of each backend and flush class, at the cluster size that is nearest
+ * to the usual three replicas. All times in one row or chart come from a single run, because the
+ * times of different runs must not be compared. The exception is a time from a {@link
+ * Library#ofKafkaAlone run of Kafka alone}, which is labelled with the name of that run.
  */
 final class FigureTable {
   private final Library library;
@@ -242,9 +245,7 @@ final class FigureTable {
     return Design.of(cell).equals(Design.of(design)) && cell.recordBytes() == design.recordBytes();
   }
 
-  /**
-   * Returns the first reading of each design. Designs without a reading are skipped.
-   */
+  /** Returns the first reading of each design. Designs without a reading are skipped. */
   private List<Reading> shown(Stream<Reading> readings) {
     List<Reading> all = readings.toList();
     return designs.stream()
@@ -253,7 +254,8 @@ final class FigureTable {
   }
 
   /**
-   * Finds the first run that has a reading of any design, and returns each design's first reading from that run.
+   * Finds the first run that has a reading of any design, and returns each design's first reading
+   * from that run.
    */
   private List<Reading> run(Stream<Reading> readings) {
     return Groups.by(readings.toList(), Reading::source).stream()

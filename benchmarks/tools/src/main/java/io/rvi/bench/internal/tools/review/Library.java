@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /** The sources of a review, with the preferred ones first. */
 final class Library {
   /**
-   * Orders sources by rank. Among sources of equal rank, the run that measured more backends side by side comes first.
+   * Orders sources by rank. Among sources of equal rank, the run that measured more backends side
+   * by side comes first.
    */
   private static final Comparator<Source> PREFERRED =
       Comparator.comparingInt(Source::rank)
@@ -35,7 +36,8 @@ final class Library {
   final List<ExistingCluster> existing;
 
   /**
-   * Caches the nearest latency measurement, because the HTML page looks up the same cluster size for many different requirements.
+   * Caches the nearest latency measurement, because the HTML page looks up the same cluster size
+   * for many different requirements.
    */
   final Map<List<Object>, Sentence> nearestLatencies = new HashMap<>();
 
@@ -135,7 +137,10 @@ final class Library {
   }
 
   /**
-   * Returns the networks, with those most similar to the reader's network first. Published runs without fsync come last, because they lack the recommended Raft design, and the times of both protocols should come from one run. A run that simulates the reader's disk is preferred to a run on other people's real disks.
+   * Returns the networks, with those most similar to the reader's network first. Published runs
+   * without fsync come last, because they lack the recommended Raft design, and the times of both
+   * protocols should come from one run. A run that simulates the reader's disk is preferred to a
+   * run on other people's real disks.
    */
   List<Network> nearest(Requirements wanted) {
     return byDistance.computeIfAbsent(

@@ -39,10 +39,12 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   }
 
   /**
-   * A time that was measured in one of the reader's own runs. It can decide a limit only if the limit lies outside the measurement's interval.
+   * A time that was measured in one of the reader's own runs. It can decide a limit only if the
+   * limit lies outside the measurement's interval.
    *
    * @param words a clause that states the time
-   * @param timerMs the failure detection time with which a stall was measured, or 0 if no timeout setting is known to shorten the time
+   * @param timerMs the failure detection time with which a stall was measured, or 0 if no timeout
+   *     setting is known to shorten the time
    */
   record Measured(
       CitedFigure figure, Sentence words, boolean canAdmit, boolean canReject, double timerMs) {
@@ -86,7 +88,8 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   }
 
   /**
-   * Combines theory with measurements. A limit that theory rules out remains missed, whatever the measurements show.
+   * Combines theory with measurements. A limit that theory rules out remains missed, whatever the
+   * measurements show.
    *
    * @param theory the theoretical verdicts, for limits from 0 upwards
    */
@@ -95,7 +98,8 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   }
 
   /**
-   * Combines theory with measured stalls. A stall rules out a design only if no shorter failure detection time is practical.
+   * Combines theory with measured stalls. A stall rules out a design only if no shorter failure
+   * detection time is practical.
    */
   static Limit of(Map<Double, Verdict> theory, List<Measured> times, int shortestTimerMs) {
     Limit prior = new Limit(new TreeMap<>(theory));

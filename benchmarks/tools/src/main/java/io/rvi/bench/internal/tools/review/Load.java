@@ -10,7 +10,8 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The write load that the reader of a review expects. It also computes the payload bytes that a cluster transfers and stores under that load.
+ * The write load that the reader of a review expects. It also computes the payload bytes that a
+ * cluster transfers and stores under that load.
  */
 public record Load(double recordsPerSecond, int recordBytes) {
   /** The value used if the reader gave no load. */
@@ -76,7 +77,8 @@ public record Load(double recordsPerSecond, int recordBytes) {
   }
 
   /**
-   * Formats a byte count to three significant digits. It uses decimal units, because networks and disks are sold in those units.
+   * Formats a byte count to three significant digits. It uses decimal units, because networks and
+   * disks are sold in those units.
    */
   static String bytes(double count) {
     BigDecimal value = BigDecimal.valueOf(count).round(new MathContext(3));

@@ -108,7 +108,8 @@ record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
   }
 
   /**
-   * Describes how many records were lost across all trials of a power-loss event, and says so if a log stayed offline afterwards.
+   * Describes how many records were lost across all trials of a power-loss event, and says so if a
+   * log stayed offline afterwards.
    */
   static Sentence inPowerLoss(Reading lost, DurabilityEvent event) {
     Function<String, Optional<Integer>> total =

@@ -11,25 +11,33 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the measured times that a review may quote for a cluster. They come from the nearest cluster size that was measured with the same flush class, on a system that resembles the reader's.
+ * Finds the measured times that a review may quote for a cluster. They come from the nearest
+ * cluster size that was measured with the same flush class, on a system that resembles the
+ * reader's.
  *
  * <p>A p99 is quoted only from a run that meets these conditions:
  *
  * <ul>
- * <li>The run used the recommended flush class. Its median latency is not below the shortest write time that is physically possible on the reader's hardware.
- * <li>The run's round trip is within 1 ms or a factor of 1.25 of the reader's. If writes wait for an fsync, the same applies to the fsync time. A run on a simulated disk counts only if the reader gives {@code --fsync}, and only if that value is within a factor of two of the disk's median.
- * <li>If the reader has several zones, the run did not use plain loopback.
- * <li>The reader's rate and record size are at most 1.25 times those of the run. If the reader's rate is too high for the run's {@code ratePerSecond}, the run's {@code highRatePerSecond} is used.
+ *   <li>The run used the recommended flush class. Its median latency is not below the shortest
+ *       write time that is physically possible on the reader's hardware.
+ *   <li>The run's round trip is within 1 ms or a factor of 1.25 of the reader's. If writes wait for
+ *       an fsync, the same applies to the fsync time. A run on a simulated disk counts only if the
+ *       reader gives {@code --fsync}, and only if that value is within a factor of two of the
+ *       disk's median.
+ *   <li>If the reader has several zones, the run did not use plain loopback.
+ *   <li>The reader's rate and record size are at most 1.25 times those of the run. If the reader's
+ *       rate is too high for the run's {@code ratePerSecond}, the run's {@code highRatePerSecond}
+ *       is used.
  * </ul>
  *
- * <p>Among such runs, the reader's own VALID runs are preferred. After that, Kafka is preferred to rvi's ISR, and then the nearest replica count wins.
+ * <p>Among such runs, the reader's own VALID runs are preferred. After that, Kafka is preferred to
+ * rvi's ISR, and then the nearest replica count wins.
  *
- * <p>A stall may be quoted from a run on any network, unless the reader's round trip and fsync time add up to more than 5 ms.
+ * <p>A stall may be quoted from a run on any network, unless the reader's round trip and fsync time
+ * add up to more than 5 ms.
  */
 record Nearest(Library library, Sizing sizing, Requirements wanted) {
-  /**
-   * A p99 latency and the network over which it was measured.
-   */
+  /** A p99 latency and the network over which it was measured. */
   record Latency(Network network, Reading p99) {
     Optional<Reading> median() {
       return p99.sibling(network.prefix() + "p50").filter(Reading::hasValue);
@@ -66,7 +74,9 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
   }
 
   /**
-   * Returns the measured stall after a leader crash, or after a zone loss if the cluster must survive one. Stalls depend mostly on the failure detection time, so any run is similar enough unless the reader's writes are slow.
+   * Returns the measured stall after a leader crash, or after a zone loss if the cluster must
+   * survive one. Stalls depend mostly on the failure detection time, so any run is similar enough
+   * unless the reader's writes are slow.
    */
   Optional<Reading> stall() {
     return library.sources.stream()

@@ -14,21 +14,25 @@ import java.util.stream.Stream;
  *
  * @param prefix the part of each latency metric's name that precedes the percentile
  * @param roundTripMs the round trip, including any delay that the harness added
- * @param rate the rate at which the latencies were measured, in appends per second, or 0 if it is unknown
+ * @param rate the rate at which the latencies were measured, in appends per second, or 0 if it is
+ *     unknown
  */
 record Network(Source source, Subject subject, String prefix, double roundTripMs, double rate) {
   /**
-   * The round-trip time at which replicas start to count as distant. The round trip between the zones of one region is shorter.
+   * The round-trip time at which replicas start to count as distant. The round trip between the
+   * zones of one region is shorter.
    */
   static final double DISTANT_MS = 5;
 
   /**
-   * The largest factor by which the reader's hardware or load may differ from a run's, if that run's measurements are to apply.
+   * The largest factor by which the reader's hardware or load may differ from a run's, if that
+   * run's measurements are to apply.
    */
   static final double TOLERANCE = 1.25;
 
   /**
-   * The difference in round trip or fsync time below which two systems count as similar. A smaller difference is hidden by the normal variation of a p99.
+   * The difference in round trip or fsync time below which two systems count as similar. A smaller
+   * difference is hidden by the normal variation of a p99.
    */
   private static final double NEGLIGIBLE_MS = 1;
 
@@ -67,9 +71,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return all.stream().filter(one -> !one.read("p50").isEmpty()).toList();
   }
 
-  /**
-   * Returns the network of a bundle's crash trials. The harness adds no delay in those trials.
-   */
+  /** Returns the network of a bundle's crash trials. The harness adds no delay in those trials. */
   static Network ofCrashes(Source source) {
     return new Network(source, Subject.STALLS, "", source.millis(Conditions.ROUND_TRIP));
   }
@@ -79,7 +81,8 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   /**
-   * Returns the median latencies of the baseline, which was measured with each cell's acknowledgement rule.
+   * Returns the median latencies of the baseline, which was measured with each cell's
+   * acknowledgement rule.
    */
   List<Reading> baselineMedians() {
     return subject == Subject.LATENCY
@@ -88,14 +91,16 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   /**
-   * Returns this network as measured at the run's second, higher rate. The result has no readings if the run had no second rate.
+   * Returns this network as measured at the run's second, higher rate. The result has no readings
+   * if the run had no second rate.
    */
   Network atHighRate() {
     return new Network(source, subject, "high-rate." + prefix, roundTripMs, source.highRate());
   }
 
   /**
-   * Returns this network, and also {@link #atHighRate} if the reader's rate exceeds the run's first rate by more than {@code TOLERANCE} allows.
+   * Returns this network, and also {@link #atHighRate} if the reader's rate exceeds the run's first
+   * rate by more than {@code TOLERANCE} allows.
    */
   Stream<Network> atRatesFor(Load load) {
     return load.recordsPerSecond() > rate * TOLERANCE
@@ -103,9 +108,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
         : Stream.of(this);
   }
 
-  /**
-   * Returns the load under which the given latency was measured.
-   */
+  /** Returns the load under which the given latency was measured. */
   Load loadOf(Reading latency) {
     return new Load(rate, latency.cell().recordBytes());
   }
@@ -118,7 +121,8 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   /**
-   * Returns how much this network differs from the reader's network, or 0 if the two are close enough to count as equal.
+   * Returns how much this network differs from the reader's network, or 0 if the two are close
+   * enough to count as equal.
    */
   double distance(Requirements wanted) {
     if (wanted.roundTripMs() > 0) {
@@ -159,14 +163,16 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   /**
-   * Whether the reader's hardware is roughly as fast as the run's or faster, so that a limit met in the run is also met on the reader's hardware.
+   * Whether the reader's hardware is roughly as fast as the run's or faster, so that a limit met in
+   * the run is also met on the reader's hardware.
    */
   boolean canAdmit(Requirements wanted, boolean syncs) {
     return compare(wanted, syncs, (measured, given) -> given <= measured * TOLERANCE);
   }
 
   /**
-   * Whether the reader's hardware is roughly as fast as the run's or slower, so that a limit missed in the run is also missed on the reader's hardware.
+   * Whether the reader's hardware is roughly as fast as the run's or slower, so that a limit missed
+   * in the run is also missed on the reader's hardware.
    */
   boolean canReject(Requirements wanted, boolean syncs) {
     return compare(wanted, syncs, (measured, given) -> measured <= given * TOLERANCE);

@@ -19,7 +19,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON in which {@code review.js} looks up the answer for any setting of the page's controls. The answers share most of their content, so each distinct value is stored once in {@code pool} and is referred to by its index. All markup comes from the HTML renderer, which has already escaped the text.
+ * The JSON in which {@code review.js} looks up the answer for any setting of the page's controls.
+ * The answers share most of their content, so each distinct value is stored once in {@code pool}
+ * and is referred to by its index. All markup comes from the HTML renderer, which has already
+ * escaped the text.
  */
 final class PageData {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -36,7 +39,8 @@ final class PageData {
   }
 
   /**
-   * Returns the JSON text. It includes a citation for every figure in the answers and in {@code others}, which holds the sentences from the rest of the page.
+   * Returns the JSON text. It includes a citation for every figure in the answers and in {@code
+   * others}, which holds the sentences from the rest of the page.
    */
   String text(Stream<Sentence> others) {
     ObjectNode root = Json.object();
@@ -77,7 +81,9 @@ final class PageData {
   }
 
   /**
-   * Returns the pool index of the conclusion for an outcome. An outcome is a bit mask with two bits per protocol. The low bit means that a limit is missed, and the high bit means that a limit is undecided.
+   * Returns the pool index of the conclusion for an outcome. An outcome is a bit mask with two bits
+   * per protocol. The low bit means that a limit is missed, and the high bit means that a limit is
+   * undecided.
    */
   private int choice(List<Recommendation> all, int outcome) {
     List<Recommendation> left =
@@ -94,7 +100,9 @@ final class PageData {
   }
 
   /**
-   * Returns the pool index of an array that holds the sizing's times for each choice of hardware. The times are cached by sizing and zone requirements, because the rest of {@code survival} does not affect them.
+   * Returns the pool index of an array that holds the sizing's times for each choice of hardware.
+   * The times are cached by sizing and zone requirements, because the rest of {@code survival} does
+   * not affect them.
    */
   private int timing(Sizing sizing, Survival survival) {
     return timings.computeIfAbsent(
@@ -112,7 +120,8 @@ final class PageData {
   }
 
   /**
-   * Returns the pool index of an array with one entry per step of the limit. Each entry is {@code [lowest limit, outcome bits, reason]}.
+   * Returns the pool index of an array with one entry per step of the limit. Each entry is {@code
+   * [lowest limit, outcome bits, reason]}.
    */
   private int steps(Limit limit) {
     ArrayNode steps = NODES.arrayNode();

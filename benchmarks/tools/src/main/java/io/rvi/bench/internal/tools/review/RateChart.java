@@ -17,13 +17,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A chart of latency against the offered rate. It shows the most preferred run whose rate sweep held each rate long enough to measure capacity.
+ * A chart of latency against the offered rate. It shows the most preferred run whose rate sweep
+ * held each rate long enough to measure capacity.
  */
 record RateChart(Source run, List<Curve> curves) {
   private static final String TITLE = "How latency grows with the rate";
 
   /**
-   * Returns the chart, or empty if no rate sweep qualifies. A sweep qualifies if its steps are long enough and some design sustained at least two of its rates.
+   * Returns the chart, or empty if no rate sweep qualifies. A sweep qualifies if its steps are long
+   * enough and some design sustained at least two of its rates.
    */
   static Optional<RateChart> of(Library library) {
     return library.sources.stream()
@@ -77,7 +79,9 @@ record RateChart(Source run, List<Curve> curves) {
   }
 
   /**
-   * Returns the points of a cell's curve. The curve ends before the first rate that any of the cell's clusters failed to sustain, because only the faster clusters were measured beyond that rate.
+   * Returns the points of a cell's curve. The curve ends before the first rate that any of the
+   * cell's clusters failed to sustain, because only the faster clusters were measured beyond that
+   * rate.
    */
   private static List<Map.Entry<Integer, Reading>> points(
       Source source, Cell cell, List<Integer> rates, String percentile) {

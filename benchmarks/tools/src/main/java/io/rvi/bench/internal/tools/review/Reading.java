@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A measured figure of one cell. The figure lacks a value only if the offered rate was not sustained.
+ * A measured figure of one cell. The figure lacks a value only if the offered rate was not
+ * sustained.
  */
 record Reading(Source source, Cell cell, CitedFigure figure) {
   /** Kafka's default timers, which rvi overrides unless a run sets them explicitly. */
@@ -31,9 +32,7 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return figure.value() != null;
   }
 
-  /**
-   * Returns the reading of another metric for the same cell and experiment.
-   */
+  /** Returns the reading of another metric for the same cell and experiment. */
   Optional<Reading> sibling(String metric) {
     return source.read(figure.id().experiment(), metric).stream()
         .filter(one -> one.cell.equals(cell))
@@ -52,9 +51,7 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.doubts(figure);
   }
 
-  /**
-   * Returns the value and its unit as cited text, without the figure's warning marks.
-   */
+  /** Returns the value and its unit as cited text, without the figure's warning marks. */
   Sentence cite() {
     return cite(
         hasValue()
@@ -66,9 +63,7 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.cite(figure, text);
   }
 
-  /**
-   * Returns the value as cited text, followed by "(unreliable)" if there are doubts about it.
-   */
+  /** Returns the value as cited text, followed by "(unreliable)" if there are doubts about it. */
   Sentence flagged() {
     return cite().say(doubts().isEmpty() ? "" : " (unreliable)");
   }
@@ -109,14 +104,16 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
   }
 
   /**
-   * Whether the zone trial took down all of the largest of the three zones, that is, the zone with the most replicas.
+   * Whether the zone trial took down all of the largest of the three zones, that is, the zone with
+   * the most replicas.
    */
   boolean lostWholeZone() {
     return source.data().rules().losesWholeZone(cell.replicas());
   }
 
   /**
-   * Returns the caveat to show beside the number of disk losses survived. It is an empty string unless records were lost or unavailable afterwards.
+   * Returns the caveat to show beside the number of disk losses survived. It is an empty string
+   * unless records were lost or unavailable afterwards.
    */
   String outage() {
     if (sibling("permanent-loss.lost").filter(lost -> lost.count() > 0).isPresent()) {
@@ -128,7 +125,8 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
   }
 
   /**
-   * Checks whether power-loss trials that lost no records prove that the design survives the event. Returns empty if they do, and otherwise the reason why they do not.
+   * Checks whether power-loss trials that lost no records prove that the design survives the event.
+   * Returns empty if they do, and otherwise the reason why they do not.
    */
   Optional<String> flaw(DurabilityEvent event) {
     Function<String, Optional<Integer>> count =

@@ -18,7 +18,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The chart of the main result. It plots the number of crashes survived, and the latency, against the replica count.
+ * The chart of the main result. It plots the number of crashes survived, and the latency, against
+ * the replica count.
  */
 final class ReplicaChart {
   private static final String ID = "replicas";
@@ -44,7 +45,8 @@ final class ReplicaChart {
   }
 
   /**
-   * Returns the chart, or empty if no run measured the latency of rvi's own backends at several replica counts.
+   * Returns the chart, or empty if no run measured the latency of rvi's own backends at several
+   * replica counts.
    */
   static Optional<ReplicaChart> of(Library library) {
     return library
@@ -103,7 +105,8 @@ final class ReplicaChart {
   }
 
   /**
-   * Whether a cell belongs on the same chart line as {@code widest}, the cell with the most replicas. A run may vary min ISR or the record size, but each line shows one design.
+   * Whether a cell belongs on the same chart line as {@code widest}, the cell with the most
+   * replicas. A run may vary min ISR or the record size, but each line shows one design.
    */
   private static boolean isOnLineOf(Cell cell, Cell widest) {
     return cell.recordBytes() == widest.recordBytes()

@@ -13,13 +13,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A table that shows, for each replica count, the number of crashes survived and the median latency. A number of crashes that no run measured is taken from theory.
+ * A table that shows, for each replica count, the number of crashes survived and the median
+ * latency. A number of crashes that no run measured is taken from theory.
  */
 record ReplicaTable(Library library) {
   private static final int REPLICAS_MAX = 5;
 
   /**
-   * Returns a protocol's median latencies from the preferred run that measured several replica counts. Uses the flush class that was measured at the most replica counts. A tie goes to the class with which the protocol is usually deployed.
+   * Returns a protocol's median latencies from the preferred run that measured several replica
+   * counts. Uses the flush class that was measured at the most replica counts. A tie goes to the
+   * class with which the protocol is usually deployed.
    */
   private List<Reading> medians(Family family) {
     List<Reading> own =

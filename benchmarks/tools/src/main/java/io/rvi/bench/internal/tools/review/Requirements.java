@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The requirements of the person who reads the review. Each time is in milliseconds, and is 0 if the reader did not give it.
+ * The requirements of the person who reads the review. Each time is in milliseconds, and is 0 if
+ * the reader did not give it.
  *
  * @param roundTripMs the median round trip between the reader's nodes
  * @param fsyncMs the median fsync time of the reader's disks
@@ -27,9 +28,7 @@ public record Requirements(
     Load load) {
   public static final Requirements USUAL = new Requirements(Survival.USUAL, 0, 0, 0, 0);
 
-  /**
-   * The round trip that is assumed between distant sites if the reader gives none.
-   */
+  /** The round trip that is assumed between distant sites if the reader gives none. */
   public static final double DISTANT_SITES_MS = 20;
 
   /** Requirements without a load. */
@@ -42,22 +41,23 @@ public record Requirements(
     return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs, load);
   }
 
-  /**
-   * Returns a lower bound on the latency of a write. The bound holds wherever the leader is.
-   */
+  /** Returns a lower bound on the latency of a write. The bound holds wherever the leader is. */
   double writeMs(Sizing sizing) {
     return waitMs(sizing, !canSkipRoundTrip(sizing));
   }
 
   /**
-   * Returns a lower bound on the latency of a write that must wait for the network round trip. After any failover, some writes must do so.
+   * Returns a lower bound on the latency of a write that must wait for the network round trip.
+   * After any failover, some writes must do so.
    */
   double remoteWriteMs(Sizing sizing) {
     return waitMs(sizing, true);
   }
 
   /**
-   * Returns the sum of the round trip and the fsync time, counting each only if the write waits for it. The two do not overlap, because a follower syncs a record after receiving it and before acknowledging it.
+   * Returns the sum of the round trip and the fsync time, counting each only if the write waits for
+   * it. The two do not overlap, because a follower syncs a record after receiving it and before
+   * acknowledging it.
    */
   private double waitMs(Sizing sizing, boolean isRemote) {
     return BigDecimal.valueOf(isRemote && sizing.replicas() > 1 ? roundTripMs : 0)
@@ -66,7 +66,9 @@ public record Requirements(
   }
 
   /**
-   * Whether one zone holds a majority of the Raft replicas, so that a leader in that zone commits without a round trip between zones. This is never true for ISR, which waits for every in-sync replica and therefore for every zone.
+   * Whether one zone holds a majority of the Raft replicas, so that a leader in that zone commits
+   * without a round trip between zones. This is never true for ISR, which waits for every in-sync
+   * replica and therefore for every zone.
    */
   boolean canSkipRoundTrip(Sizing sizing) {
     return roundTripMs > 0
@@ -113,7 +115,8 @@ public record Requirements(
   }
 
   /**
-   * Returns a sentence that lists the times that the reader gave. It is empty if the reader gave none.
+   * Returns a sentence that lists the times that the reader gave. It is empty if the reader gave
+   * none.
    */
   Sentence times() {
     return Sentence.list(

@@ -30,7 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A design review. It recommends clusters for the reader's requirements, using result bundles as evidence, and renders the answer as documents.
+ * A design review. It recommends clusters for the reader's requirements, using result bundles as
+ * evidence, and renders the answer as documents.
  */
 public final class Review {
   public static final String HTML = "review.html";
@@ -47,7 +48,8 @@ public final class Review {
   private static final String TITLE = "Design review: log replication";
 
   /**
-   * The headline finding. It follows from the protocols themselves, not from a measurement. The page shows the measured record losses below it.
+   * The headline finding. It follows from the protocols themselves, not from a measurement. The
+   * page shows the measured record losses below it.
    */
   private static final String FINDING =
       "A follower crash stalls a partition under ISR, as in Kafka, but not under Raft. In return, Raft needs fsync. Both need five machines to survive two crashes.";
@@ -61,9 +63,7 @@ public final class Review {
     library = new Library(sources);
   }
 
-  /**
-   * Whether the sources contain no measurements of any design.
-   */
+  /** Whether the sources contain no measurements of any design. */
   public boolean isEmpty() {
     return library.sources.stream().allMatch(source -> source.data().cells().isEmpty())
         && library.existing.isEmpty();
@@ -82,9 +82,7 @@ public final class Review {
         : Requirements.USUAL;
   }
 
-  /**
-   * Returns the smallest clusters that meet the given requirements.
-   */
+  /** Returns the smallest clusters that meet the given requirements. */
   public Answer answer(Requirements wanted) {
     return new Answer(library, wanted);
   }
@@ -116,9 +114,7 @@ public final class Review {
     return files;
   }
 
-  /**
-   * Returns only the Markdown file and its chart, keyed by path, for use in a design document.
-   */
+  /** Returns only the Markdown file and its chart, keyed by path, for use in a design document. */
   public Map<String, String> markdown(Requirements wanted, Sentence origin) {
     Answer answer = answer(wanted);
     List<Block> blocks = new ArrayList<>(List.of(lead(answer)));
@@ -171,7 +167,8 @@ public final class Review {
   }
 
   /**
-   * Returns the charts from the {@link #index} page that also appear in the documentation. Each is keyed by its path relative to that page.
+   * Returns the charts from the {@link #index} page that also appear in the documentation. Each is
+   * keyed by its path relative to that page.
    */
   public Map<String, String> indexCharts() {
     Map<String, String> files = new LinkedHashMap<>();
@@ -205,7 +202,8 @@ public final class Review {
   }
 
   /**
-   * Builds the interactive form. {@code drawn} holds the readings that the page's charts plot, so that the form's data can include their citations.
+   * Builds the interactive form. {@code drawn} holds the readings that the page's charts plot, so
+   * that the form's data can include their citations.
    */
   private Form form(Requirements wanted, Appendix appendix, Block box, Stream<Reading> drawn) {
     Controls controls = new Controls(wanted);

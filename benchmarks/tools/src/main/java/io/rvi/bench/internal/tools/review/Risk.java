@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The risks that remain for a cluster placed in the reader's zones, including risks that the reader did not ask about.
+ * The risks that remain for a cluster placed in the reader's zones, including risks that the reader
+ * did not ask about.
  *
- * <p>For example, {@code --zones 3 --survive crashes=2} spreads ISR's replicas over the zones as 2+1+1, with min ISR 2. A record may then have only two copies, both in the same zone.
+ * <p>For example, {@code --zones 3 --survive crashes=2} spreads ISR's replicas over the zones as
+ * 2+1+1, with min ISR 2. A record may then have only two copies, both in the same zone.
  */
 record Risk(Sizing sizing, Survival wanted) {
   boolean survivesZone() {

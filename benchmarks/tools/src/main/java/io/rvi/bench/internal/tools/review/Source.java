@@ -29,9 +29,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A result bundle that a review uses as evidence.
- */
+/** A result bundle that a review uses as evidence. */
 public final class Source {
   /**
    * Details that can be slow to obtain, and are therefore requested only for the figures that a
@@ -119,7 +117,8 @@ public final class Source {
   }
 
   /**
-   * Whether this run's times can show that a time limit is met or missed. That requires a VALID run by the reader, on a real disk.
+   * Whether this run's times can show that a time limit is met or missed. That requires a VALID run
+   * by the reader, on a real disk.
    */
   boolean decides() {
     return !isPublished
@@ -167,7 +166,8 @@ public final class Source {
   }
 
   /**
-   * Returns the reasons to doubt a figure: its warning marks, and any problems of the run that affect it.
+   * Returns the reasons to doubt a figure: its warning marks, and any problems of the run that
+   * affect it.
    */
   List<String> doubts(CitedFigure figure) {
     List<String> doubts = new ArrayList<>(figure.marks().stream().map(Mark::label).toList());
@@ -237,14 +237,16 @@ public final class Source {
   }
 
   /**
-   * Returns the rate at which the run measured latency, in appends per second, or 0 if it is unknown.
+   * Returns the rate at which the run measured latency, in appends per second, or 0 if it is
+   * unknown.
    */
   double rate() {
     return number("ratePerSecond").or(() -> number("jmh.ratePerSecond")).orElse(0.0);
   }
 
   /**
-   * Returns the second, higher rate at which the run measured latency, or 0 if it had no second rate.
+   * Returns the second, higher rate at which the run measured latency, or 0 if it had no second
+   * rate.
    */
   double highRate() {
     return number("highRatePerSecond").orElse(0.0);
@@ -273,7 +275,8 @@ public final class Source {
   }
 
   /**
-   * Returns the link delay that was added in each direction, or empty if it is unknown. It is unknown if the run replayed recorded delays from a file that no longer exists.
+   * Returns the link delay that was added in each direction, or empty if it is unknown. It is
+   * unknown if the run replayed recorded delays from a file that no longer exists.
    */
   Optional<Delay> linkDelay() {
     try {
@@ -294,9 +297,7 @@ public final class Source {
         number("consumers").orElse(0.0));
   }
 
-  /**
-   * Whether another run had the same delay between zones, disk, clients and rate as this one.
-   */
+  /** Whether another run had the same delay between zones, disk, clients and rate as this one. */
   boolean hasSetupOf(Source other) {
     Optional<Delay> delay = linkDelay();
     return delay.isPresent()
@@ -314,7 +315,8 @@ public final class Source {
   }
 
   /**
-   * Returns a backend's value for a key in the parity sheet, the table that compares the backends' effective settings.
+   * Returns a backend's value for a key in the parity sheet, the table that compares the backends'
+   * effective settings.
    */
   Optional<String> stated(String key, String backend) {
     return data.parity().stream()
@@ -333,7 +335,8 @@ public final class Source {
   }
 
   /**
-   * Returns {@link #product} as a sentence. For Kafka, the sentence also lists the settings that affect the measured times.
+   * Returns {@link #product} as a sentence. For Kafka, the sentence also lists the settings that
+   * affect the measured times.
    */
   Optional<String> implementation(String backend) {
     String settings =

@@ -26,16 +26,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads complete bundles for a review. The review gets the same figures that {@code rvi cite} prints.
+ * Reads complete bundles for a review. The review gets the same figures that {@code rvi cite}
+ * prints.
  */
 public final class StoredReview {
 
   private StoredReview() {}
 
   /**
-   * Returns a review of the given bundles. Among equally good bundles, the earlier one is preferred.
+   * Returns a review of the given bundles. Among equally good bundles, the earlier one is
+   * preferred.
    *
-   * @throws BundleException if any file listed in a bundle's manifest has changed. Every file matters, because a citation vouches for the whole bundle.
+   * @throws BundleException if any file listed in a bundle's manifest has changed. Every file
+   *     matters, because a citation vouches for the whole bundle.
    */
   public static Review of(List<Catalog.Entry> entries) throws BundleException {
     List<Source> sources = new ArrayList<>();

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * Finds a failure detection time (a "timer") that keeps stalls within a limit.
  *
  * @param writeMs a lower bound on the latency of a write that waits for the network round trip
- * @param stalls the stalls measured in the reader's runs, limited to those that would be at least as long on the reader's hardware
+ * @param stalls the stalls measured in the reader's runs, limited to those that would be at least
+ *     as long on the reader's hardware
  * @param seen the longest stall of the most similar run
  */
 record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
@@ -43,12 +44,15 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
       List.of(SHORTEST_MS, 150, 250, 500, 750, 1_000, 1_500, 3_000);
 
   /**
-   * The longest stall expected after a crash, with Kafka's default timers. Kafka may need 2 s plus an election to replace its controller. It then fences the broker within 9/8 of the 9 s session timeout.
+   * The longest stall expected after a crash, with Kafka's default timers. Kafka may need 2 s plus
+   * an election to replace its controller. It then fences the broker within 9/8 of the 9 s session
+   * timeout.
    */
   private static final double KAFKA_CRASH_MS = 15_000;
 
   /**
-   * The longest stall expected after a broker hangs, with Kafka's default timers. Kafka evicts a stuck follower within 1.5 times its lag limit of 30 s.
+   * The longest stall expected after a broker hangs, with Kafka's default timers. Kafka evicts a
+   * stuck follower within 1.5 times its lag limit of 30 s.
    */
   private static final double KAFKA_HANG_MS = 46_000;
 
@@ -58,7 +62,8 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
   }
 
   /**
-   * Returns the longest of the usual timer values that keeps stalls within the limit. If none does, returns the shortest practical timer.
+   * Returns the longest of the usual timer values that keeps stalls within the limit. If none does,
+   * returns the shortest practical timer.
    */
   int detectionMs(double limitMs) {
     NavigableMap<Double, Integer> timers = byLimit();
@@ -66,7 +71,9 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
   }
 
   /**
-   * Returns the candidate timers, each keyed by the lowest stall limit that it can meet. If a measured stall exceeded the expected multiple of its timer, the keys use the measured multiple instead. The shortest timer always uses the expected multiple.
+   * Returns the candidate timers, each keyed by the lowest stall limit that it can meet. If a
+   * measured stall exceeded the expected multiple of its timer, the keys use the measured multiple
+   * instead. The shortest timer always uses the expected multiple.
    */
   private NavigableMap<Double, Integer> byLimit() {
     int shortest = shortestMs();

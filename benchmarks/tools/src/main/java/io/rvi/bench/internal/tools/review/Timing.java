@@ -15,18 +15,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Determines the p99 latency and the stall time of a cluster sizing, and whether they meet the reader's limits. Only physical bounds, failure detection timers and the reader's own VALID runs can decide that. Other measurements are only shown, along with their conditions.
+ * Determines the p99 latency and the stall time of a cluster sizing, and whether they meet the
+ * reader's limits. Only physical bounds, failure detection timers and the reader's own VALID runs
+ * can decide that. Other measurements are only shown, along with their conditions.
  *
  * <p>These rules apply to a time measured in the reader's own run:
  *
  * <ul>
- * <li>A time with a warning mark decides nothing. A time meets a limit only if it comes from five or more repetitions or trials. A p99 pooled over repetitions cannot rule out a design. If the reader's runs disagree, the review shows both results.
- * <li>A time meets a limit only if the reader's round trip and fsync time are at most 1.25 times those of the run. It rules out a design only if the run's round trip and fsync time are at most 1.25 times those of the reader. Faster hardware therefore never gets a worse verdict. For a p99, both conditions also apply to the rate and the record size.
- * <li>The stall that counts is the longest of all trials. It rules out a design only if the run already used the shortest practical timer. Otherwise, the review suggests a shorter timer. A stall limit below four times the shortest practical timer always rules out the design. If the cluster must survive a zone loss, only a zone trial can meet the limit.
- * <li>If a run measured both Kafka and rvi's ISR, Kafka's time decides.
+ *   <li>A time with a warning mark decides nothing. A time meets a limit only if it comes from five
+ *       or more repetitions or trials. A p99 pooled over repetitions cannot rule out a design. If
+ *       the reader's runs disagree, the review shows both results.
+ *   <li>A time meets a limit only if the reader's round trip and fsync time are at most 1.25 times
+ *       those of the run. It rules out a design only if the run's round trip and fsync time are at
+ *       most 1.25 times those of the reader. Faster hardware therefore never gets a worse verdict.
+ *       For a p99, both conditions also apply to the rate and the record size.
+ *   <li>The stall that counts is the longest of all trials. It rules out a design only if the run
+ *       already used the shortest practical timer. Otherwise, the review suggests a shorter timer.
+ *       A stall limit below four times the shortest practical timer always rules out the design. If
+ *       the cluster must survive a zone loss, only a zone trial can meet the limit.
+ *   <li>If a run measured both Kafka and rvi's ISR, Kafka's time decides.
  * </ul>
  *
- * <p>With two zones, a Raft leader in the zone that holds a majority commits without a round trip between the zones. In that case, if the reader gives {@code --round-trip}, no measured p99 can rule out Raft.
+ * <p>With two zones, a Raft leader in the zone that holds a majority commits without a round trip
+ * between the zones. In that case, if the reader gives {@code --round-trip}, no measured p99 can
+ * rule out Raft.
  */
 record Timing(Library library, Sizing sizing, Requirements wanted) {
   private static final String LOCAL_COMMIT = "A leader in the larger zone needs no round trip. ";
@@ -72,9 +84,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
             timers.shortestMs()));
   }
 
-  /**
-   * Whether a run measured a time that can show that some limit is met or missed.
-   */
+  /** Whether a run measured a time that can show that some limit is met or missed. */
   boolean uses(Source source) {
     return Stream.concat(
             ownNetworks().filter(one -> one.source().equals(source)).flatMap(this::ownLatencies),
@@ -111,7 +121,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   }
 
   /**
-   * Converts a p99 from the reader's own run to evidence. The p99 cannot rule out a design whose leader can skip the round trip, because the run's commits needed that round trip.
+   * Converts a p99 from the reader's own run to evidence. The p99 cannot rule out a design whose
+   * leader can skip the round trip, because the run's commits needed that round trip.
    */
   private Measured ownLatency(Network network, Reading p99) {
     Sentence words = inRun(p99, " had a p99 of ", p99.atRate());
@@ -161,7 +172,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   }
 
   /**
-   * Selects the readings that match the sizing and may therefore decide a limit. If a run measured both Kafka and rvi's ISR, only Kafka's readings are returned.
+   * Selects the readings that match the sizing and may therefore decide a limit. If a run measured
+   * both Kafka and rvi's ISR, only Kafka's readings are returned.
    */
   private Stream<Reading> own(List<Reading> readings) {
     List<Reading> all =

@@ -32,9 +32,7 @@ final class Words {
     return BACKENDS.getOrDefault(cell.backend(), cell.backend());
   }
 
-  /**
-   * Describes a cell's backend and flush class, such as {@code Raft with fsync}.
-   */
+  /** Describes a cell's backend and flush class, such as {@code Raft with fsync}. */
   static String design(Cell cell) {
     return backend(cell)
         + switch (cell.flush()) {

@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests which journal entries a later run may treat as leftovers of an earlier run.
- */
+/** Tests which journal entries a later run may treat as leftovers of an earlier run. */
 final class JournalTest {
   private static final String RUN = "0123456789abcdef0123";
 

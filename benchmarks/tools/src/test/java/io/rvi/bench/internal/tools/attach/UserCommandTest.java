@@ -11,9 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests how the user's commands are displayed and run.
- */
+/** Tests how the user's commands are displayed and run. */
 final class UserCommandTest {
   @ParameterizedTest
   @CsvSource(

@@ -11,16 +11,20 @@ import io.rvi.bench.result.Json;
 import java.util.Optional;
 
 /**
- * Evaluates a latency model for a round trip or fsync time other than those of the bundle that it was fitted to. Tests use this to measure the model's errors.
+ * Evaluates a latency model for a round trip or fsync time other than those of the bundle that it
+ * was fitted to. Tests use this to measure the model's errors.
  */
 public final class Extrapolation {
   /**
-   * The jitter of a round trip, as the sigma of a lognormal distribution. The harness delays each direction of a link independently with a sigma of 0.3, and the sum of the two delays has this sigma.
+   * The jitter of a round trip, as the sigma of a lognormal distribution. The harness delays each
+   * direction of a link independently with a sigma of 0.3, and the sum of the two delays has this
+   * sigma.
    */
   private static final double ROUND_TRIP_SIGMA = 0.21;
 
   /**
-   * A negligible service time. The theoretical model requires a value above 0, but the measured overhead already includes the real service time.
+   * A negligible service time. The theoretical model requires a value above 0, but the measured
+   * overhead already includes the real service time.
    */
   private static final double NO_TIME_S = 1e-9;
 
@@ -36,7 +40,8 @@ public final class Extrapolation {
   }
 
   /**
-   * Returns the median round trip between the bundle's nodes. If a caller asks for a shorter round trip, this value is used instead.
+   * Returns the median round trip between the bundle's nodes. If a caller asks for a shorter round
+   * trip, this value is used instead.
    */
   double measuredRoundTripMs() {
     return calibration.loopback().quantileUs(0.5) / 1e3;
@@ -48,10 +53,13 @@ public final class Extrapolation {
   }
 
   /**
-   * Returns a design's latency. The result is empty if no overhead was measured for the design, or if the disk cannot sustain the rate.
+   * Returns a design's latency. The result is empty if no overhead was measured for the design, or
+   * if the disk cannot sustain the rate.
    *
-   * @param roundTripMs the median round trip between any two nodes. Its jitter is {@link #ROUND_TRIP_SIGMA}.
-   * @param fsyncMs the median fsync time. The fsync times measured in the bundle are scaled to this median.
+   * @param roundTripMs the median round trip between any two nodes. Its jitter is {@link
+   *     #ROUND_TRIP_SIGMA}.
+   * @param fsyncMs the median fsync time. The fsync times measured in the bundle are scaled to this
+   *     median.
    */
   public Optional<Estimate> latency(Design design, double roundTripMs, double fsyncMs) {
     return model

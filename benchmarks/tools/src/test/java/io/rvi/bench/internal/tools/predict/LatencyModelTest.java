@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Tests the latency model. It is fitted to the published loopback run and checked against the published run of the distance experiment.
+ * Tests the latency model. It is fitted to the published loopback run and checked against the
+ * published run of the distance experiment.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LatencyModelTest {

@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the charts at the top of the results page.
- */
+/** Tests the charts at the top of the results page. */
 final class IndexChartsTest {
   private static Map<String, String> charts(MadeUpRun run) {
     return new Review(List.of(run.published())).indexCharts();

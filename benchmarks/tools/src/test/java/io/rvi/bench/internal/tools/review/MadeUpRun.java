@@ -29,9 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Builds a source for a review from made-up numbers.
- */
+/** Builds a source for a review from made-up numbers. */
 final class MadeUpRun {
   static final Cell ISR = cell("isr", 3, 2, Flush.NONE);
   static final Cell RAFT = cell("raft", 3, 0, Flush.GROUP);

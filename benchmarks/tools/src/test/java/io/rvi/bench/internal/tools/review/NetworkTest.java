@@ -6,9 +6,7 @@ import io.rvi.bench.report.Conditions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the round trip that a review attributes to a run.
- */
+/** Tests the round trip that a review attributes to a run. */
 final class NetworkTest {
   @ParameterizedTest
   @CsvSource({"500us, 1500us, 2.5, 3.5", "0ms, 1500us, 0.25, 3.5", "500us, '', 1.25, 2.25"})

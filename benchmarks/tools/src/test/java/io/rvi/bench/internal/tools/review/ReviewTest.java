@@ -528,7 +528,8 @@ final class ReviewTest {
   }
 
   /**
-   * Returns the text of a chart as one line, so that assertions do not depend on where the chart wraps it.
+   * Returns the text of a chart as one line, so that assertions do not depend on where the chart
+   * wraps it.
    */
   private static String words(@Nullable String svg) {
     return String.join(" ", Jsoup.parse(Objects.requireNonNull(svg)).select("text").eachText());

@@ -29,7 +29,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * Sweeps {@code failureDetection} over several values. A shorter detection time shortens outages, but causes more pauses to be mistaken for failures.
+ * Sweeps {@code failureDetection} over several values. A shorter detection time shortens outages,
+ * but causes more pauses to be mistaken for failures.
  */
 public final class DetectionExperiment implements Experiment {
 

@@ -16,7 +16,8 @@ final class PauseReaction {
   }
 
   /**
-   * Records the result of a poll. Results may arrive in any order. If a poll finds no leader, its in-sync set is ignored, because that set may be stale or empty.
+   * Records the result of a poll. Results may arrive in any order. If a poll finds no leader, its
+   * in-sync set is ignored, because that set may be stale or empty.
    */
   synchronized void see(TopicDescription.Partition partition) {
     failover |= partition.epoch() > epochBefore;

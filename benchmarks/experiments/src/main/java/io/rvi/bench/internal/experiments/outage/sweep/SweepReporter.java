@@ -34,7 +34,8 @@ public final class SweepReporter implements ExperimentReport {
   public static final String PAUSES = "detection-trials.csv";
 
   /**
-   * The metric name for the shortest detection time at and above which no pause caused a false alarm.
+   * The metric name for the shortest detection time at and above which no pause caused a false
+   * alarm.
    */
   public static final String SHORTEST = "shortest-without-alarm";
 

@@ -17,7 +17,9 @@ import org.apache.commons.math3.stat.interval.ConfidenceInterval;
 import org.apache.commons.math3.stat.interval.IntervalUtils;
 
 /**
- * The results of a cell for one role (leader or follower) at one detection time, over all repetitions. Each figure's sample size is the number of clusters, and its remark gives the number of pauses or kills.
+ * The results of a cell for one role (leader or follower) at one detection time, over all
+ * repetitions. Each figure's sample size is the number of clusters, and its remark gives the number
+ * of pauses or kills.
  *
  * @param stall the mean over the pauses of the longest gap between acknowledgements
  * @param crashes the outages after a node in this role was killed

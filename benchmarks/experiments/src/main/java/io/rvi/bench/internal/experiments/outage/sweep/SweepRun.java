@@ -44,7 +44,8 @@ final class SweepRun {
   private static final long BETWEEN_POLLS_MS = 10;
 
   /**
-   * The parameters of the run at each detection time. {@code pauses} and {@code kills} are counts for each role (leader and follower).
+   * The parameters of the run at each detection time. {@code pauses} and {@code kills} are counts
+   * for each role (leader and follower).
    */
   record Spec(
       Duration pause,

@@ -65,7 +65,8 @@ public final class AttachConfig {
           "output");
 
   /**
-   * The default values. By default there is only one fault trial, because rvi may be unable to see whether other topics have recovered.
+   * The default values. By default there is only one fault trial, because rvi may be unable to see
+   * whether other topics have recovered.
    */
   private static final Map<String, String> DEFAULTS =
       Map.of(
@@ -338,7 +339,8 @@ public final class AttachConfig {
   }
 
   /**
-   * Returns a target's replica count. An explicit {@code replicas} setting takes precedence over the target's driver file, which takes precedence over the default.
+   * Returns a target's replica count. An explicit {@code replicas} setting takes precedence over
+   * the target's driver file, which takes precedence over the default.
    */
   public int replicas(Target target) {
     Integer ofDriver = target.replicas();
@@ -351,9 +353,7 @@ public final class AttachConfig {
     return (Long) value("seed");
   }
 
-  /**
-   * Returns the preset's name, or {@code none} if no preset is used.
-   */
+  /** Returns the preset's name, or {@code none} if no preset is used. */
   public String preset() {
     return values.containsKey("preset")
         ? assignment("preset").text().toLowerCase(Locale.ROOT)
@@ -364,9 +364,7 @@ public final class AttachConfig {
     return Path.of(UserPaths.expand((String) value("output"), home));
   }
 
-  /**
-   * Returns the effective value of every key, together with its origin.
-   */
+  /** Returns the effective value of every key, together with its origin. */
   public List<Assignment> assignments() {
     return KEYS.stream().filter(values::containsKey).map(this::assignment).toList();
   }

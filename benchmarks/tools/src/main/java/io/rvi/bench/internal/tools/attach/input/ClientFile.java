@@ -43,7 +43,8 @@ final class ClientFile {
           "sasl.oauthbearer.assertion.template.file");
 
   /**
-   * Matches the name of a config provider and its path, in a reference such as <code>${file:secrets:password}</code>.
+   * Matches the name of a config provider and its path, in a reference such as <code>
+   * ${file:secrets:password}</code>.
    */
   private static final Pattern PROVIDED = Pattern.compile("\\$\\{([^}:]+):([^}:]+):");
 
@@ -155,7 +156,8 @@ final class ClientFile {
   }
 
   /**
-   * Validates the topic settings and returns them. They must be plain words and numbers, because a broker quotes them when it rejects a request, which would reveal a misplaced secret.
+   * Validates the topic settings and returns them. They must be plain words and numbers, because a
+   * broker quotes them when it rejects a request, which would reveal a misplaced secret.
    */
   static Map<String, String> checked(
       Map<String, String> topic, Function<String, ConfigException> error) {
@@ -224,7 +226,8 @@ final class ClientFile {
   }
 
   /**
-   * Looks for a referenced file beside this file, and then in the working directory, which is where Kafka's tools look.
+   * Looks for a referenced file beside this file, and then in the working directory, which is where
+   * Kafka's tools look.
    */
   private Optional<String> find(String location) {
     try {

@@ -36,9 +36,7 @@ public final class TargetsFile {
           "client", "driver", "protocol", "prefix", "fault", "heal", "classPath", "topicConfig");
   private static final Set<String> PATH_KEYS = Set.of(WorkloadKeys.FILE.key(), "output");
 
-  /**
-   * The maximum number of targets, which is the number of distinguishable styles in a chart.
-   */
+  /** The maximum number of targets, which is the number of distinguishable styles in a chart. */
   private static final int TARGETS_MAX = 6;
 
   private final Path path;

@@ -64,7 +64,8 @@ final class Appends {
   }
 
   /**
-   * Returns, for each partition, the longest period in which an append was waiting and nothing was acknowledged.
+   * Returns, for each partition, the longest period in which an append was waiting and nothing was
+   * acknowledged.
    */
   List<Gap> gaps(long fromNs, long untilNs) {
     return gaps(fromNs, untilNs, ns -> ns);
@@ -83,7 +84,9 @@ final class Appends {
   }
 
   /**
-   * Returns the times of one partition's appends. Appends that overflowed the producer's buffer are left out, so that they cannot start a stall. All partitions share that buffer, so an overflow may be caused by the backlog of a different leader.
+   * Returns the times of one partition's appends. Appends that overflowed the producer's buffer are
+   * left out, so that they cannot start a stall. All partitions share that buffer, so an overflow
+   * may be caused by the backlog of a different leader.
    */
   private long[] of(int partition, long[] timesNs, LongUnaryOperator clock) {
     return IntStream.iterate(partition, i -> i < size, i -> i + partitions)

@@ -17,7 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Judges the validity of the measurements of existing clusters. There are no theoretical predictions for these clusters.
+ * Judges the validity of the measurements of existing clusters. There are no theoretical
+ * predictions for these clusters.
  */
 public final class AttachAnalysis implements Registration, ExperimentAnalysis {
   public static final String NAME = "attach";

@@ -9,13 +9,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clusters that {@code rvi attach} measured. The load is described separately in the run's general plan, which has no cells.
+ * The clusters that {@code rvi attach} measured. The load is described separately in the run's
+ * general plan, which has no cells.
+ *
  * <p>Earlier versions of {@code attach.json} differ in these ways:
  *
  * <ul>
- * <li>Version 1 has no wall-clock times. Its stalls include the time of the heal, and its failed appends include those that rvi's own producer rejected. A leader move or a pause of rvi is enough to confirm a fault. {@code report --renew} adds whether writes waited for the heal.
- * <li>Version 2 counts a full buffer as a stall, ignores failures after the end of the load, and counts writes as stopped even before {@code request.timeout.ms} has passed.
- * <li>Up to version 3, an unconfirmed fault or watch has no stall, and a load does not record the brokers that led no partition.
+ *   <li>Version 1 has no wall-clock times. Its stalls include the time of the heal, and its failed
+ *       appends include those that rvi's own producer rejected. A leader move or a pause of rvi is
+ *       enough to confirm a fault. {@code report --renew} adds whether writes waited for the heal.
+ *   <li>Version 2 counts a full buffer as a stall, ignores failures after the end of the load, and
+ *       counts writes as stopped even before {@code request.timeout.ms} has passed.
+ *   <li>Up to version 3, an unconfirmed fault or watch has no stall, and a load does not record the
+ *       brokers that led no partition.
  * </ul>
  *
  * @param sweep null if the run had none
@@ -38,9 +44,7 @@ public record AttachPlan(
     UNKNOWN
   }
 
-  /**
-   * A fact about a cluster, for display. The value is empty if the fact is unknown.
-   */
+  /** A fact about a cluster, for display. The value is empty if the fact is unknown. */
   public record Fact(String name, String value, Source source) {}
 
   /**
@@ -67,9 +71,7 @@ public record AttachPlan(
       Map<String, String> producer,
       long requestNs) {}
 
-  /**
-   * Rejects an unknown format version, such as one from a later release.
-   */
+  /** Rejects an unknown format version, such as one from a later release. */
   public AttachPlan {
     if (version < 1 || version > VERSION) {
       throw new IllegalArgumentException(
@@ -88,15 +90,14 @@ public record AttachPlan(
     return version >= 4;
   }
 
-  /**
-   * Returns how long a producer with these settings waits for a leader that does not respond.
-   */
+  /** Returns how long a producer with these settings waits for a leader that does not respond. */
   public static Duration requestTimeout(Map<String, String> producer) {
     return Duration.ofMillis(Long.parseLong(producer.getOrDefault("request.timeout.ms", "0")));
   }
 
   /**
-   * Reads the plan from a bundle. Returns empty if the bundle was not created by {@code rvi attach}.
+   * Reads the plan from a bundle. Returns empty if the bundle was not created by {@code rvi
+   * attach}.
    */
   public static Optional<AttachPlan> of(RunData run) {
     return run.read("config/" + FILE, AttachPlan.class);

@@ -44,9 +44,7 @@ public record Disturbance(
     }
   }
 
-  /**
-   * The brokers that lost the leadership of a partition, left an ISR, or joined an ISR.
-   */
+  /** The brokers that lost the leadership of a partition, left an ISR, or joined an ISR. */
   public record Roles(
       List<Integer> formerLeaders, List<Integer> fellBehind, List<Integer> caughtUp) {}
 
@@ -66,7 +64,8 @@ public record Disturbance(
    * @param startedAt the clock time of the load's start, in ISO 8601 with an offset
    * @param healNs when the heal started; null for a watch
    * @param unwatched the brokers that led no partition at the beginning
-   * @param damage a description of the problems that remained at the end, or null if the cluster recovered
+   * @param damage a description of the problems that remained at the end, or null if the cluster
+   *     recovered
    * @param isHealthUnknown whether the last request for the health of all topics failed
    * @param closedNs when rvi closed its producers; 0 in version 2
    */
@@ -79,9 +78,7 @@ public record Disturbance(
       boolean isHealthUnknown,
       long closedNs) {}
 
-  /**
-   * Whether the disturbance ended without rvi seeing the cluster recover.
-   */
+  /** Whether the disturbance ended without rvi seeing the cluster recover. */
   public boolean endedDegraded() {
     return commands == null ? course != null && course.damage() != null : !commands.recovered();
   }

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables that show the latency of each existing cluster, and its ratio to the latency of the first cluster.
+ * The tables that show the latency of each existing cluster, and its ratio to the latency of the
+ * first cluster.
  */
 record LatencyTables(List<Measured> targets) {
   static final String PART = "append";

@@ -10,9 +10,7 @@ import io.rvi.bench.internal.tools.attach.report.AttachPlan.Durability;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/**
- * One target of a run, together with its recorded results.
- */
+/** One target of a run, together with its recorded results. */
 record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFindings found) {
   private record All(List<Measured> targets) {}
 
@@ -48,9 +46,7 @@ record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFi
     return AttachAnalysis.NAME + "/" + name() + "/";
   }
 
-  /**
-   * Returns the path within the bundle of a raw file that belongs to one repetition or trial.
-   */
+  /** Returns the path within the bundle of a raw file that belongs to one repetition or trial. */
   String raw(int number, String file) {
     return "raw/" + TargetFindings.path(name(), number, file);
   }

@@ -30,7 +30,8 @@ public final class Pauses {
   }
 
   /**
-   * Whether pauses make up more than a quarter of a stall, given the stall's length with and without the pauses.
+   * Whether pauses make up more than a quarter of a stall, given the stall's length with and
+   * without the pauses.
    */
   public static boolean distort(long lengthNs, long awakeNs) {
     return 4 * awakeNs < 3 * lengthNs;

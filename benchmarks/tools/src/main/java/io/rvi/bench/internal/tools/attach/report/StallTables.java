@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The tables that show how a fault or a watched maintenance affected writes on each existing cluster.
+ * The tables that show how a fault or a watched maintenance affected writes on each existing
+ * cluster.
  */
 record StallTables(List<Measured> targets) {
   private static final int FIRST_SCREEN_EVENTS_MAX = 20;
@@ -47,7 +48,9 @@ record StallTables(List<Measured> targets) {
     }
 
     /**
-     * Returns the trials whose stalls are reported. An unconfirmed trial is left out if a pause of rvi or a quota may explain its stall, so that it cannot hide the stall of another trial. If that leaves no trial, all trials are returned. Older bundles report only confirmed trials.
+     * Returns the trials whose stalls are reported. An unconfirmed trial is left out if a pause of
+     * rvi or a quota may explain its stall, so that it cannot hide the stall of another trial. If
+     * that leaves no trial, all trials are returned. Older bundles report only confirmed trials.
      */
     List<StallTrial> timed() {
       if (!of.plan().keepsUnconfirmedStalls()) {
@@ -101,7 +104,8 @@ record StallTables(List<Measured> targets) {
     }
 
     /**
-     * Returns the quota mark if any trial was throttled. The mark then applies to all trials, for consistency with bundles that have already been released.
+     * Returns the quota mark if any trial was throttled. The mark then applies to all trials, for
+     * consistency with bundles that have already been released.
      */
     private List<Mark> quota() {
       return trials.stream().anyMatch(one -> one.found().throttled())

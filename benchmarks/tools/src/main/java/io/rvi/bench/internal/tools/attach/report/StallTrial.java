@@ -33,7 +33,8 @@ record StallTrial(
     boolean isCutShort,
     Appends.Totals appends) {
   /**
-   * The minimum stall length that by itself confirms that a disturbance took effect. A shorter stall may be just a pause of the client.
+   * The minimum stall length that by itself confirms that a disturbance took effect. A shorter
+   * stall may be just a pause of the client.
    */
   private static final Duration CONFIRMING_STALL = Duration.ofSeconds(1);
 

@@ -23,7 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The tables that show the rates that each existing cluster was offered, and the highest rate that it sustained.
+ * The tables that show the rates that each existing cluster was offered, and the highest rate that
+ * it sustained.
  */
 record SweepTables(List<Measured> targets) {
   static final String SUSTAINED = "sweep.sustained";

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param throttled whether a quota throttled the load at its first rate and thereby ended it
  * @param records the result of reading back each topic
  * @param failure why the run ended early; null if this cluster was not the cause
- * @param idle the brokers that led no partition in at least one repetition or in the sweep; null before format version 4
+ * @param idle the brokers that led no partition in at least one repetition or in the sweep; null
+ *     before format version 4
  */
 public record TargetFindings(
     List<LoadFinding> loads,
@@ -22,9 +23,7 @@ public record TargetFindings(
     List<LoadFinding.Records> records,
     @Nullable String failure,
     @Nullable List<Integer> idle) {
-  /**
-   * The name, without extension, of the operations file of each latency repetition.
-   */
+  /** The name, without extension, of the operations file of each latency repetition. */
   public static final String LOAD = "latency";
 
   /** The extension of a file of operations. */

@@ -16,9 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * One line of a timeline. The same text is printed during the run and in the report.
- */
+/** One line of a timeline. The same text is printed during the run and in the report. */
 public record TimelineEntry(long atNs, String text) {
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("HH:mm:ss.SXXX", Locale.ROOT);

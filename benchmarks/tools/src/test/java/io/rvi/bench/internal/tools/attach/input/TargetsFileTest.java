@@ -25,9 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests how the input files of {@code rvi attach} are read. No test opens a connection.
- */
+/** Tests how the input files of {@code rvi attach} are read. No test opens a connection. */
 final class TargetsFileTest {
   private static final String SERVERS = "bootstrap.servers=127.0.0.1:1\n";
   private static final String ONE = "targets: {a: {client: a.properties}}\n";

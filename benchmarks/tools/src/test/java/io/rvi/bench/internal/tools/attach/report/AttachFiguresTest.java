@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests how stalls are computed, and which warning marks a ratio gets.
- */
+/** Tests how stalls are computed, and which warning marks a ratio gets. */
 final class AttachFiguresTest {
   private static final Durability USUAL = new Durability(3, 2, false, false);
 
@@ -24,7 +22,8 @@ final class AttachFiguresTest {
   private static final long MS = 1_000_000;
 
   /**
-   * Returns the longest stall. The arguments come in pairs: the time at which an append was sent, and the time at which it was acknowledged.
+   * Returns the longest stall. The arguments come in pairs: the time at which an append was sent,
+   * and the time at which it was acknowledged.
    */
   private static Gap longest(long... times) {
     int count = times.length / 2;
