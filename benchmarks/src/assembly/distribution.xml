@@ -48,6 +48,8 @@
         <include>20270101T163305Z-95a98518/**</include>
         <include>20270101T173250Z-249dc64a/**</include>
         <include>20270101T201247Z-337b879f/**</include>
+        <include>20270101T214428Z-08a2eedb/**</include>
+        <include>20270101T212013Z-d6fd957d/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>
