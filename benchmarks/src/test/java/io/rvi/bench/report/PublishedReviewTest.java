@@ -107,8 +107,8 @@ final class PublishedReviewTest {
             "Highest rate sustained",
             "Median latency at 12000 appends/s",
             "p99 latency at 12000 appends/s",
-            "Clusters that could not keep up with 36000 appends/s")
-        .doesNotContain("latency at 100000");
+            "Clusters that could not keep up (36000 appends/s) | 0 of 5 | 5 of 5 | 5 of 5")
+        .doesNotContain("latency at 100000", "failures under");
     assertThat(PublishedReview.get().indexCharts().get("reports/rates.svg"))
         .contains("rate/isr-n3-m2-none-1024/36000.p99", "rate/kafka-n3-m2-none-1024/12000.p50");
   }

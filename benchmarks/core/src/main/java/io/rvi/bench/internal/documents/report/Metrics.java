@@ -431,11 +431,12 @@ public final class Metrics {
     row("p99 latency at # appends/s", "rate/#.p99")
         .summary()
         .onlyIf(isLong.and(Metrics::isBelowMissedRates));
-    row("Clusters that could not keep up with # appends/s", "rate/#.missed")
+    row("Clusters that could not keep up", "rate/#.missed")
+        .underLoad()
         .count()
         .beside(" of ", "rate/#.trials")
         .summary()
-        .onlyIf(isLong.and(one -> one.value() > 0));
+        .onlyIf(isLong.and(Metrics::isMissedByAnyDesign));
     row("Median latency", "rate/#.p50")
         .chart(Topic.OFFERED_RATE)
         .onlyIf(Metrics::isBelowMissedRates)
@@ -454,6 +455,11 @@ public final class Metrics {
                 missed.design().equals(at.design())
                     && missed.value() > 0
                     && Double.parseDouble(missed.level()) <= Double.parseDouble(at.level()));
+  }
+
+  private static boolean isMissedByAnyDesign(Reading at) {
+    return at.run().all(at.metric()).stream()
+        .anyMatch(missed -> missed.level().equals(at.level()) && missed.value() > 0);
   }
 
   private void detection() {

@@ -82,7 +82,8 @@ record TableConditions(ReportData data, Summary summary) {
         summary.readings().stream()
             .filter(one -> !one.metric().namesLoad && !one.figure().id().experiment().equals("jmh"))
             .map(one -> data.meanings().basis(one.figure()))
-            .filter(basis -> !basis.has(Basis.Trait.SPEED) && !basis.load().isEmpty())
+            .filter(basis -> !basis.has(Basis.Trait.SPEED) && !basis.has(Basis.Trait.UNDER_LOAD))
+            .filter(basis -> !basis.load().isEmpty())
             .map(Basis::load)
             .distinct()
             .collect(Collectors.joining(" or "));
