@@ -38,6 +38,7 @@ final class ExamplesTest {
   @ValueSource(
       strings = {
         "between-sites",
+        "bytes",
         "raft-failures",
         "data-centre",
         "data-centre-disk",
@@ -47,6 +48,7 @@ final class ExamplesTest {
         "kafka-one-request",
         "kafka-zones",
         "power-loss",
+        "ratis",
         "ratis-settings",
         "replicas",
         "flush",

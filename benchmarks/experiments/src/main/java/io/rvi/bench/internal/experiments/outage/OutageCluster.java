@@ -113,7 +113,18 @@ public final class OutageCluster implements AutoCloseable {
       Path historyFile,
       long seed)
       throws StartException, TrialException, IOException, InterruptedException {
-    Cluster cluster = lab.start(spec(cell, tuning));
+    return load(lab.start(spec(cell, tuning)), cell, ratePerSecond, resumeMax, historyFile, seed);
+  }
+
+  /** Like {@link #start}, but takes ownership of a cluster that is already running. */
+  public static OutageCluster load(
+      Cluster cluster,
+      Cell cell,
+      double ratePerSecond,
+      Duration resumeMax,
+      Path historyFile,
+      long seed)
+      throws StartException, TrialException, IOException, InterruptedException {
     try {
       CheckedLoad.Schedule load = new CheckedLoad.Schedule(ratePerSecond, LOAD_MAX);
       LogClient client = cluster.connect("load", Map.of());

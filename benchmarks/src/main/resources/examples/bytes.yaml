@@ -1,0 +1,13 @@
+# How many bytes do the nodes send and store in order to survive two crashes?
+#   ./rvi run -c benchmarks/src/main/resources/examples/bytes.yaml
+# About 22 min.
+preset: designs
+backend: isr, raft
+experiment: latency
+# ISR at min ISR 2 needs four replicas, and Raft needs five.
+replicas: 4, 5
+flush: none
+# The proxies that delay the links also count their bytes. This is a round trip of 0.1 ms.
+linkDelay: 50us
+duration: 3s
+highRatePerSecond: 0
