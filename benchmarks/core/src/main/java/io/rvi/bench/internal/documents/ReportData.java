@@ -18,6 +18,7 @@ import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.plan.RateGroups;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
@@ -27,6 +28,7 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.ReplicationProtocol;
+import io.rvi.spi.SettingType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +100,13 @@ public record ReportData(
             .map(same -> same.get(0))
             .toList(),
         List.of());
+  }
+
+  /** Whether the run swept the rates in steps that are long enough to show a capacity. */
+  public boolean hasLongRateSteps() {
+    return conditions.value("rateTime").stream()
+        .map(SettingType.DURATION::parse)
+        .anyMatch(step -> step.compareTo(RateGroups.STEP_MIN) >= 0);
   }
 
   private static Conditions withHalts(Conditions stated) {

@@ -7,7 +7,6 @@ import io.rvi.bench.internal.stored.plan.Scenarios;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -66,7 +65,7 @@ final class Metric {
   String companion = "";
   String conjunction = "";
   Predicate<Reading> filter = reading -> true;
-  Function<Row, String> absence = row -> "";
+  BiFunction<Readings, Design, String> absence = (run, design) -> "";
   BiFunction<Design, Rules, String> scenario = (design, rules) -> "";
 
   /**
@@ -202,7 +201,18 @@ final class Metric {
 
   /** Sets the text that explains a missing value for the designs whose row meets the condition. */
   Metric absentIf(Predicate<Row> condition, String words) {
-    absence = row -> condition.test(row) ? words : "";
+    absence = (run, design) -> Stream.ofNullable(design.row()).anyMatch(condition) ? words : "";
+    return this;
+  }
+
+  /**
+   * Sets the text that explains a missing value for the designs that have the figure {@code id}.
+   */
+  Metric absentIfMeasured(String id, String words) {
+    Metric other = new Metric("", id);
+    absence =
+        (run, design) ->
+            run.all(other).stream().anyMatch(one -> one.design().equals(design)) ? words : "";
     return this;
   }
 

@@ -421,7 +421,8 @@ public final class Metrics {
     row("Highest rate sustained", "rate/sustained", "attach/sweep.sustained")
         .unit("records/s")
         .underLoad()
-        .summary();
+        .summary()
+        .absentIfMeasured("rate/sustained.next", "none confirmed");
     // One slow cluster decides the sustained rate, so that figure alone can hide large differences.
     Predicate<Reading> isLong = one -> one.run().hasLongRateSteps();
     row("Median latency at # appends/s", "rate/#.p50")

@@ -8,12 +8,10 @@ import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
-import io.rvi.bench.internal.stored.plan.RateGroups;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
-import io.rvi.spi.SettingType;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,12 +122,8 @@ final class Readings {
     return book;
   }
 
-  /** Whether the run swept the rates in steps that are long enough to show a capacity. */
   boolean hasLongRateSteps() {
-    return Stream.ofNullable(data)
-        .flatMap(known -> known.conditions().value("rateTime").stream())
-        .map(SettingType.DURATION::parse)
-        .anyMatch(step -> step.compareTo(RateGroups.STEP_MIN) >= 0);
+    return data != null && data.hasLongRateSteps();
   }
 
   /** Returns the readings of a metric that pass the metric's filter. */

@@ -214,8 +214,7 @@ public final class Summary {
     return Table.Cell.of(
         column.stream()
             .filter(design -> design.replicas() == other.design().replicas())
-            .flatMap(design -> Stream.ofNullable(design.row()))
-            .map(other.metric().absence)
+            .map(design -> other.metric().absence.apply(run, design))
             .filter(reason -> !reason.isEmpty())
             .findFirst()
             .orElse("-"));

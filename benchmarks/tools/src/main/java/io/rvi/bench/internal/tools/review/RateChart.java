@@ -9,7 +9,6 @@ import io.rvi.bench.internal.documents.render.LinePlot;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.stored.plan.RateGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,7 @@ record RateChart(Source run, List<Curve> curves) {
    */
   static Optional<RateChart> of(Library library) {
     return library.sources.stream()
-        .filter(source -> !source.hasSimulatedDisk() && hasLongSteps(source))
+        .filter(source -> !source.hasSimulatedDisk() && source.data().hasLongRateSteps())
         .map(
             source ->
                 new RateChart(
@@ -38,14 +37,6 @@ record RateChart(Source run, List<Curve> curves) {
                         .toList()))
         .filter(chart -> chart.curves.stream().anyMatch(curve -> curve.readings().size() > 1))
         .findFirst();
-  }
-
-  private static boolean hasLongSteps(Source source) {
-    return stepMs(source) >= RateGroups.STEP_MIN.toMillis();
-  }
-
-  private static double stepMs(Source source) {
-    return source.millis("rateTime");
   }
 
   private static Stream<Curve> curves(Source source, String panel, String percentile) {
@@ -106,7 +97,7 @@ record RateChart(Source run, List<Curve> curves) {
 
   Conclusion chart() {
     LinePlot plot = Curve.plot(curves, new LinePlot.Axis("appends a second (log scale)", true));
-    String steps = "steps of " + Figures.plain(stepMs(run) / 1e3) + " s";
+    String steps = "steps of " + Figures.plain(run.millis("rateTime") / 1e3) + " s";
     Chart chart =
         new ConditionsText(run.data())
             .chart("rates", Sentence.of(TITLE), TITLE, plot, "cluster", steps);

@@ -45,6 +45,33 @@ final class IndexChartsTest {
   }
 
   @Test
+  void shouldDrawTheRunWithTheMostReplicaCountsInEitherOrder() {
+    Source few = byReplicas('a', 1, 3).published();
+    Source many = byReplicas('b', 2, 4, 5).published();
+
+    for (List<Source> sources : List.of(List.of(few, many), List.of(many, few))) {
+      assertThat(new Review(sources).indexCharts().get("reports/replicas.svg"))
+          .contains("latency/raft-n4-group-1024/append.response.p50")
+          .doesNotContain("latency/raft-n3-");
+    }
+  }
+
+  private static MadeUpRun byReplicas(char digit, int... counts) {
+    MadeUpRun run = new MadeUpRun(digit);
+    for (int replicas : counts) {
+      Cell raft = MadeUpRun.cell("raft", replicas, 0, Flush.GROUP);
+      run.latency(raft, 8)
+          .total(
+              raft,
+              "tolerance",
+              "writes-resume.measured",
+              Math.floorDiv(replicas - 1, 2),
+              "crashes");
+    }
+    return run;
+  }
+
+  @Test
   void shouldDrawNothingForOneReplicaCount() {
     assertThat(charts(new MadeUpRun('a').latency(MadeUpRun.RAFT, 8))).isEmpty();
   }
