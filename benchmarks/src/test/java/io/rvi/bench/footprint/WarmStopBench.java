@@ -35,9 +35,8 @@ import java.util.stream.IntStream;
  * Measures how long the graceful stop of a leader stalls writes on warm JVMs. The outage experiment
  * cannot do this, because its nodes restart too often to become warm.
  *
- * <p>Each trial starts a fresh cluster of three nodes without fsync, warms it up and stops the
- * leader once. Only the path of an append is then compiled. The code that transfers leadership is
- * still cold, as it is on a server that has run for weeks.
+ * <p>Each trial starts a fresh cluster of three nodes without fsync, warms it up with appends and
+ * stops the leader once. Unlike the outage experiment, it uses one coordinator and no proxies.
  *
  * <p>Arguments: {@code DIRECTORY ROUNDS BACKEND...}. The backends take turns in each round.
  */
@@ -95,7 +94,7 @@ final class WarmStopBench {
     try (Cluster cluster =
         lab.start(spec.withJvm(spec.jvm().withThresholdScaling(JIT_THRESHOLD_SCALING)))) {
       long startNs = System.nanoTime();
-      boolean isSteady = warmUp(cluster);
+      warmUp(cluster);
       long warmUpSeconds = Duration.ofNanos(System.nanoTime() - startNs).toSeconds();
       try (OutageCluster loaded =
           OutageCluster.load(cluster, cell, RATE_PER_SECOND, DEADLINE, history, seed)) {
@@ -110,9 +109,8 @@ final class WarmStopBench {
         }
         System.out.printf(
             Locale.ROOT,
-            "%s, %s after %d s: no fault %.0f ms, leader stopped %.0f ms%n",
+            "%s, warm after %d s: no fault %.0f ms, leader stopped %.0f ms%n",
             cell.backend(),
-            isSteady ? "warm" : "NOT warm",
             warmUpSeconds,
             gaps.controlMs(),
             gaps.stopMs());
@@ -124,10 +122,10 @@ final class WarmStopBench {
   }
 
   /**
-   * Loads a topic with one leader on each node, so that whichever node takes over has run as a
-   * leader before. Returns whether the load became steady.
+   * Loads a topic with as many partitions as nodes, so that the node that takes over is likely to
+   * have run as a leader before.
    */
-  private static boolean warmUp(Cluster cluster) throws Exception {
+  private static void warmUp(Cluster cluster) throws Exception {
     try (LogClient client = cluster.connect("warm-up", Map.of())) {
       Topics.create(client, WARM_UP_TOPIC, NODES, NODES);
       Topics.spreadLeaders(cluster, client, WARM_UP_TOPIC);
@@ -139,7 +137,10 @@ final class WarmStopBench {
           WarmUpLoad.openLoop(append, new Arrivals.Constant(RATE_PER_SECOND), DEADLINE);
       ClusterWarmUp warmUp = new ClusterWarmUp(cluster, WARM_UP, logs);
       warmUp.prepare(paced, WarmUpLoad.closedLoop(append, DEADLINE));
-      return warmUp.apply(paced).steady();
+      if (!warmUp.apply(paced).steady()) {
+        throw new IllegalStateException(
+            cluster.backend().name() + " did not become warm; run this on an idle machine");
+      }
     }
   }
 

@@ -105,7 +105,7 @@ final class PublishedReviewTest {
     assertThat(report)
         .containsSubsequence(
             "Highest rate sustained",
-            "1000 records/s | 1000 records/s | none confirmed |",
+            "1000 records/s | 1000 records/s | no rate qualified |",
             "Median latency at 12000 appends/s",
             "p99 latency at 12000 appends/s",
             "Clusters that could not keep up (36000 appends/s) | 0 of 5 | 5 of 5 | 5 of 5")

@@ -422,7 +422,7 @@ public final class Metrics {
         .unit("records/s")
         .underLoad()
         .summary()
-        .absentIfMeasured("rate/sustained.next", "none confirmed");
+        .absentIfMeasured("rate/sustained.next", "no rate qualified");
     // One slow cluster decides the sustained rate, so that figure alone can hide large differences.
     Predicate<Reading> isLong = one -> one.run().hasLongRateSteps();
     row("Median latency at # appends/s", "rate/#.p50")
