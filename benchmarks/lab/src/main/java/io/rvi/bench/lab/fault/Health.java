@@ -3,6 +3,7 @@ package io.rvi.bench.lab.fault;
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.NodeStatus;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -49,12 +50,18 @@ public final class Health {
     for (NodeId node : cluster.nodes()) {
       NodeStatus status = cluster.status(node);
       if (status.state() != NodeStatus.State.RUNNING) {
-        return Optional.of(node + " is " + status.state() + ": " + status.detail());
+        return Optional.of(describe(node, status, cluster.dataDir(node)));
       }
     }
     return cluster
         .describe(topic)
         .map(looks::next)
         .orElseGet(() -> Optional.of("topic " + topic + " cannot be described"));
+  }
+
+  /** Hides the node's data directory, because trials store this text in bundles that are shared. */
+  static String describe(NodeId node, NodeStatus status, Path dataDir) {
+    String detail = status.detail().replace(dataDir.toString(), "$DATA");
+    return node + " is " + status.state() + ": " + detail;
   }
 }
