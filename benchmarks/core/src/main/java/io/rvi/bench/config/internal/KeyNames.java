@@ -25,7 +25,7 @@ public final class KeyNames {
   /** What the name of an environment variable starts with. */
   public static final String VARIABLE_PREFIX = "RVI_";
 
-  private static final Pattern IGNORED = Pattern.compile("^" + VARIABLE_PREFIX + "|[-_. ]");
+  private static final String SEPARATORS = "-_. ";
   private static final List<String> FLUSH_KEYS = List.of("flush", "durabilityFlush");
   private static final Pattern SWITCH =
       Pattern.compile("(?i)\\b(true|false|yes|no|on|off|f?sync)\\b");
@@ -182,13 +182,30 @@ public final class KeyNames {
    * recordBytes}.
    */
   static String variable(String key) {
-    return VARIABLE_PREFIX
-        + key.replaceAll("([a-z0-9])([A-Z])", "$1_$2")
-            .replaceAll("[^A-Za-z0-9]", "_")
-            .toUpperCase(Locale.ROOT);
+    StringBuilder name = new StringBuilder(VARIABLE_PREFIX);
+    boolean withinWord = false;
+    for (int i = 0; i < key.length(); i++) {
+      char c = key.charAt(i);
+      boolean isUpper = c >= 'A' && c <= 'Z';
+      if (isUpper && withinWord) {
+        name.append('_');
+      }
+      withinWord = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
+      name.append(isUpper || withinWord ? Character.toUpperCase(c) : '_');
+    }
+    return name.toString();
   }
 
+  // This and variable() avoid regular expressions, because reading a configuration calls them for
+  // every key of every backend.
   static String fold(String key) {
-    return IGNORED.matcher(key).replaceAll("").toLowerCase(Locale.ROOT);
+    StringBuilder folded = new StringBuilder(key.length());
+    int start = key.startsWith(VARIABLE_PREFIX) ? VARIABLE_PREFIX.length() : 0;
+    for (int i = start; i < key.length(); i++) {
+      if (SEPARATORS.indexOf(key.charAt(i)) < 0) {
+        folded.append(key.charAt(i));
+      }
+    }
+    return folded.toString().toLowerCase(Locale.ROOT);
   }
 }
