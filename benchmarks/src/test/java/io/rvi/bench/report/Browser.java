@@ -46,6 +46,9 @@ final class Browser implements AutoCloseable {
         "--disable-background-networking",
         "--disable-component-update",
         "--disable-sync",
+        // One test changes the controls hundreds of times at once. Chromium would then ignore
+        // changes of the address for seconds, and log a warning that other tests see.
+        "--disable-ipc-flooding-protection",
         "--window-size=1280,900",
         "--user-data-dir=" + profile);
     LoggingPreferences logs = new LoggingPreferences();
