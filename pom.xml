@@ -72,9 +72,10 @@
     <lint.sources.phase>none</lint.sources.phase>
     <lint.dependencies.phase>none</lint.dependencies.phase>
 
-    <!-- Tests tagged "slow" are fault suites and campaigns of up to a few minutes: profile slow.
+    <!-- Tests tagged "slow" take from several seconds to a few minutes: profile slow.
          Tests tagged "clusters" run whole clusters of processes for many minutes: profile clusters.
-         Those tagged "nightly" take longer still: profile nightly. -->
+         Those tagged "nightly" take longer still: profile nightly.
+         .ci/suites assigns them all to the parts of .ci/run. -->
     <tests.groups/>
     <!-- After so long a JVM of tests is taken to hang. -->
     <tests.seconds>1500</tests.seconds>
@@ -83,6 +84,8 @@
     <!-- When the distribution and its licence lists are built; none skips them. -->
     <archive.phase>package</archive.phase>
     <tests.forks>2</tests.forks>
+    <!-- Whether the parts of a contract suite run at the same time. No other test does. -->
+    <tests.parallel>false</tests.parallel>
     <!-- C2 and G1 would take the cores from short tests without paying off. This flag selects the
          serial collector, unless the environment selects another. .mvn/jvm.config does the same.
          The fault suites keep G1, because a long pause looks like a failed node. -->
@@ -226,11 +229,17 @@
           <forkedProcessTimeoutInSeconds>${tests.seconds}</forkedProcessTimeoutInSeconds>
           <!-- Most of these tests wait for elections and timeouts, not for a core. -->
           <forkCount>${tests.forks}</forkCount>
+          <!-- The same on every machine. It also starts the contract suites early. -->
+          <runOrder>alphabetical</runOrder>
           <groups>${tests.groups}</groups>
           <excludedGroups>${tests.excludedGroups}</excludedGroups>
           <systemPropertyVariables>
             <!-- JVMs of tests run side by side, and JMH reads this only once. -->
             <jmh.ignoreLock>true</jmh.ignoreLock>
+            <junit.jupiter.execution.parallel.enabled>${tests.parallel}</junit.jupiter.execution.parallel.enabled>
+            <junit.jupiter.execution.parallel.config.executor-service>worker_thread_pool</junit.jupiter.execution.parallel.config.executor-service>
+            <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
+            <junit.jupiter.execution.parallel.config.fixed.parallelism>6</junit.jupiter.execution.parallel.config.fixed.parallelism>
             <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
             <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
           </systemPropertyVariables>
@@ -341,7 +350,7 @@
       <activation><property><name>env.RVI_LINT</name><value>true</value></property></activation>
       <properties>
         <lint.sources.phase>validate</lint.sources.phase>
-        <lint.dependencies.phase>verify</lint.dependencies.phase>
+        <lint.dependencies.phase>process-test-classes</lint.dependencies.phase>
       </properties>
       <build>
         <plugins>
@@ -382,6 +391,7 @@
                 <!-- A forked javac ends before C2 or G1 pays off. -->
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+NeverActAsServerClassMachine</arg>
+                <arg>-J-XX:MetaspaceSize=256m</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -448,6 +458,11 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Runs only the tests of the module benchmarks, whose own profile turns them on again. -->
+      <id>benchmarks-only</id>
+      <properties><skipTests>true</skipTests></properties>
     </profile>
     <profile>
       <!-- Spotless rejects older formatters on JDK 25, and this one does not run on 17. -->

@@ -5,6 +5,10 @@
   <artifactId>common-api</artifactId>
   <name>rvi common-api</name>
 
+  <properties>
+    <tests.parallel>true</tests.parallel>
+  </properties>
+
   <dependencies>
 
   </dependencies>

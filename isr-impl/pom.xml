@@ -5,6 +5,10 @@
   <artifactId>isr-impl</artifactId>
   <name>rvi isr-impl</name>
 
+  <properties>
+    <tests.parallel>true</tests.parallel>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId></dependency>

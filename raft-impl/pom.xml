@@ -5,6 +5,10 @@
   <artifactId>raft-impl</artifactId>
   <name>rvi raft-impl</name>
 
+  <properties>
+    <tests.parallel>true</tests.parallel>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>

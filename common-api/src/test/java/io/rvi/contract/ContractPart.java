@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Base class of the parts of the contract test suite. Within each part, the tests that inject no
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.TestInstance;
  * gets a private cluster, which is closed after the test.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(providers = PartLocks.class)
 abstract class ContractPart {
   /**
    * Client settings with a long request deadline. On a busy machine, a cluster may need longer than

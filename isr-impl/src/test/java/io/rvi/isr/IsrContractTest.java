@@ -9,10 +9,8 @@ import java.io.IOException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 
 /** Runs the log contract against nodes and a ZooKeeper server in this JVM. */
-@Tag("slow")
 class IsrContractTest extends LogContract {
   private static final int TICK_MS = 100;
 

@@ -23,9 +23,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a replica that cannot store a new log file or vote, as on a full disk. */
+@Tag("slow")
 final class FailedLogTest {
   private static final String TOPIC = "t";
 

@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a node that cannot start reports the cause and leaves nothing behind. */
+@Tag("slow")
 final class NodeStartTest {
   private static final NodeId ONE = new NodeId(1);
 

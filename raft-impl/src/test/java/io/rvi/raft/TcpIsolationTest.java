@@ -26,12 +26,14 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a bad connection or a slow disk delays no other work on the TCP transport. */
+@Tag("slow")
 final class TcpIsolationTest {
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 

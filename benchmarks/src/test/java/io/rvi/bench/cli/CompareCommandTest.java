@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests what {@code compare} shows by default, and what it shows only with {@code --all}. */
+@Tag("slow")
 final class CompareCommandTest {
   private static final Path STANDARD = Path.of("../results/20261218T173512Z-b20d1058");
   private static final Path OUTAGES = Path.of("../results/20261220T075151Z-7529669e");

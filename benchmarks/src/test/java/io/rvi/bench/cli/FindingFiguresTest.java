@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests names, ids and searches in a directory of three published bundles, one of which is
  * superseded.
  */
+@Tag("slow")
 final class FindingFiguresTest {
   private static final String SHARED = "outage/isr-n3-none-1024/leader-kill.p50";
   private static final String LOOPBACK = "latency/raft-n3-group-1024/append.response.p99";

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that the user's settings override a preset, and that the plan says what the run's results
  * can be used for.
  */
+@Tag("slow")
 final class OwnQuestionTest {
   private static final String MINE = "-c src/main/resources/examples/mine.yaml";
 

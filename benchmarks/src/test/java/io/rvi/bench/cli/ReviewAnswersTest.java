@@ -9,6 +9,7 @@ import io.rvi.bench.report.PublishedReview;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
 /** Checks the answers to common design questions, using the published bundles. */
+@Tag("slow")
 final class ReviewAnswersTest {
   /**
    * Each expected answer lists the protocol, the replica count, min ISR, whether fsync is used, the

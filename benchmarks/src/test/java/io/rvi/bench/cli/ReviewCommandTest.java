@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests {@code rvi review} on released bundles, which never change. */
+@Tag("slow")
 final class ReviewCommandTest {
   private static final Path ZONES = Path.of("../results/20261229T040646Z-398d9547");
   private static final Path KAFKA = Path.of("../results/20261229T095548Z-5abcfcdc");

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -42,6 +43,7 @@ import picocli.CommandLine;
  * Tests what a run prints, and how marks (warnings on a figure or a cell) affect the run's validity
  * and the output of other commands.
  */
+@Tag("slow")
 final class RunOutputTest {
   private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
   private final PrintStream stream = new PrintStream(screen, true, UTF_8);

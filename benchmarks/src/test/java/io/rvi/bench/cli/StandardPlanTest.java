@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the published presets measure. */
+@Tag("slow")
 final class StandardPlanTest {
   private static final List<String> DESIGNS =
       List.of("isr-n3-none-1024", "isr-n3-m2-none-1024", "raft-n3-none-1024");

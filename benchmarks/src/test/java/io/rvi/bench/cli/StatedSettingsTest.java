@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every configuration key that can change a figure appears in the table printed by
  * {@code cite}.
  */
+@Tag("slow")
 final class StatedSettingsTest {
   /**
    * The id of a published bundle that contains latencies and stalls. These tests replace its

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that each configuration key has the same effect on a JMH command as on {@code rvi run}, or
  * else that rvi reports the difference.
  */
+@Tag("slow")
 final class ConfiguredJmhTest {
   /** Values to try for a key. Each type of key accepts at least one of them. */
   private static final List<String> CANDIDATES =

@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
 /** Compiles and runs the Java examples of the README and the manual. */
+@Tag("slow")
 final class JavaExampleTest {
   private static final String MANUAL = "docs/reference/java-api.md";
   private static final String JMH_GUIDE = "docs/guide/jmh.md";

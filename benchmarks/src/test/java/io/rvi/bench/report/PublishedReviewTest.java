@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the results page, the reports and the design review that are generated from whichever
  * bundles are currently published.
  */
+@Tag("slow")
 final class PublishedReviewTest {
   private static final Pattern LINK = Pattern.compile("(?<!\\\\)]\\(([^)]+)\\)");
 

@@ -24,12 +24,14 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks properties that the Markdown from {@code rvi review} must have, whatever the user requires
  * of a cluster. The Markdown is checked in the form in which a reader sees it.
  */
+@Tag("slow")
 final class ReviewPropertiesTest {
   private static final int CASES = 500;
   private static final int WORDS_MAX = 600;

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests citations of the committed bundles, and of bundles with unusual reasons for not being
  * VALID.
  */
+@Tag("slow")
 final class CitationTest {
   private static final String STANDARD = "20261218T173512Z-b20d1058";
   private static final String QUICK = "20261225T044204Z-aeca36ea";

@@ -9,10 +9,12 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class DecisionMarkdownTest {
   private static final String CONFIG =
       """

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that a published bundle's figures state the limitations of their samples, although the
  * bundle does not store them. For example, an interval may hold only for the measured clusters.
  */
+@Tag("slow")
 final class SampleLimitsTest {
 
   private static Bundle bundle;

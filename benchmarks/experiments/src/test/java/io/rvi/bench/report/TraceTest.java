@@ -15,12 +15,14 @@ import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every number in the report can be traced to a derived value, and from there to files
  * that exist.
  */
+@Tag("slow")
 final class TraceTest {
   private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
 

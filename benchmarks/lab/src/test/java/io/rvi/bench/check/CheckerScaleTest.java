@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * number of appends and prints the time of each phase. Use it to verify the claim that checking 10
  * million appends takes 60 s and 1 GiB.
  */
+@Tag("slow")
 final class CheckerScaleTest {
   private static final int PRODUCERS = 8;
   private static final int APPENDS_PER_READ = 50;

@@ -35,6 +35,7 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests reading records back and repeating rounds, using in-memory backends. */
+@Tag("slow")
 final class LoadAuditTest {
   private static final Duration BRIEF = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofSeconds(30);

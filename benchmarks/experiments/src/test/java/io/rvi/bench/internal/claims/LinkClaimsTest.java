@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the latency claims are confirmed or refuted according to the findings over delayed
  * links.
  */
+@Tag("slow")
 final class LinkClaimsTest {
   private static final String LOGNORMAL = "lognormal(10ms, 0.6)";
   private static final OutcomeCounts COUNTS = new OutcomeCounts(Map.of());

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Compares forecasts with seeded Monte Carlo runs, at failure rates that are high enough to sample.
  */
+@Tag("slow")
 final class ForecastSimulationTest {
   private static final int EVENTS = 400_000;
   private static final int LOSSES = 10_000;

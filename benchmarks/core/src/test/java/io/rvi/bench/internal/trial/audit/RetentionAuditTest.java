@@ -28,11 +28,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the history checker on the logs of real backends after retention has deleted records. */
+@Tag("slow")
 final class RetentionAuditTest {
   private static final int RECORD_BYTES = 1_024;
   private static final Map<String, String> PATIENT = Map.of("request.deadline", "60s");

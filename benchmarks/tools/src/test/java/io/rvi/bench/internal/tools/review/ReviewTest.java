@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests how measurements confirm or veto a sizing and decide its time limits. All measurements are
  * made up.
  */
+@Tag("slow")
 final class ReviewTest {
   private static final Cell KAFKA = MadeUpRun.cell("kafka", 3, 2, Flush.NONE);
   private static final Survival ZONE = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
