@@ -2,6 +2,7 @@ package io.rvi.bench.lab.contract;
 
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.contract.ContractCluster;
@@ -48,7 +49,10 @@ final class LabClusters implements ContractClusters {
         // loss, so any value will do.
         settings.putIfAbsent("flush", "none");
       }
-      ClusterSpec spec = ClusterSpec.of(backend.name(), nodes, topology).withSettings(settings);
+      ClusterSpec spec =
+          ClusterSpec.of(backend.name(), nodes, topology)
+              .withSettings(settings)
+              .withJvm(JvmSpec.DEFAULT.withoutOptimizingCompiler());
       Cluster cluster = lab.start(spec);
       backend = cluster.backend();
       return topology == Topology.EMBEDDED
