@@ -29,6 +29,7 @@
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-experiments</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-tools</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
@@ -208,6 +209,7 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile><id>benchmarks-only</id><properties><skipTests>false</skipTests></properties></profile>
     <!-- The parent's test profiles need no archive. -->
     <profile><id>slow</id><properties><archive.phase>none</archive.phase></properties></profile>
     <profile><id>clusters</id><properties><archive.phase>none</archive.phase></properties></profile>

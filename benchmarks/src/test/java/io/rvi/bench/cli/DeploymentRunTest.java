@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Tests the deployment experiment and the {@code three-zones} preset through the command line. */
 @Tag("slow")
+@Tag("harness")
 final class DeploymentRunTest {
   private final Shell shell = new Shell();
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the sweep of failure detection times, from its configuration keys to the bundle. */
+@Tag("harness")
 final class DetectionRunTest {
   private final Shell shell = new Shell();
 

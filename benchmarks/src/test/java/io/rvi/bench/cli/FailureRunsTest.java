@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests machine failures and power losses, from their configuration keys to the report. */
+@Tag("harness")
 final class FailureRunsTest {
   private static final String ISR = "/isr-n3-none-1024/";
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests rate sweeps that reuse the JVMs of a latency repetition. */
 @Tag("clusters")
+@Tag("harness")
 final class FollowUpRunTest {
   @TempDir Path temp;
 

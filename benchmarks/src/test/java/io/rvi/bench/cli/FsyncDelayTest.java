@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests a simulated disk, from its configuration key to citations. The tests check only lower
  * bounds on times, so a busy machine cannot make them fail.
  */
+@Tag("harness")
 final class FsyncDelayTest {
   private static final String WORDS = "simulated disk (fsync delayed by 40ms)";
 

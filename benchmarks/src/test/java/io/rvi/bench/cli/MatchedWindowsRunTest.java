@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a slow follower in a real ISR cluster, from the command line to the report. */
 @Tag("clusters")
+@Tag("harness")
 final class MatchedWindowsRunTest {
   @TempDir Path temp;
 

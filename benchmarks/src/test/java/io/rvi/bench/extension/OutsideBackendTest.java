@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Tests backends that the harness, its nodes and JMH can load only through {@code backendPath}. */
 @Tag("slow")
+@Tag("harness")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class OutsideBackendTest {
   @TempDir Path temp;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * not watch its standard input, and a paused server could not do so anyway.
  */
 @Tag("clusters")
+@Tag("reference")
 @Timeout(300)
 @EnabledIf(value = "io.rvi.bench.lab.Etcd#isInstalled", disabledReason = "no etcd in PATH")
 final class KilledHarnessEtcdTest {

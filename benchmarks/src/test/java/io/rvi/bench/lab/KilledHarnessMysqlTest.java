@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * not watch its standard input, and a paused server could not do so anyway.
  */
 @Tag("clusters")
+@Tag("reference")
 @Timeout(300)
 @EnabledIf(value = "io.rvi.bench.lab.Mysql#isInstalled", disabledReason = "no mysqld in PATH")
 final class KilledHarnessMysqlTest {

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * harness has started, at the latest.
  */
 @Tag("clusters")
+@Tag("harness")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class KilledHarnessTest {
   private static final Pattern PORT = Pattern.compile("127\\.0\\.0\\.1:(\\d{4,5})|\"port\":(\\d+)");

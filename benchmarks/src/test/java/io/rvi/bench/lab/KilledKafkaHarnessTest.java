@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * does not watch its parent process, so the lab has to end Kafka itself.
  */
 @Tag("clusters")
+@Tag("reference")
 final class KilledKafkaHarnessTest {
   @TempDir Path base;
 

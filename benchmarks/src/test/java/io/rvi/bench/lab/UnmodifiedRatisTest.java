@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that the backends {@code raft} (our own, built on Apache Ratis) and {@code ratis}
  * (unmodified Ratis) are isolated from each other, although they share a class path.
  */
+@Tag("reference")
 final class UnmodifiedRatisTest {
   private static final Path RAFT = Path.of("../raft-impl/src/main");
   private static final ClassLoader SHARED = ClassLoader.getSystemClassLoader();

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a cell whose nodes run as separate processes and communicate over delayed links. */
 @Tag("clusters")
+@Tag("harness")
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class DelayedLinksTest {
   @TempDir private Path directory;

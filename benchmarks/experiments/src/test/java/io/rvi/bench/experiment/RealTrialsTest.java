@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * backends.
  */
 @Tag("clusters")
+@Tag("harness")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class RealTrialsTest {
   private static final Topology TOPOLOGY = Topology.PROCESSES;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the log contract tests against backend {@code etcd} in topology {@code processes}. */
 @Tag("clusters")
+@Tag("reference")
 @EnabledIf(value = "io.rvi.bench.lab.Etcd#isInstalled", disabledReason = "no etcd in PATH")
 final class ProcessesEtcdContractTest extends LogContract {
   @TempDir static Path base;

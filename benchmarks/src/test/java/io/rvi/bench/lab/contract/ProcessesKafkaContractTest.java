@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the log contract tests against backend {@code kafka}. */
 @Tag("clusters")
+@Tag("reference")
 final class ProcessesKafkaContractTest extends LogContract {
   @TempDir static Path base;
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the log contract tests against backend {@code mysql} in topology {@code processes}. */
 @Tag("clusters")
+@Tag("reference")
 @EnabledIf(value = "io.rvi.bench.lab.Mysql#isInstalled", disabledReason = "no mysqld in PATH")
 final class ProcessesMysqlContractTest extends LogContract {
   @TempDir static Path base;

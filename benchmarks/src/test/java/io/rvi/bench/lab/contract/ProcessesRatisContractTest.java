@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the log contract tests against backend {@code ratis} in topology {@code processes}. */
 @Tag("clusters")
+@Tag("reference")
 final class ProcessesRatisContractTest extends LogContract {
   @TempDir static Path base;
 

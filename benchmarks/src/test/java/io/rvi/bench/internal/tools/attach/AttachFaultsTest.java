@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Injects failures into three real brokers through the commands of a targets file. */
 @Tag("clusters")
+@Tag("reference")
 @SuppressWarnings("NullAway.Init") // JUnit's static set-up assigns the cluster.
 final class AttachFaultsTest {
   /**

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Attaches to a broker that supports only older request versions. */
 @Tag("clusters")
+@Tag("reference")
 final class AttachOldKafkaTest {
   @Test
   void shouldMeasureKafka28(@TempDir Path directory) throws Exception {

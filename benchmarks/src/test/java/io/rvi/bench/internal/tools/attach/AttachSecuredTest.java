@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * revealed.
  */
 @Tag("clusters")
+@Tag("reference")
 @SuppressWarnings("NullAway.Init") // JUnit's static set-up assigns the clusters.
 final class AttachSecuredTest {
   /**

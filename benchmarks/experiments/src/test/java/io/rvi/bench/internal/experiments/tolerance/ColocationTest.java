@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Machine failures, in theory and on real clusters. */
+@Tag("harness")
 class ColocationTest {
   @ParameterizedTest
   @CsvSource({
