@@ -12,6 +12,7 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.api.UnknownOutcomeException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -113,7 +114,9 @@ abstract class ClientContract extends ContractPart {
   @Test
   void shouldEndEachAppendAsCommittedOrOverloadedWhenItsBoundIsSmall() throws Exception {
     // given
-    LogClient client = shared().connect(freshName(), Map.of("pendingBytes", "10KiB"));
+    Map<String, String> given = new HashMap<>(PATIENT);
+    given.put("pendingBytes", "10KiB");
+    LogClient client = shared().connect(freshName(), given);
     ReplicatedLog log = freshLog(client);
 
     // when

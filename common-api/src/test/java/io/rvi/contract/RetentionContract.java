@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,7 +92,12 @@ abstract class RetentionContract extends FaultPart {
     assertThat(start).isLessThan(RECORDS);
     LogException refusal = Outcomes.failure(log.read(start - 1, 1, Consistency.COMMITTED));
     assertThat(refusal.code()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE);
-    assertThat(refusal).hasMessageFindingMatch("range.*\\b" + start + "\\b.*\\b" + RECORDS);
+    // One more segment may have expired in the meantime.
+    String starts =
+        LongStream.rangeClosed(start, Outcomes.result(log.startOffset()))
+            .mapToObj(Long::toString)
+            .collect(Collectors.joining("|"));
+    assertThat(refusal).hasMessageFindingMatch("range.*\\b(" + starts + ")\\b.*\\b" + RECORDS);
   }
 
   @ParameterizedTest(name = "wiped: {0}")
