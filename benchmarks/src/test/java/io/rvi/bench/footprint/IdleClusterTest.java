@@ -36,9 +36,7 @@ class IdleClusterTest {
 
   @TempDir private Path directory;
 
-  /** Other tests' load would raise the CPU time, and only nightly tests run one at a time. */
   @Test
-  @Tag("nightly")
   void shouldUseLessThanAFiftiethOfACorePerNode() throws Exception {
     try (Lab lab = Lab.open(directory);
         Cluster cluster = lab.start(ClusterSpec.of("isr", 3, Topology.PROCESSES))) {
