@@ -106,9 +106,9 @@ final class ScriptedGroup implements AutoCloseable {
   }
 
   RaftServer.Division start(int node, StateMachine machine, int... voters) throws IOException {
-    RaftProperties properties =
-        RatisProperties.server(
-            Settings.resolve(RaftSettings.all(), settings), NODES, endpoints.get(node - 1));
+    Settings resolved = Settings.resolve(RaftSettings.all(), settings);
+    RaftProperties properties = RatisProperties.server(resolved, NODES, endpoints.get(node - 1));
+    RatisProperties.segments(properties, resolved, Runtime.getRuntime().maxMemory(), 1);
     RatisProperties.storage(properties, root.resolve("n" + node));
     Parameters parameters = new Parameters();
     RaftServer server =

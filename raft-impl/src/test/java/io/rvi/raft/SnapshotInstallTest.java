@@ -92,13 +92,13 @@ final class SnapshotInstallTest {
   }
 
   @Test
-  void shouldForgetThePayloadsOfTruncatedAndOfReplacedEntries() {
+  void shouldHoldNoPayloadsOfUnappliedTruncatedOrReplacedEntries() {
     var tail = entries(1, 1, 10, 14);
     for (LogEntryProto.Builder entry : tail.getEntriesBuilderList()) {
       entry.getStateMachineLogEntryBuilder().setClientId(ClientId.emptyClientId().toByteString());
     }
     assertThat(group.send(1, tail).join()).isEqualTo(13);
-    assertThat(DiscardedEntries.contexts(follower)).hasSize(4);
+    assertThat(DiscardedEntries.contexts(follower)).isEmpty();
 
     assertThat(install(2, snapshot(12, 11))).contains(InstallSnapshotResult.SUCCESS);
 

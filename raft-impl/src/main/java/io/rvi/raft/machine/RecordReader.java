@@ -1,5 +1,6 @@
 package io.rvi.raft.machine;
 
+import io.rvi.raft.tuning.internal.EntryReader;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReadReply;
@@ -12,8 +13,12 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /** Reads applied records out of the Raft log. */
 final class RecordReader {
-  /** The maximum payload bytes in a reply, well below the message limit of either transport. */
-  static final int ANSWER_BYTES_MAX = 8 << 20;
+  /**
+   * The maximum payload bytes in a reply, well below the message limit of either transport. Each
+   * reader thread holds its reply twice while it encodes it, so a small heap lowers the limit.
+   */
+  static final int ANSWER_BYTES_MAX =
+      (int) Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 128);
 
   /**
    * The maximum number of records in a reply. This limit is needed because empty records have no
@@ -34,11 +39,12 @@ final class RecordReader {
       return outOfRange();
     }
     RecordBuffer gathered = new RecordBuffer(Math.min(query.maxBytes(), ANSWER_BYTES_MAX));
+    EntryReader entries = new EntryReader(log);
     long offset = query.fromOffset();
     try {
       while (offset < highWatermark && gathered.hasRoom()) {
         OffsetIndex.Location location = index.locate(offset);
-        gathered.addFrom(batchAt(log, location), offset - location.firstOffset());
+        gathered.addFrom(batchAt(entries, location), offset - location.firstOffset());
         offset = location.firstOffset() + location.count();
       }
     } catch (IOException | IllegalArgumentException e) {
@@ -56,9 +62,9 @@ final class RecordReader {
     return new ReadReply(ReadReply.Verdict.OUT_OF_RANGE, index.end(), List.of(), "", start);
   }
 
-  private static AppendRequest batchAt(RaftLog log, OffsetIndex.Location location)
+  private static AppendRequest batchAt(EntryReader entries, OffsetIndex.Location location)
       throws IOException {
-    LogEntryProto entry = log.get(location.index());
+    LogEntryProto entry = entries.get(location.index());
     if (entry == null) {
       throw new IOException("log entry " + location.index() + " is missing");
     }

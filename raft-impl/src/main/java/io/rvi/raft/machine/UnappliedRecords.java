@@ -1,5 +1,6 @@
 package io.rvi.raft.machine;
 
+import io.rvi.raft.tuning.internal.EntryReader;
 import io.rvi.raft.wire.AppendRequest;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -50,9 +51,10 @@ final class UnappliedRecords {
       last = null;
       records = 0;
     }
+    EntryReader entries = new EntryReader(log);
     long end = Math.min(upTo, applied + ENTRIES_MAX);
     for (long index = last == null ? applied + 1 : last.getIndex() + 1; index <= end; index++) {
-      LogEntryProto entry = read(log, index);
+      LogEntryProto entry = read(entries, index);
       if (entry == null) {
         break;
       }
@@ -74,8 +76,9 @@ final class UnappliedRecords {
         || !last.equals(log.getTermIndex(last.getIndex()))) {
       return false;
     }
+    EntryReader entries = new EntryReader(log);
     while (after < applied) {
-      LogEntryProto entry = read(log, after + 1);
+      LogEntryProto entry = read(entries, after + 1);
       if (entry == null) {
         return false;
       }
@@ -87,13 +90,13 @@ final class UnappliedRecords {
 
   /** Returns the number of records in an entry, or 0 if the entry cannot be read. */
   static int records(RaftLog log, long index) {
-    LogEntryProto entry = read(log, index);
+    LogEntryProto entry = read(new EntryReader(log), index);
     return entry == null ? 0 : records(entry);
   }
 
-  private static @Nullable LogEntryProto read(RaftLog log, long index) {
+  private static @Nullable LogEntryProto read(EntryReader entries, long index) {
     try {
-      return log.get(index);
+      return entries.get(index);
     } catch (RaftLogIOException e) {
       return null; // The log was truncated concurrently, or is closing.
     }

@@ -5,8 +5,10 @@ import static io.rvi.raft.node.GroupRecovery.openFailure;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.link.Addresses;
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.storage.LogDamage;
 import io.rvi.raft.storage.RefillMarker;
+import io.rvi.raft.tuning.internal.ReplicaCaches;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeSpec;
@@ -276,6 +278,9 @@ final class LocalReplicas {
     GroupManagementRequest request =
         GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false);
     manage(entry, request);
+    if (Transport.requiredBy(server.getProperties()).equals(Optional.of(Transport.TCP))) {
+      division(id).ifPresent(ReplicaCaches::bound);
+    }
     division(id).ifPresent(committed::follow);
     register(entry.as(GroupEntry.State.CREATED));
   }

@@ -7,6 +7,7 @@ import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.transport.OpenedGate;
 import io.rvi.raft.transport.ReplicaChecks;
+import io.rvi.raft.wire.Names;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Topic;
@@ -54,7 +55,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
       Reconnector reconnector,
       FoundingGate founding,
       OpenedGate opened,
-      TransportMismatch mismatch) {}
+      TransportMismatch mismatch,
+      SilentPeers silent) {}
 
   NodeHost(
       Executor readers,
@@ -277,6 +279,11 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   @Override
   public void unanswered(RaftPeerId peer) {
     parts.get().reconnector().suspect(peer);
+  }
+
+  @Override
+  public void fellSilent(RaftPeerId peer) {
+    parts.get().silent().replaced(Names.node(peer), System.nanoTime());
   }
 
   @Override

@@ -76,6 +76,7 @@ public final class RaftNode implements LogNode {
   private final CatalogCalls catalog;
   private final OpenedGate gate = new OpenedGate();
   private final TransportMismatch mismatch = new TransportMismatch();
+  private final SilentPeers silent;
   private final FoundingGate founding;
   private final LeadershipChecks leadership = new LeadershipChecks();
   private final SharedHeartbeats heartbeats;
@@ -99,6 +100,7 @@ public final class RaftNode implements LogNode {
       throws IOException {
     this.spec = spec;
     this.directory = directory;
+    this.silent = new SilentPeers(spec);
     this.founding = new FoundingGate(Names.catalog(spec.cluster()));
     this.readers = Pools.bounded(spec.id(), "reader", READERS, READS_QUEUED_MAX);
     this.changes = Pools.bounded(spec.id(), "changes", 1, CHANGES_QUEUED_MAX);
@@ -282,7 +284,8 @@ public final class RaftNode implements LogNode {
         reconnector,
         founding,
         gate,
-        mismatch);
+        mismatch,
+        silent);
   }
 
   private void disconnect(RaftPeerId peer) {
@@ -330,6 +333,7 @@ public final class RaftNode implements LogNode {
                 unreadable.details(),
                 Stream.of(
                     mismatch.detail(System.nanoTime()),
+                    silent.detail(System.nanoTime()),
                     heap.refusalAsLeader().orElse(""),
                     repairs.overdue(),
                     elections.skippedLogs()))

@@ -1,5 +1,6 @@
 package io.rvi.raft.storage;
 
+import io.rvi.raft.storage.internal.EntryFrame;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

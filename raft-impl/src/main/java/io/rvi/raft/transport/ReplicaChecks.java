@@ -51,6 +51,9 @@ public interface ReplicaChecks {
   /** Called when a request to a peer has failed, or its sender has stopped waiting for it. */
   default void unanswered(RaftPeerId peer) {}
 
+  /** Called when a connection to a peer is replaced, because it has owed a reply for too long. */
+  default void fellSilent(RaftPeerId peer) {}
+
   /** Whether a replica may accept a leadership transfer. */
   default boolean mayTakeOver(RaftGroupId group) {
     return true;

@@ -3,6 +3,7 @@ package io.rvi.raft.transport.internal;
 import io.rvi.raft.storage.internal.LogHistory;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.tuning.VoteFile;
+import io.rvi.raft.tuning.internal.DiscardedEntries;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -254,6 +255,9 @@ public final class FencedServer {
   private synchronized Guards guards(RaftServer.Division replica) {
     return guards.computeIfAbsent(
         replica,
-        opened -> new Guards(new AppendFence(timeoutNanos), new Refill(), new DivergedTail()));
+        opened -> {
+          DiscardedEntries.keepNoContexts(opened);
+          return new Guards(new AppendFence(timeoutNanos), new Refill(), new DivergedTail());
+        });
   }
 }

@@ -76,11 +76,7 @@ final class SnapshotInstall {
         || replica.getInfo().getLastAppliedIndex() < log.getLastCommittedIndex()) {
       throw new IOException("earlier entries are still being written or applied");
     }
-    InstallSnapshotReplyProto reply = install();
-    if (reply.getResult() == InstallSnapshotResult.SUCCESS) {
-      DiscardedEntries.coveredBySnapshot(replica, snapshot.index());
-    }
-    return reply;
+    return install();
   }
 
   private void truncate(RaftLog log, long from) throws IOException {

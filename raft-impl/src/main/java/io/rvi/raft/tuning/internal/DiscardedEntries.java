@@ -4,51 +4,47 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 
-/**
- * Makes Ratis forget entries that will never be applied. For each entry, Ratis keeps a context that
- * holds the payload, and releases it only when Ratis itself applies or truncates the entry. Neither
- * happens when a snapshot is installed.
- */
+/** Makes Ratis forget what it holds of log entries, apart from the log itself. */
 public final class DiscardedEntries {
+  private static final String REPLICA = "impl.RaftServerImpl";
+  private static final Method TRUNCATED =
+      Members.method(REPLICA, "notifyTruncatedLogEntry", LogEntryProto.class);
+  private static final Field TRANSACTIONS = Members.field(REPLICA, "transactionManager");
+  private static final Field CONTEXTS = Members.field("impl.TransactionManager", "contexts");
+
   private DiscardedEntries() {}
 
-  /**
-   * Makes Ratis forget entries that the caller has truncated, and reverts any voter change in them.
-   */
+  /** Reverts any voter change in entries that the caller has truncated. */
   public static void truncated(RaftServer.Division replica, List<LogEntryProto> entries) {
-    try {
-      Method notify =
-          replica.getClass().getDeclaredMethod("notifyTruncatedLogEntry", LogEntryProto.class);
-      notify.setAccessible(true);
-      for (LogEntryProto entry : entries) {
-        notify.invoke(replica, entry);
-      }
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot tell Ratis of a truncation", e);
-    }
+    entries.forEach(entry -> Members.call(TRUNCATED, replica, entry));
   }
 
-  /** Makes Ratis forget the entries up to the last index of an installed snapshot. */
-  public static void coveredBySnapshot(RaftServer.Division replica, long index) {
-    contexts(replica).keySet().removeIf(entry -> ((TermIndex) entry).getIndex() <= index);
+  /**
+   * Stops a follower from keeping a context, with the payload, for each entry that it has received
+   * and not applied. That can be its whole backlog, because a restarted leader commits nothing
+   * until the follower has caught up. Ratis creates a missing context when it applies the entry.
+   */
+  public static void keepNoContexts(RaftServer.Division replica) {
+    Members.set(CONTEXTS, Members.get(TRANSACTIONS, replica), new Forgetful());
   }
 
   /** Ratis's contexts, by the term and index of their entries. */
   public static Map<?, ?> contexts(RaftServer.Division replica) {
-    try {
-      return (Map<?, ?>) field(field(replica, "transactionManager"), "contexts");
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot read the transactions of Ratis", e);
-    }
+    return (Map<?, ?>) Members.get(CONTEXTS, Members.get(TRANSACTIONS, replica));
   }
 
-  private static Object field(Object owner, String name) throws ReflectiveOperationException {
-    Field field = owner.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field.get(owner);
+  /** A map that stays empty, because Ratis adds to it only through {@code computeIfAbsent}. */
+  private static final class Forgetful extends ConcurrentHashMap<Object, Object> {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public Object computeIfAbsent(Object key, Function<? super Object, ?> context) {
+      return context.apply(key);
+    }
   }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An outgoing connection. It connects on its first request and never reconnects. Requests are sent
  * in call order. Each request completes exactly once: with its reply, with a timeout, or when the
- * connection ends.
+ * connection ends. A timeout is extended while the peer reports progress or a reply is arriving, so
+ * that a slow link or a peer that waits for memory does not make the caller send everything again.
  *
  * <p>Any thread may send requests and close the connection. All state is confined to the network
  * thread, which also runs all callbacks.
@@ -46,6 +48,9 @@ public final class Connection {
    * backoff of the old one. It is still long enough for one retransmission on a slow link.
    */
   private static final Duration CONNECT_MAX = Duration.ofSeconds(4);
+
+  /** How many times its timeout a request may take while the connection makes progress. */
+  private static final int TIMEOUTS_MAX = 16;
 
   /** Receives either the reply to a request or its failure. Must not block. */
   public interface Callback {
@@ -65,7 +70,8 @@ public final class Connection {
     default void ended(Connection connection, IOException cause) {}
   }
 
-  private record Call(Frame.Kind kind, Callback callback, @Nullable Future<?> timeout) {}
+  private record Call(
+      Frame.Kind kind, Callback callback, long sentNanos, @Nullable Future<?> timeout) {}
 
   private final NetworkThread network;
   private final Endpoint endpoint;
@@ -79,7 +85,16 @@ public final class Connection {
    */
   private final Queue<Frame> unsent = new ArrayDeque<>();
 
+  private long unsentBytes;
   private long nextId;
+  private @Nullable FrameDecoder decoder;
+  private long readNanos;
+  private OptionalLong progressNanos = OptionalLong.empty();
+  private long roundTripNanos;
+
+  /** Whether a request has timed out since bytes last arrived. */
+  private boolean timedOut;
+
   private boolean dialled;
   private @Nullable Channel channel;
   private boolean connected;
@@ -129,7 +144,36 @@ public final class Connection {
 
   /** Whether the peer keeps up with what was sent. Must be called on the network thread. */
   public boolean hasRoom() {
-    return !connected || Objects.requireNonNull(channel).isWritable();
+    return unsentBytes < NetworkThread.UNSENT_BYTES.high()
+        && (!connected || Objects.requireNonNull(channel).isWritable());
+  }
+
+  /** Whether the peer has left a request unanswered. Must be called on the network thread. */
+  public boolean owesReply() {
+    return connected && (timedOut || !pending.isEmpty());
+  }
+
+  /** The bytes that have arrived. Must be called on the network thread. */
+  public long receivedBytes() {
+    return decoder == null ? 0 : decoder.receivedBytes();
+  }
+
+  /**
+   * How long the latest reply took, or 0 before the first. Must be called on the network thread.
+   */
+  public long roundTripNanos() {
+    return roundTripNanos;
+  }
+
+  /**
+   * The latest round trip, or the age of the oldest request if that is longer. Must be called on
+   * the network thread.
+   */
+  public long delayNanos() {
+    return pending.isEmpty()
+        ? roundTripNanos
+        : Math.max(
+            roundTripNanos, System.nanoTime() - pending.values().iterator().next().sentNanos());
   }
 
   /** Fails every request in flight, without waiting. */
@@ -156,7 +200,9 @@ public final class Connection {
       return;
     }
     long id = nextId++;
-    pending.put(id, new Call(kind, callback, timeout == null ? null : limit(id, timeout)));
+    Future<?> limit = timeout == null ? null : checkAfter(timeout, id, timeout);
+    pending.put(id, new Call(kind, callback, System.nanoTime(), limit));
+    unsentBytes += request.getSerializedSize();
     unsent.add(new Frame(kind, id, request));
     if (connected && !flushQueued) {
       flushQueued = network.submit(this::flush);
@@ -171,22 +217,37 @@ public final class Connection {
     }
   }
 
-  private Future<?> limit(long id, Duration timeout) {
+  private Future<?> checkAfter(Duration wait, long id, Duration timeout) {
     return network
         .loop()
-        .schedule(
-            () ->
-                fail(
-                    id,
-                    new TimeoutIOException(
-                        endpoint + " did not respond in " + timeout.toMillis() + " ms")),
-            timeout.toNanos(),
-            TimeUnit.NANOSECONDS);
+        .schedule(() -> checkOverdue(id, timeout), wait.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private void checkOverdue(long id, Duration timeout) {
+    Call call = pending.get(id);
+    if (call == null) {
+      return;
+    }
+    long now = System.nanoTime();
+    long waitedNanos = now - call.sentNanos();
+    long recentNanos = timeout.toNanos() / 2;
+    boolean isReported = progressNanos.isPresent() && now - progressNanos.getAsLong() < recentNanos;
+    boolean isArriving = decoder != null && decoder.isInFrame() && now - readNanos < recentNanos;
+    if ((isReported || isArriving) && waitedNanos / TIMEOUTS_MAX < timeout.toNanos()) {
+      Future<?> next = checkAfter(timeout.dividedBy(4), id, timeout);
+      pending.put(id, new Call(call.kind(), call.callback(), call.sentNanos(), next));
+    } else {
+      timedOut = true;
+      long waitedMs = TimeUnit.NANOSECONDS.toMillis(waitedNanos);
+      fail(id, new TimeoutIOException(endpoint + " did not respond in " + waitedMs + " ms"));
+    }
   }
 
   /** Sends all requests of one event loop iteration in a single system call. */
   private void flush() {
     flushQueued = false;
+    boolean wasFull = unsentBytes >= NetworkThread.UNSENT_BYTES.high();
+    unsentBytes = 0;
     Channel open = Objects.requireNonNull(channel);
     for (Frame frame = unsent.poll(); frame != null; frame = unsent.poll()) {
       try {
@@ -200,6 +261,9 @@ public final class Connection {
       }
     }
     open.flush();
+    if (wasFull && hasRoom()) {
+      listener.drained();
+    }
   }
 
   /** Resolves the host name. Runs on the thread pool, because a lookup can block. */
@@ -228,6 +292,7 @@ public final class Connection {
   private void dialEnded(@Nullable Throwable failure, Iterator<InetAddress> addresses) {
     if (failure == null && end == null) {
       connected = true;
+      decoder = Objects.requireNonNull(channel).pipeline().get(FrameDecoder.class);
       flush();
     } else if (failure != null && addresses.hasNext()) {
       dial(addresses);
@@ -271,9 +336,13 @@ public final class Connection {
     public void channelRead(ChannelHandlerContext context, Object message) {
       Frame frame = (Frame) message;
       Call call = pending.get(frame.id());
-      if (call == null) {
-        return; // The request has timed out.
+      if (frame.id() == Frame.PROGRESS.id()) {
+        progressNanos = OptionalLong.of(System.nanoTime());
       }
+      if (call == null) {
+        return; // The frame is a progress report, or its request has timed out.
+      }
+      roundTripNanos = System.nanoTime() - call.sentNanos();
       if (frame.body() instanceof StringValue cause) {
         fail(frame.id(), new IOException(endpoint + " failed: " + cause.getValue()));
       } else if (frame.kind() == call.kind().reply()) {
@@ -282,6 +351,12 @@ public final class Connection {
       } else {
         end(new IOException(endpoint + " answered " + call.kind() + " with " + frame.kind()));
       }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+      readNanos = System.nanoTime();
+      timedOut = false;
     }
 
     @Override

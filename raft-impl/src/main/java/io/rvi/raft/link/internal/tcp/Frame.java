@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -26,6 +27,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
+import org.apache.ratis.util.JavaUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,12 @@ public record Frame(Kind kind, long id, MessageLite body) {
 
   static final byte VERSION = 1;
   static final int HEADER_BYTES = 3 + Long.BYTES + Integer.BYTES;
+
+  /**
+   * Version 1 of the progress report, which says that requests are still arriving or are waiting
+   * for memory. No request has its id, so a receiver that does not know the report ignores it.
+   */
+  public static final Frame PROGRESS = new Frame(Kind.PING_REPLY, -1, Empty.getDefaultInstance());
 
   /** The type of message in a frame. The numeric code of each kind is part of the wire format. */
   public enum Kind {
@@ -102,6 +110,15 @@ public record Frame(Kind kind, long id, MessageLite body) {
 
   public static int bodyBytesMax(RaftProperties properties) {
     return properties.getInt(BODY_BYTES_MAX_KEY, 64 << 20);
+  }
+
+  /** The reply to a request of the given kind, which has ended with a body or with a failure. */
+  public static Frame reply(
+      Kind request, long id, @Nullable MessageLite body, @Nullable Throwable failure) {
+    return body != null
+        ? new Frame(Objects.requireNonNull(request.reply()), id, body)
+        : failure(
+            id, JavaUtils.unwrapCompletionException(Objects.requireNonNull(failure)).toString());
   }
 
   /** The reply to a request that has failed. */

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
+import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +14,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Splits the bytes of one connection into frames. At the first malformed frame, the decoder reports
  * an {@link IOException} to the pipeline and discards all further bytes.
+ *
+ * <p>A frame that does not arrive at once is gathered in a buffer of its own. A connection between
+ * frames therefore holds little more than one read from its socket, whatever it has carried.
  */
-final class FrameDecoder extends ByteToMessageDecoder {
+public final class FrameDecoder extends ByteToMessageDecoder {
+  /** The bytes of a body that a {@link Gate} sees. Heartbeats, votes and most queries fit. */
+  private static final int HEAD_BYTES = 4 << 10;
+
   /** The start of HTTP/2's preface, which a gRPC client sends first. */
   private static final int GRPC_CLIENT = 'P' << 24 | 'R' << 16 | 'I' << 8 | ' ';
 
@@ -22,17 +30,78 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
   private static final int GRPC_SERVER_MASK = 0xffff00ff;
 
+  /** Decides when a frame may take memory. */
+  public interface Gate {
+    /**
+     * Whether the decoder may read the next frame. After a refusal, the gate's owner must stop the
+     * channel's reads, and later call {@link #resume}.
+     *
+     * @param head the start of the body, or all of a small one
+     */
+    boolean admits(Frame.Kind kind, int bodyBytes, ByteBuffer head);
+  }
+
+  /** An admitted frame. The capacity of {@code body} is the frame's length. */
+  private record Partial(Frame.Kind kind, long id, ByteBuf body) {}
+
   private final int bodyBytesMax;
+  private Gate gate = (kind, bodyBytes, head) -> true;
+  private @Nullable Partial partial;
+  private long receivedBytes;
   private boolean failed;
 
   FrameDecoder(int bodyBytesMax) {
     this.bodyBytesMax = bodyBytesMax;
   }
 
+  public void setGate(Gate gate) {
+    this.gate = gate;
+  }
+
+  /** Decodes the bytes that were held back by the gate. Must not be called during a read. */
+  public static void resume(Channel channel) {
+    channel.pipeline().fireChannelRead(Unpooled.EMPTY_BUFFER).fireChannelReadComplete();
+  }
+
+  public long receivedBytes() {
+    return receivedBytes;
+  }
+
+  /** Whether a frame has begun to arrive and has not been delivered. */
+  public boolean isInFrame() {
+    return partial != null || actualReadableBytes() > 0;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+    receivedBytes += ((ByteBuf) bytes).readableBytes();
+    super.channelRead(context, bytes);
+  }
+
+  /** The superclass would go on reading from a stopped channel until it has a whole frame. */
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    discardSomeReadBytes();
+    context.fireChannelReadComplete();
+  }
+
+  @Override
+  protected void handlerRemoved0(ChannelHandlerContext context) {
+    if (partial != null) {
+      partial.body().release();
+      partial = null;
+    }
+  }
+
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     try {
-      Frame frame = failed || in.readableBytes() < Integer.BYTES ? null : next(context, in);
+      Frame frame = null;
+      if (partial != null) {
+        frame = gather(partial, in);
+      } else if (!failed && in.readableBytes() >= Integer.BYTES) {
+        frame = next(context, in);
+      }
       if (frame != null) {
         out.add(frame);
       }
@@ -84,12 +153,43 @@ final class FrameDecoder extends ByteToMessageDecoder {
               + bodyBytesMax
               + "; give all nodes and clients the same record.bytes.max and batchBytes");
     }
-    if (in.readableBytes() - Frame.HEADER_BYTES < bodyBytes) {
+    return admit(context, in, kind, bodyBytes);
+  }
+
+  private @Nullable Frame admit(
+      ChannelHandlerContext context, ByteBuf in, Frame.Kind kind, int bodyBytes)
+      throws MalformedFrameException {
+    int body = in.readerIndex() + Frame.HEADER_BYTES;
+    int headBytes = Math.min(bodyBytes, HEAD_BYTES);
+    if (in.writerIndex() - body < headBytes
+        || !gate.admits(kind, bodyBytes, in.nioBuffer(body, headBytes))) {
       return null;
     }
-    long id = in.getLong(start + 3);
-    ByteBuffer body = in.nioBuffer(start + Frame.HEADER_BYTES, bodyBytes);
-    in.skipBytes(Frame.HEADER_BYTES + bodyBytes);
+    long id = in.getLong(in.readerIndex() + 3);
+    if (in.writerIndex() - body >= bodyBytes) {
+      in.readerIndex(body + bodyBytes);
+      return parse(kind, id, in.nioBuffer(body, bodyBytes));
+    }
+    partial = new Partial(kind, id, context.alloc().heapBuffer(bodyBytes, bodyBytes));
+    return gather(partial, in.readerIndex(body));
+  }
+
+  private @Nullable Frame gather(Partial frame, ByteBuf in) throws MalformedFrameException {
+    ByteBuf body = frame.body();
+    body.writeBytes(in, Math.min(in.readableBytes(), body.writableBytes()));
+    if (body.isWritable()) {
+      return null;
+    }
+    partial = null;
+    try {
+      return parse(frame.kind(), frame.id(), body.nioBuffer());
+    } finally {
+      body.release();
+    }
+  }
+
+  private static Frame parse(Frame.Kind kind, long id, ByteBuffer body)
+      throws MalformedFrameException {
     try {
       return new Frame(kind, id, kind.parser().parseFrom(body));
     } catch (InvalidProtocolBufferException e) {

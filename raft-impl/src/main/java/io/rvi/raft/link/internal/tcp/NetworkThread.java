@@ -46,11 +46,13 @@ public final class NetworkThread {
    * The limits on a connection's unsent bytes. A connection counts as full from when its unsent
    * bytes exceed the upper limit until they have drained to the lower limit.
    */
-  private static final WriteBufferWaterMark UNSENT_BYTES =
-      new WriteBufferWaterMark(512 << 10, 1 << 20);
+  static final WriteBufferWaterMark UNSENT_BYTES = new WriteBufferWaterMark(512 << 10, 1 << 20);
 
   private static final int READ_BYTES_MIN = 2 << 10;
-  private static final int READ_BYTES_MAX = 1 << 20;
+
+  /** A connection that waits for memory keeps the bytes of its last read. */
+  private static final int READ_BYTES_MAX = 64 << 10;
+
   private static final int BACKLOG = 1_024;
   private static final long IDLE_THREAD_S = 2;
   private static final long CLOSE_MAX_S = 5;

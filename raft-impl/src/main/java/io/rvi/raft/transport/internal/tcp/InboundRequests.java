@@ -1,172 +1,213 @@
 package io.rvi.raft.transport.internal.tcp;
 
 import io.rvi.raft.link.internal.tcp.Frame;
+import io.rvi.raft.link.internal.tcp.FrameDecoder;
 import io.rvi.raft.link.internal.tcp.GrpcPeerException;
 import io.rvi.raft.link.internal.tcp.MalformedFrameException;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.raft.transport.ReplicaChecks;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.Map;
+import java.time.Duration;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
+import java.util.OptionalInt;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
-import org.apache.ratis.util.JavaUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the requests that arrive on one connection. Only the network thread accesses this
- * object's state.
+ * Controls the flow of requests on one connection. Only the network thread accesses this object's
+ * state.
  *
- * <p>An append is <i>routine</i> if it is sure not to block, and the network thread handles such an
- * append itself. Every other request joins its group's queue, called a <i>lane</i>, and later
- * requests of that group queue behind it. A thread pool processes each lane in order. A group that
- * waits for its disk thus delays no other group and no other connection. The connection stops
- * reading while its lanes are full or its peer is not reading the replies.
+ * <p>The connection stops reading while its next request waits for memory, while too many requests
+ * are queued, or while its peer is not reading the replies. It is closed if its peer holds memory
+ * and makes no progress.
  */
 final class InboundRequests extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(InboundRequests.class);
   private static final int QUEUED_REQUESTS_MAX = 4_096;
-  private static final long QUEUED_BYTES_MAX = 32 << 20;
 
-  private final NetworkThread network;
+  /** How long a peer may leave a request incomplete, or take nothing of a reply. */
+  private static final Duration STALL_MAX = Duration.ofSeconds(30);
+
+  /** The same limit while others are waiting for the memory. It is well below their deadlines. */
+  private static final Duration CONTENDED_STALL_MAX = Duration.ofSeconds(2);
+
+  private final Channel channel;
   private final RequestHandler handler;
   private final ReplicaChecks checks;
   private final ReplyWriter replies;
+  private final Admission admission;
+  private final Lanes lanes;
+  private final Reads reads;
 
-  /**
-   * The queued requests of each group. A lane exists only while it has requests, and its first
-   * request is the one being handled.
-   */
-  private final Map<ByteString, Queue<Frame>> lanes = new HashMap<>();
-
-  private int queuedRequests;
-  private long queuedBytes;
+  private long receivedAtCheck;
+  private long notSendingNanos;
+  private long notReadingNanos;
 
   InboundRequests(
-      NetworkThread network, RequestHandler handler, ReplicaChecks checks, ReplyWriter replies) {
-    this.network = network;
+      Channel channel,
+      NetworkThread network,
+      RequestHandler handler,
+      ReplicaChecks checks,
+      Budgets budgets,
+      int bodyBytesMax) {
+    this.channel = channel;
     this.handler = handler;
     this.checks = checks;
-    this.replies = replies;
+    this.replies = new ReplyWriter(channel, bodyBytesMax);
+    this.admission =
+        new Admission(
+            budgets,
+            () -> {
+              var unused = network.submit(this::resume);
+            });
+    this.lanes = new Lanes(network, handler, this::updateReading);
+    this.reads = new Reads(network, budgets, lanes, replies, this::updateReading);
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    Objects.requireNonNull(channel.pipeline().get(FrameDecoder.class))
+        .setGate(
+            (kind, bodyBytes, head) -> {
+              boolean admitted = admission.admits(kind, bodyBytes, head);
+              if (!admitted) {
+                updateReading();
+              }
+              return admitted;
+            });
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) throws IOException {
     Frame request = (Frame) message;
-    if (!context.channel().isOpen()) {
+    if (!channel.isOpen()) {
       return;
     }
     if (request.kind().reply() == null) {
       throw new MalformedFrameException(request.kind() + " is not a request");
     }
-    ByteString group = RequestHandler.group(request.body());
-    Queue<Frame> lane = lanes.get(group);
-    if (lane == null && handleIfRoutine(request)) {
-      return;
-    }
-    queuedRequests++;
-    queuedBytes += request.body().getSerializedSize();
-    lanes.computeIfAbsent(group, first -> new ArrayDeque<>()).add(request);
-    if (lane == null) {
-      handleOnPool(context, group, request);
-    }
-    updateReading(context);
-  }
-
-  private boolean handleIfRoutine(Frame request) {
-    CompletableFuture<? extends MessageLite> reply;
-    try {
-      reply = handler.handleIfRoutine(request);
-    } catch (RuntimeException e) {
-      reply = CompletableFuture.failedFuture(e);
-    }
-    if (reply != null) {
-      respondWhenDone(request, reply);
-    }
-    return reply != null;
-  }
-
-  private void handleOnPool(ChannelHandlerContext context, ByteString group, Frame request) {
-    network
-        .blocking()
-        .execute(
-            () -> {
-              try {
-                respondWhenDone(request, handler.handle(request));
-              } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                respondWhenDone(request, CompletableFuture.failedFuture(e));
-              } finally {
-                var unused = network.submit(() -> advanceOrClose(context, group));
-              }
-            });
-  }
-
-  /**
-   * Advances a lane, or closes the connection if that fails. A lane without a worker would hold its
-   * group's requests forever.
-   */
-  private void advanceOrClose(ChannelHandlerContext context, ByteString group) {
-    try {
-      advance(context, group);
-    } catch (OutOfMemoryError e) {
-      exceptionCaught(context, e);
-    }
-  }
-
-  /** Continues with a lane's remaining requests after the pool has handled the first one. */
-  private void advance(ChannelHandlerContext context, ByteString group) {
-    Queue<Frame> lane = Objects.requireNonNull(lanes.get(group));
-    do {
-      queuedRequests--;
-      queuedBytes -= lane.remove().body().getSerializedSize();
-    } while (!lane.isEmpty() && handleIfRoutine(lane.element()));
-    if (lane.isEmpty() || network.loop().isShuttingDown()) {
-      lanes.remove(group);
+    Budget.Claim claim = admission.take();
+    OptionalInt bytesAsked = claim == null ? Reads.bytesAskedBy(request) : OptionalInt.empty();
+    if (claim != null) {
+      addClaimed(request, claim);
+    } else if (bytesAsked.isPresent()) {
+      reads.add(request, bytesAsked.getAsInt());
     } else {
-      handleOnPool(context, group, lane.element());
+      lanes.add(
+          request,
+          (body, failure) ->
+              replies.write(Frame.reply(request.kind(), request.id(), body, failure)));
     }
-    updateReading(context);
+    updateReading();
   }
 
-  private void respondWhenDone(Frame request, CompletableFuture<? extends MessageLite> reply) {
+  private void addClaimed(Frame request, Budget.Claim claim) {
+    if (request.body() instanceof AppendEntriesRequestProto append) {
+      claim.grow((long) append.getEntriesCount() * Budgets.OVERHEAD_BYTES);
+    }
+    Frame.Kind kind = request.kind();
     long id = request.id();
-    Frame.Kind kind = Objects.requireNonNull(request.kind().reply());
-    var unused =
-        reply.whenComplete(
-            (body, failure) ->
-                replies.write(
-                    failure == null
-                        ? new Frame(kind, id, body)
-                        : Frame.failure(
-                            id, JavaUtils.unwrapCompletionException(failure).toString())));
+    ByteString group = RequestHandler.group(request.body());
+    lanes.add(
+        request,
+        (body, failure) -> {
+          try {
+            replies.write(Frame.reply(kind, id, body, failure));
+          } finally {
+            // A leader that steps down refuses writes that are still queued for its disk.
+            if (body instanceof RaftClientReplyProto reply && !reply.getRpcReply().getSuccess()) {
+              handler.whenWritten(group, claim::release);
+            } else {
+              claim.release();
+            }
+          }
+        });
+  }
+
+  private void resume() {
+    if (channel.isOpen()) {
+      FrameDecoder.resume(channel);
+      updateReading();
+    }
   }
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    updateReading(context);
+    updateReading();
   }
 
-  private void updateReading(ChannelHandlerContext context) {
-    boolean hasRoom = queuedRequests < QUEUED_REQUESTS_MAX && queuedBytes < QUEUED_BYTES_MAX;
-    context.channel().config().setAutoRead(hasRoom && context.channel().isWritable());
+  private boolean hasRoom() {
+    return !admission.isWaiting() && lanes.size() + reads.waiting() < QUEUED_REQUESTS_MAX;
+  }
+
+  private void updateReading() {
+    boolean wanted = hasRoom() && channel.isWritable();
+    if (wanted != channel.config().isAutoRead()) {
+      channel.config().setAutoRead(wanted);
+    }
+  }
+
+  /**
+   * Closes the connection if its peer has stalled, and otherwise tells the peer if its requests are
+   * arriving or waiting. The peer could not tell either from a dead connection.
+   *
+   * @param periodNanos the interval of the calls. A pause of this node counts as only one period.
+   * @return whether the connection still carries frames
+   */
+  boolean check(long periodNanos) {
+    FrameDecoder decoder = channel.pipeline().get(FrameDecoder.class);
+    if (decoder == null || !channel.isOpen()) {
+      return false;
+    }
+    boolean arrived = decoder.receivedBytes() != receivedAtCheck;
+    receivedAtCheck = decoder.receivedBytes();
+    boolean isAwaited = admission.isHolding() && channel.config().isAutoRead();
+    notSendingNanos = isAwaited && !arrived ? notSendingNanos + periodNanos : 0;
+    ReplyWriter.Flow flow = replies.flowSinceLastCall();
+    notReadingNanos = flow == ReplyWriter.Flow.STUCK ? notReadingNanos + periodNanos : 0;
+
+    if (hasStalled(notSendingNanos, admission.isInTheWay())) {
+      close("it has stopped in the middle of a request");
+    } else if (hasStalled(notReadingNanos, reads.isInTheWay() || admission.isInTheWay())) {
+      close("it is not reading its replies");
+    } else if (!hasRoom()
+        || reads.waiting() > 0
+        || (arrived && (decoder.isInFrame() || flow == ReplyWriter.Flow.NONE))) {
+      replies.reportProgress();
+    }
+    return true;
+  }
+
+  private static boolean hasStalled(long nanos, boolean isInTheWay) {
+    return nanos > (isInTheWay ? CONTENDED_STALL_MAX : STALL_MAX).toNanos();
+  }
+
+  private void close(String reason) {
+    LOG.warn("closing the connection from {}: {}", channel.remoteAddress(), reason);
+    var unused = channel.close();
+  }
+
+  /** Netty removes the handlers of a closed channel after it has delivered the last frame. */
+  @Override
+  public void handlerRemoved(ChannelHandlerContext context) {
+    admission.close();
+    reads.close();
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    Object peer = context.channel().remoteAddress();
     if (cause instanceof GrpcPeerException mismatch) {
       checks.transportMismatch(String.valueOf(mismatch.getMessage()));
     } else if (cause instanceof MalformedFrameException || !(cause instanceof IOException)) {
-      LOG.warn("closing the connection from {}: {}", peer, cause.toString());
+      LOG.warn("closing the connection from {}: {}", channel.remoteAddress(), cause.toString());
     } else {
-      LOG.debug("the connection from {} has failed: {}", peer, cause.toString());
+      LOG.debug("the connection from {} has failed: {}", channel.remoteAddress(), cause.toString());
     }
     var unused = context.close();
   }

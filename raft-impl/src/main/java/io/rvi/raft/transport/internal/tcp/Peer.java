@@ -1,5 +1,6 @@
 package io.rvi.raft.transport.internal.tcp;
 
+import io.rvi.raft.link.Addresses;
 import io.rvi.raft.link.internal.tcp.Connection;
 import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.GrpcPeerException;
@@ -10,58 +11,105 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 
 /**
  * The two connections from a node to one peer, which all groups share. One carries entries. The
  * other carries heartbeats and votes, which therefore never queue behind entries.
  *
- * <p>If either connection ends, both are closed. This is needed because a connection notices a
- * restart of the peer's host only when it sends something, and the connection for entries may just
- * be waiting for replies. Thread-safe.
+ * <p>If either connection ends or falls {@linkplain Silence silent}, both are replaced, because the
+ * other has probably shared its fate and would notice only when it next owes a reply. The exception
+ * is a connection that was heard during the silence. Thread-safe.
  */
 final class Peer implements Connection.Listener {
   private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(20);
 
   private final NetworkThread network;
+  private final SendTurns turns;
+  private final RaftPeerId id;
   private final Endpoint endpoint;
   private final int bodyBytesMax;
   private final ReplicaChecks checks;
   private final Set<TcpAppender> appenders = ConcurrentHashMap.newKeySet();
-
-  /** The current pair of connections. Only the network thread replaces it. */
-  private volatile Connections connections;
+  private final Line entries;
+  private final Line control;
 
   // The next two fields are accessed only on the network thread.
   private long keepAliveDueNanos = System.nanoTime() + KEEP_ALIVE_INTERVAL.toNanos();
   private boolean keepAliveInFlight;
 
-  private record Connections(Connection entries, Connection control) {}
+  /** One of the two connections, across its replacements. Only the network thread changes it. */
+  private final class Line {
+    private final Silence silence;
+    private volatile Connection connection =
+        new Connection(network, endpoint, bodyBytesMax, Peer.this);
+    private long receivedAtTick;
 
-  Peer(NetworkThread network, Endpoint endpoint, int bodyBytesMax, ReplicaChecks checks) {
-    this.network = network;
-    this.endpoint = endpoint;
-    this.bodyBytesMax = bodyBytesMax;
-    this.checks = checks;
-    this.connections = undialled();
+    Line(long silenceMaxNanos) {
+      this.silence = new Silence(silenceMaxNanos);
+    }
+
+    /** Pings a connection that has been silent for a while. Returns whether it must be replaced. */
+    boolean isSilentAfter(long tickNanos, long queuedNanos) {
+      if (connection.receivedBytes() != receivedAtTick) {
+        receivedAtTick = connection.receivedBytes();
+        silence.heard(connection.roundTripNanos());
+        return false;
+      }
+      Silence.Step step = silence.passed(tickNanos, connection.owesReply(), queuedNanos);
+      if (step == Silence.Step.PING) {
+        connection.call(Frame.Kind.PING, Empty.getDefaultInstance(), null, (reply, failure) -> {});
+      }
+      return step == Silence.Step.REPLACE;
+    }
+
+    /** Returns the old connection, which the caller must close. */
+    Connection replace() {
+      Connection old = connection;
+      connection = new Connection(network, endpoint, bodyBytesMax, Peer.this);
+      receivedAtTick = 0;
+      silence.restart();
+      return old;
+    }
   }
 
-  private Connections undialled() {
-    return new Connections(
-        new Connection(network, endpoint, bodyBytesMax, this),
-        new Connection(network, endpoint, bodyBytesMax, this));
+  Peer(
+      NetworkThread network,
+      SendTurns turns,
+      RaftPeer peer,
+      RaftProperties properties,
+      ReplicaChecks checks) {
+    this.network = network;
+    this.turns = turns;
+    this.id = peer.getId();
+    this.endpoint = Addresses.parse(peer.getAddress());
+    this.bodyBytesMax = Frame.bodyBytesMax(properties);
+    this.checks = checks;
+    long silenceMaxNanos =
+        2 * RaftServerConfigKeys.Rpc.timeoutMax(properties).toLong(TimeUnit.NANOSECONDS);
+    this.entries = new Line(silenceMaxNanos);
+    this.control = new Line(silenceMaxNanos);
   }
 
   NetworkThread network() {
     return network;
   }
 
+  SendTurns turns() {
+    return turns;
+  }
+
   Connection entries() {
-    return connections.entries();
+    return entries.connection;
   }
 
   Connection control() {
-    return connections.control();
+    return control.connection;
   }
 
   /** Drops both connections. The next request dials again. */
@@ -74,10 +122,35 @@ final class Peer implements Connection.Listener {
     appenders.add(appender);
   }
 
-  void tick() {
+  /** Silence is counted in ticks, so that a pause of this node is not held against the peer. */
+  void tick(long tickNanos) {
+    boolean entriesAreSilent = entries.isSilentAfter(tickNanos, 0);
+    // On a slow link, heartbeats wait behind the entries that are still getting through.
+    long queuedNanos = entries.silence.wasQuietDuring(control.silence) ? 0 : entries().delayNanos();
+    if (control.isSilentAfter(tickNanos, queuedNanos)) {
+      replaceSilent(control, entries, entriesAreSilent);
+    } else if (entriesAreSilent) {
+      replaceSilent(entries, control, false);
+    }
     appenders.removeIf(appender -> !appender.isRunning());
     appenders.forEach(TcpAppender::tick);
     keepAlive(System.nanoTime());
+  }
+
+  private void replaceSilent(Line silent, Line other, boolean otherIsSilent) {
+    checks.fellSilent(id);
+    if (otherIsSilent || other.silence.wasQuietDuring(silent.silence)) {
+      replaceBoth();
+    } else {
+      silent.replace().close();
+    }
+  }
+
+  private void replaceBoth() {
+    Connection oldEntries = entries.replace();
+    Connection oldControl = control.replace();
+    oldEntries.close();
+    oldControl.close();
   }
 
   /**
@@ -99,7 +172,7 @@ final class Peer implements Connection.Listener {
 
   @Override
   public void drained() {
-    appenders.forEach(TcpAppender::sendWhatIsDue);
+    turns.advance();
   }
 
   @Override
@@ -107,11 +180,8 @@ final class Peer implements Connection.Listener {
     if (cause instanceof GrpcPeerException mismatch) {
       checks.transportMismatch(String.valueOf(mismatch.getMessage()));
     }
-    Connections old = connections;
-    if (connection.equals(old.entries()) || connection.equals(old.control())) {
-      connections = undialled();
-      old.entries().close();
-      old.control().close();
+    if (connection.equals(entries()) || connection.equals(control())) {
+      replaceBoth();
     }
   }
 }

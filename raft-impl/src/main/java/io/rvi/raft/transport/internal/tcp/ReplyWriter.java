@@ -8,6 +8,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOutboundBuffer;
 import org.apache.ratis.thirdparty.io.netty.channel.nio.AbstractNioChannel;
 
 /**
@@ -33,6 +34,22 @@ final class ReplyWriter {
    */
   private int queued;
 
+  /** Whether a reply has been passed to the socket since {@link #flowSinceLastCall}. */
+  private boolean hasWritten;
+
+  /** How much of Netty's oldest write the socket had taken at that call. */
+  private long progressAtCall;
+
+  /** What has become of the replies in a period. */
+  enum Flow {
+    /** There were none. */
+    NONE,
+    /** The socket has taken bytes. */
+    MOVING,
+    /** Bytes are waiting, and the socket has taken none. */
+    STUCK
+  }
+
   ReplyWriter(Channel channel, int bodyBytesMax) {
     this.channel = channel;
     this.socket = (SocketChannel) ((AbstractNioChannel) channel).unsafe().ch();
@@ -44,27 +61,64 @@ final class ReplyWriter {
    * for the reply.
    */
   void write(Frame reply) {
+    write(reply, () -> {});
+  }
+
+  /** Writes a reply, and runs {@code done} once it no longer takes memory. */
+  void write(Frame reply, Runnable done) {
     try {
       if (reply.size(bodyBytesMax) > SMALL_BYTES_MAX) {
-        queue(reply.encode(channel.alloc(), bodyBytesMax));
+        queue(reply.encode(channel.alloc(), bodyBytesMax), done);
       } else {
-        writeSmall(reply);
+        writeSmall(reply, done);
       }
     } catch (IOException | OutOfMemoryError e) {
-      if (channel.isOpen()) {
-        channel.pipeline().fireExceptionCaught(e);
-      }
+      done.run();
+      fail(e);
     }
   }
 
-  private synchronized void writeSmall(Frame reply) throws IOException {
+  /** Sends a progress report, unless earlier bytes have yet to leave. */
+  synchronized void reportProgress() {
+    if (queued == 0) {
+      boolean before = hasWritten;
+      write(Frame.PROGRESS);
+      hasWritten = before;
+    }
+  }
+
+  /** Must be called on the network thread. */
+  Flow flowSinceLastCall() {
+    AbstractNioChannel.NioUnsafe unsafe = ((AbstractNioChannel) channel).unsafe();
+    ChannelOutboundBuffer unsent = unsafe.outboundBuffer();
+    boolean isWaiting = unsent != null && !unsent.isEmpty();
+    if (isWaiting) {
+      // Linux reports room only once a third of the socket's buffer is free, which can take many
+      // seconds on a slow link.
+      unsafe.forceFlush();
+    }
+    long progress = unsent == null ? 0 : unsent.currentProgress();
+    synchronized (this) {
+      boolean hasMoved = hasWritten || progress != progressAtCall;
+      hasWritten = false;
+      progressAtCall = progress;
+      if (hasMoved) {
+        return Flow.MOVING;
+      }
+      return isWaiting ? Flow.STUCK : Flow.NONE;
+    }
+  }
+
+  private synchronized void writeSmall(Frame reply, Runnable done) throws IOException {
     reply.writeTo(small.clear());
     small.flip();
     if (queued == 0) {
-      socket.write(small);
+      hasWritten |= socket.write(small) > 0;
     }
     if (small.hasRemaining()) {
-      queue(Unpooled.copiedBuffer(small));
+      queue(Unpooled.copiedBuffer(small), done);
+    } else {
+      done.run();
     }
   }
 
@@ -72,26 +126,50 @@ final class ReplyWriter {
    * Passes bytes to Netty. They always go through the event loop's queue, so that they cannot
    * overtake the rest of an earlier frame.
    */
-  private synchronized void queue(ByteBuf bytes) {
+  private synchronized void queue(ByteBuf bytes, Runnable done) {
     queued++;
-    try {
-      channel
-          .eventLoop()
-          .execute(
-              () -> {
-                var unused =
-                    channel.writeAndFlush(bytes).addListener(write -> written(write.isSuccess()));
-              });
-    } catch (RejectedExecutionException closed) {
+    boolean isQueued =
+        submit(
+            () -> {
+              var unused =
+                  channel
+                      .writeAndFlush(bytes)
+                      .addListener(write -> written(write.isSuccess(), done));
+            });
+    if (!isQueued) {
       bytes.release();
     }
   }
 
-  private synchronized void written(boolean success) {
+  private void written(boolean success, Runnable done) {
+    done.run();
     if (success) {
-      queued--;
+      synchronized (this) {
+        queued--;
+        hasWritten = true;
+      }
     } else {
       var unused = channel.close();
+    }
+  }
+
+  /** Checks the channel on its own thread, because a closed one has no handler for the failure. */
+  private void fail(Throwable cause) {
+    var unused =
+        submit(
+            () -> {
+              if (channel.isOpen()) {
+                channel.pipeline().fireExceptionCaught(cause);
+              }
+            });
+  }
+
+  private boolean submit(Runnable task) {
+    try {
+      channel.eventLoop().execute(task);
+      return true;
+    } catch (RejectedExecutionException closed) {
+      return false;
     }
   }
 }

@@ -8,12 +8,14 @@ import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.transport.internal.FencedServer;
 import io.rvi.raft.tuning.internal.RoutineAppends;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.ratis.client.impl.ClientProtoUtils;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
 import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
@@ -25,6 +27,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.SetConfigurationRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -44,12 +47,28 @@ final class RequestHandler {
   private final Map<ByteString, RaftServer.Division> replicas = new ConcurrentHashMap<>();
 
   /**
-   * The requests from leaders that await a reply. Ratis never answers the pending requests of a
-   * closed replica.
+   * The appends that await a reply, and hold memory until then. Ratis does not answer all pending
+   * requests of a closed replica.
    */
   private final Set<Unanswered> unanswered = ConcurrentHashMap.newKeySet();
 
   private record Unanswered(RaftServer.Division replica, CompletableFuture<?> reply) {}
+
+  private final Queue<Unwritten> unwritten = new ConcurrentLinkedQueue<>();
+
+  /** An action that waits until a replica has written the entries that its log has now. */
+  private record Unwritten(RaftServer.Division replica, long nextIndex, Runnable action) {
+    boolean isDue() {
+      try {
+        RaftLog log = replica.getRaftLog();
+        // The log is shorter if the entries have been truncated since.
+        return !replica.getInfo().isAlive()
+            || log.getFlushIndex() + 1 >= Math.min(nextIndex, log.getNextIndex());
+      } catch (IllegalStateException closed) {
+        return true;
+      }
+    }
+  }
 
   RequestHandler(RaftServer server, ReplicaChecks checks) {
     this.server = server;
@@ -124,11 +143,10 @@ final class RequestHandler {
 
   private CompletableFuture<? extends MessageLite> append(
       RaftServer.Division replica, MessageLite request) {
-    if (request instanceof RaftClientRequestProto write) {
-      return submit(write);
-    }
-    CompletableFuture<AppendEntriesReplyProto> reply =
-        fenced.append(replica, (AppendEntriesRequestProto) request);
+    CompletableFuture<? extends MessageLite> reply =
+        request instanceof RaftClientRequestProto write
+            ? submit(write)
+            : fenced.append(replica, (AppendEntriesRequestProto) request);
     Unanswered entry = new Unanswered(replica, reply);
     unanswered.add(entry);
     var unused = reply.whenComplete((answer, failure) -> unanswered.remove(entry));
@@ -153,8 +171,32 @@ final class RequestHandler {
         server.getGroupList(ClientProtoUtils.toGroupListRequest(request)));
   }
 
-  /** Forgets the replicas that have closed, and fails the requests that they left unanswered. */
-  void releaseClosedReplicas() {
+  /** Runs an action, at a later tick, once the group's log has written what it holds now. */
+  void whenWritten(ByteString group, Runnable action) {
+    RaftServer.Division replica = replicas.get(group);
+    if (replica == null) {
+      action.run();
+      return;
+    }
+    try {
+      unwritten.add(new Unwritten(replica, replica.getRaftLog().getNextIndex(), action));
+    } catch (IllegalStateException closed) {
+      action.run();
+    }
+  }
+
+  /**
+   * Runs the actions that are due, forgets the replicas that have closed, and fails the requests
+   * that they left unanswered.
+   */
+  void tick() {
+    for (Iterator<Unwritten> waiting = unwritten.iterator(); waiting.hasNext(); ) {
+      Unwritten next = waiting.next();
+      if (next.isDue()) {
+        waiting.remove();
+        next.action().run();
+      }
+    }
     replicas.values().removeIf(replica -> !replica.getInfo().isAlive());
     for (Unanswered entry : unanswered) {
       if (!entry.replica().getInfo().isAlive()) {

@@ -8,6 +8,7 @@ import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.transport.internal.AppenderLifecycle;
 import io.rvi.raft.transport.internal.SnapshotMessages;
+import io.rvi.raft.tuning.internal.EntryReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,8 +46,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The appender has no thread of its own, and only the node's network thread accesses its state.
  * That thread has usually just appended the client's entry, so it can send the entry without a
- * thread handoff. Only the newest entry is sure to be in memory, so a thread pool reads any
- * backlog. A follower whose backlog has been deleted gets the snapshot.
+ * thread handoff. A thread pool reads the entries that are no longer in memory, when it is this
+ * appender's {@linkplain SendTurns turn}. A follower whose backlog has been deleted gets the
+ * snapshot.
  *
  * <p>Ratis sends a message after each commit to announce it. This appender advances the announced
  * commit index only once per timer tick, so that followers apply entries in batches. The index is
@@ -57,6 +59,7 @@ final class TcpAppender extends LogAppenderBase {
 
   private final Peer peer;
   private final NetworkThread network;
+  private final SendTurns turns;
   private final LeadershipChecks leadership;
   private final AppenderLifecycle lifecycle;
   private final AppendMessages messages;
@@ -71,6 +74,7 @@ final class TcpAppender extends LogAppenderBase {
   // The remaining fields are accessed only on the network thread.
   private final Pipeline pipeline;
   private OptionalLong readingSinceNanos = OptionalLong.empty();
+  private boolean awaitsRead;
   private long commitAtTick = RaftLog.INVALID_LOG_INDEX;
   private long commitSent = RaftLog.INVALID_LOG_INDEX;
   private long followerCommit = RaftLog.INVALID_LOG_INDEX;
@@ -87,6 +91,7 @@ final class TcpAppender extends LogAppenderBase {
     RaftProperties properties = server.getRaftServer().getProperties();
     this.peer = peer;
     this.network = peer.network();
+    this.turns = peer.turns();
     this.leadership = leadership;
     this.lifecycle = new AppenderLifecycle(this, leadership, replicas);
     this.messages = new AppendMessages(server, follower.getId());
@@ -220,35 +225,63 @@ final class TcpAppender extends LogAppenderBase {
    * its log must stop sending, so that its group elects another leader.
    */
   private boolean isReadHung(long nowNanos) {
-    return nowNanos - readingSinceNanos.orElse(nowNanos) > times.timeoutMinNanos();
+    long waitedNanos =
+        awaitsRead ? turns.blockedNanos(nowNanos) : nowNanos - readingSinceNanos.orElse(nowNanos);
+    return waitedNanos > times.timeoutMinNanos();
   }
 
   private void sendEntries() {
-    if (!pipeline.maySendEntries() || readingSinceNanos.isPresent() || !peer.entries().hasRoom()) {
-      return;
-    }
+    awaitsRead = false;
     try {
-      long next = getFollower().getNextIndex();
-      long end = getRaftLog().getNextIndex();
-      if (next == end - 1) {
-        send(read(next, end));
-      } else if (next <= snapshots.index()) {
-        sendSnapshot(next, snapshots.latest().orElseThrow());
-      } else if (next < end) {
-        long generation = pipeline.generation();
-        network.blocking().execute(() -> readBacklog(generation, next, end));
-        readingSinceNanos = OptionalLong.of(System.nanoTime());
+      boolean mayHaveMore = true;
+      while (mayHaveMore && pipeline.maySendEntries() && readingSinceNanos.isEmpty()) {
+        mayHaveMore = sendNext();
       }
     } catch (RaftLogIOException | RuntimeException | OutOfMemoryError e) {
       failed(e);
     }
   }
 
+  /** Takes one step towards the end of the log. Returns whether entries were sent at once. */
+  private boolean sendNext() throws RaftLogIOException {
+    long next = getFollower().getNextIndex();
+    long end = getRaftLog().getNextIndex();
+    if (next >= end) {
+      return false;
+    }
+    if (!peer.entries().hasRoom()) {
+      turns.await(this);
+      return false;
+    }
+    if (next <= snapshots.index()) {
+      sendSnapshot(next, snapshots.latest().orElseThrow());
+      return false;
+    }
+    List<LogEntryProto> cached = read(next, end, new EntryReader(getRaftLog())::cached);
+    if (!cached.isEmpty()) {
+      send(cached);
+      return getFollower().getNextIndex() > next;
+    }
+    if (turns.mayRead()) {
+      long generation = pipeline.generation();
+      network.blocking().execute(() -> readBacklog(generation, next, end));
+      readingSinceNanos = OptionalLong.of(System.nanoTime());
+      turns.readBegan(readingSinceNanos.getAsLong());
+    } else {
+      awaitsRead = true;
+      turns.await(this);
+    }
+    return false;
+  }
+
   /** Reads a backlog of entries, and passes the result to the network thread. Runs on the pool. */
   private void readBacklog(long generation, long next, long end) {
     Runnable result;
     try {
-      List<LogEntryProto> entries = read(next, end);
+      List<LogEntryProto> entries = read(next, end, new EntryReader(getRaftLog())::get);
+      if (entries.isEmpty()) {
+        throw new RaftLogIOException("entry " + next + " is missing");
+      }
       result =
           () -> {
             if (generation == pipeline.generation()) {
@@ -264,21 +297,29 @@ final class TcpAppender extends LogAppenderBase {
         network.submit(
             () -> {
               readingSinceNanos = OptionalLong.empty();
+              turns.readEnded();
               outcome.run();
-              sendWhatIsDue();
+              turns.await(this);
+              turns.advance();
             });
   }
 
-  /** Reads at least one entry, and then as many as fit in a message. */
-  private List<LogEntryProto> read(long first, long end) throws RaftLogIOException {
+  private interface Source {
+    @Nullable LogEntryProto get(long index) throws RaftLogIOException;
+  }
+
+  /**
+   * Reads entries until the source lacks one or the message is full. The first entry always fits.
+   */
+  private List<LogEntryProto> read(long first, long end, Source source) throws RaftLogIOException {
     List<LogEntryProto> entries = new ArrayList<>();
     long bytes = 0;
     for (long index = first; index < end; index++) {
-      LogEntryProto entry = getRaftLog().get(index);
+      LogEntryProto entry = source.get(index);
       if (entry == null) {
-        throw new RaftLogIOException("entry " + index + " is missing");
+        break;
       }
-      bytes += entry.getSerializedSize();
+      bytes += entry.getSerializedSize() + Budgets.OVERHEAD_BYTES;
       if (bytes > messageBytesMax && !entries.isEmpty()) {
         break;
       }

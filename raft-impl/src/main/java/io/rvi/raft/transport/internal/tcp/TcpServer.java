@@ -1,6 +1,5 @@
 package io.rvi.raft.transport.internal.tcp;
 
-import io.rvi.raft.link.Addresses;
 import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.raft.transport.ReplicaChecks;
@@ -10,7 +9,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,6 +48,9 @@ public final class TcpServer implements RaftServerRpc {
 
   private static final Logger LOG = LoggerFactory.getLogger(TcpServer.class);
 
+  /** A peer gets several progress reports within the silence that it allows. */
+  private static final int TICKS_PER_CHECK = 4;
+
   private final RpcType type;
   private final RaftServer server;
   private final ReplicaChecks checks;
@@ -56,6 +60,12 @@ public final class TcpServer implements RaftServerRpc {
   private final Map<RaftPeerId, Peer> peers = new ConcurrentHashMap<>();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final NetworkThread network;
+  private final long tickNanos;
+
+  // The remaining fields are accessed only on the network thread.
+  private final SendTurns turns = new SendTurns();
+  private final Set<InboundRequests> inbound = new HashSet<>();
+  private long ticks;
 
   TcpServer(RpcType type, RaftServer server, ReplicaChecks checks) {
     this.type = type;
@@ -68,17 +78,22 @@ public final class TcpServer implements RaftServerRpc {
                 .toLong(TimeUnit.NANOSECONDS));
     this.handler = new RequestHandler(server, checks);
     this.network = new NetworkThread("raft-" + listen.port());
+    this.tickNanos = HeartbeatTimes.of(server.getProperties()).tickNanos();
   }
 
   @Override
   public void start() throws IOException {
     int bodyBytesMax = Frame.bodyBytesMax(server.getProperties());
+    Budgets budgets = Budgets.of(Runtime.getRuntime().maxMemory());
     network.listen(
         listen,
         bodyBytesMax,
-        channel ->
-            new InboundRequests(network, handler, checks, new ReplyWriter(channel, bodyBytesMax)));
-    long tickNanos = HeartbeatTimes.of(server.getProperties()).tickNanos();
+        channel -> {
+          InboundRequests requests =
+              new InboundRequests(channel, network, handler, checks, budgets, bodyBytesMax);
+          inbound.add(requests);
+          return requests;
+        });
     var unused =
         network
             .loop()
@@ -87,8 +102,12 @@ public final class TcpServer implements RaftServerRpc {
 
   private void tick() {
     try {
-      peers.values().forEach(Peer::tick);
-      handler.releaseClosedReplicas();
+      turns.forgetStopped();
+      peers.values().forEach(peer -> peer.tick(tickNanos));
+      handler.tick();
+      if (++ticks % TICKS_PER_CHECK == 0) {
+        inbound.removeIf(requests -> !requests.check(TICKS_PER_CHECK * tickNanos));
+      }
     } catch (RuntimeException
         | OutOfMemoryError e) { // An uncaught exception would cancel all later ticks.
       LOG.warn("{}: can't send heartbeats", server.getId(), e);
@@ -103,13 +122,7 @@ public final class TcpServer implements RaftServerRpc {
   /** Returns the connections to a peer. As in Ratis, the first address seen for a peer is kept. */
   Peer peer(RaftPeer peer) {
     return peers.computeIfAbsent(
-        peer.getId(),
-        id ->
-            new Peer(
-                network,
-                Addresses.parse(peer.getAddress()),
-                Frame.bodyBytesMax(server.getProperties()),
-                checks));
+        peer.getId(), id -> new Peer(network, turns, peer, server.getProperties(), checks));
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
@@ -72,6 +73,27 @@ final class FrameTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  void shouldDeliverExactlyTheFramesThatItsGateHasAdmitted(int seed) throws IOException {
+    Random random = new Random(seed);
+    List<Frame> sent = randomFrames(random);
+    AtomicInteger permits = new AtomicInteger();
+    FrameDecoder decoder = channel.pipeline().get(FrameDecoder.class);
+    decoder.setGate((kind, bodyBytes, head) -> permits.getAndSet(0) > 0);
+
+    deliver(bytesOf(sent), random);
+
+    for (int admitted = 0; admitted < sent.size(); admitted++) {
+      assertThat(frames).isEqualTo(sent.subList(0, admitted));
+      assertThat(decoder.isInFrame()).isTrue();
+      permits.set(1);
+      FrameDecoder.resume(channel);
+    }
+    assertThat(frames).isEqualTo(sent);
+    assertThat(decoder.isInFrame()).isFalse();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
   void shouldKeepEarlierFramesAndFailAtMostOnceAfterAnyDamage(int seed) throws IOException {
     Random random = new Random(seed);
     List<Frame> intact = randomFrames(random);
@@ -111,6 +133,8 @@ final class FrameTest {
   void shouldKeepVersion1OfTheFormat() throws IOException {
     assertThat(HexFormat.of().formatHex(bytesOf(List.of(Frame.failure(7, "no")))))
         .isEqualTo("720100" + "0000000000000007" + "00000004" + "0a026e6f");
+    assertThat(HexFormat.of().formatHex(bytesOf(List.of(Frame.PROGRESS))))
+        .isEqualTo("720101" + "ffffffffffffffff" + "00000000");
     assertThat(IntStream.range(0, 16).mapToObj(Frame.Kind::of).map(String::valueOf))
         .containsExactly(
             ("FAILURE PING_REPLY PING APPEND_REPLY APPEND VOTE_REPLY VOTE TAKE_OVER_REPLY TAKE_OVER"

@@ -1,4 +1,4 @@
-package io.rvi.raft.storage;
+package io.rvi.raft.storage.internal;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -14,9 +14,9 @@ import java.util.zip.CRC32C;
  * @param body the position of the entry; {@code start + 1 <= body <= start + 5}
  * @param length the size of the entry, 1 or more
  */
-record EntryFrame(int start, int body, int length) {
-  static final int CHECKSUM_BYTES = 4;
-  static final int LENGTH_BYTES_MAX = 5;
+public record EntryFrame(int start, int body, int length) {
+  public static final int CHECKSUM_BYTES = 4;
+  public static final int LENGTH_BYTES_MAX = 5;
 
   /**
    * Reads the frame at {@code start}. Returns empty if the bytes there are not a valid length in
@@ -24,7 +24,7 @@ record EntryFrame(int start, int body, int length) {
    *
    * @param end the exclusive limit of the bytes that may be read
    */
-  static Optional<EntryFrame> at(byte[] bytes, int start, int end) {
+  public static Optional<EntryFrame> at(byte[] bytes, int start, int end) {
     long length = 0;
     int stop = Math.min(end, start + LENGTH_BYTES_MAX);
     for (int at = start; at < stop; at++) {
@@ -45,7 +45,7 @@ record EntryFrame(int start, int body, int length) {
    *
    * @param end the position after the last byte that was written
    */
-  static boolean isLengthUnfinished(byte[] bytes, int start, int end) {
+  public static boolean isLengthUnfinished(byte[] bytes, int start, int end) {
     for (int at = start; at < end; at++) {
       if (bytes[at] >= 0) {
         return false;
@@ -55,12 +55,12 @@ record EntryFrame(int start, int body, int length) {
   }
 
   /** The position of the next frame. It is past the end of the file if this frame is incomplete. */
-  long end() {
+  public long end() {
     return (long) body + length + CHECKSUM_BYTES;
   }
 
   /** Whether the frame is complete and its checksum is valid. */
-  boolean isWhole(byte[] bytes) {
+  public boolean isWhole(byte[] bytes) {
     return end() <= bytes.length
         && checksum(bytes) == ByteBuffer.wrap(bytes).getInt((int) end() - CHECKSUM_BYTES);
   }
@@ -70,7 +70,7 @@ record EntryFrame(int start, int body, int length) {
    *
    * @param written the position after the last non-zero byte
    */
-  boolean isUnfinished(byte[] bytes, int written) {
+  public boolean isUnfinished(byte[] bytes, int written) {
     long checksumAt = end() - CHECKSUM_BYTES;
     if (written <= checksumAt) {
       return true;

@@ -1,0 +1,134 @@
+package io.rvi.raft.transport.internal.tcp;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * An amount of memory that the connections of a node share. Claims are granted in order of arrival.
+ *
+ * <p>An owner that holds nothing gets its claim at once, even beyond the limit. A claim of any size
+ * is therefore granted in the end, and an owner that never releases its claims cannot stop the
+ * others. Thread-safe.
+ */
+final class Budget {
+  /** The owner of claims that need no protection from each other. */
+  static final Object ANYONE = new Object();
+
+  private final long bytesMax;
+
+  // Guarded by this. Invariant: used is the sum of held, which has no zeros.
+  private final Map<Object, Long> held = new HashMap<>();
+  private final Set<Claim> waiting = new LinkedHashSet<>();
+  private long used;
+
+  private enum State {
+    WAITING,
+    GRANTED,
+    RELEASED
+  }
+
+  /** A request for memory. Its holder must release it, whether or not it was granted. */
+  final class Claim {
+    private final Object owner;
+    private final Runnable onGrant;
+    private long bytes;
+    private volatile State state = State.WAITING;
+
+    private Claim(Object owner, long bytes, Runnable onGrant) {
+      this.owner = owner;
+      this.bytes = bytes;
+      this.onGrant = onGrant;
+    }
+
+    boolean isGranted() {
+      return state == State.GRANTED;
+    }
+
+    /** Whether any claim on the same budget is waiting. */
+    boolean isContended() {
+      return Budget.this.isContended();
+    }
+
+    /** Adds memory that is already in use to a granted claim. */
+    void grow(long more) {
+      synchronized (Budget.this) {
+        bytes += more;
+        add(owner, more);
+      }
+    }
+
+    /** Returns the memory, or stops waiting for it. Releasing again has no effect. */
+    void release() {
+      end(this).forEach(next -> next.onGrant.run());
+    }
+  }
+
+  Budget(long bytesMax) {
+    this.bytesMax = bytesMax;
+  }
+
+  /**
+   * Claims at least one byte.
+   *
+   * @param onGrant runs on a releasing thread if the claim is granted after a wait; must not block
+   */
+  synchronized Claim claim(Object owner, long bytes, Runnable onGrant) {
+    Claim claim = new Claim(owner, bytes, onGrant);
+    if (mayHave(claim, waiting.isEmpty())) {
+      grant(claim);
+    } else {
+      waiting.add(claim);
+    }
+    return claim;
+  }
+
+  synchronized boolean isContended() {
+    return !waiting.isEmpty();
+  }
+
+  private boolean mayHave(Claim claim, boolean isNext) {
+    return !held.containsKey(claim.owner) || (isNext && used + claim.bytes <= bytesMax);
+  }
+
+  private void grant(Claim claim) {
+    add(claim.owner, claim.bytes);
+    claim.state = State.GRANTED;
+  }
+
+  private void add(Object owner, long bytes) {
+    used += bytes;
+    if (held.merge(owner, bytes, Long::sum) == 0) {
+      held.remove(owner);
+    }
+  }
+
+  /** Ends a claim, and returns the claims that this has granted. */
+  private synchronized List<Claim> end(Claim claim) {
+    if (claim.state == State.GRANTED) {
+      add(claim.owner, -claim.bytes);
+    }
+    claim.state = State.RELEASED;
+    if (waiting.isEmpty()) {
+      return List.of();
+    }
+    waiting.remove(claim);
+    List<Claim> granted = new ArrayList<>();
+    boolean isNext = true;
+    for (Iterator<Claim> queue = waiting.iterator(); queue.hasNext(); ) {
+      Claim next = queue.next();
+      if (mayHave(next, isNext)) {
+        queue.remove();
+        grant(next);
+        granted.add(next);
+      } else {
+        isNext = false;
+      }
+    }
+    return granted;
+  }
+}

@@ -1,0 +1,53 @@
+package io.rvi.raft.transport.internal.tcp;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Lets the appenders of a node take turns at what they share: the room on their connections, and a
+ * few reads from disk. The memory for backlogs therefore does not grow with the number of groups
+ * that have one. Only the network thread accesses this object.
+ */
+final class SendTurns {
+  /** Each read holds one message in memory. */
+  private static final int READS_MAX = 4;
+
+  private final Set<TcpAppender> waiting = new LinkedHashSet<>();
+  private int reads;
+  private long lastReadNanos;
+
+  /** Queues an appender for the next {@link #advance}. It keeps its place if it is queued. */
+  void await(TcpAppender appender) {
+    waiting.add(appender);
+  }
+
+  /** Lets each waiting appender try again, in order. Those that still cannot send queue again. */
+  void advance() {
+    List<TcpAppender> queue = List.copyOf(waiting);
+    waiting.clear();
+    queue.forEach(TcpAppender::sendWhatIsDue);
+  }
+
+  void forgetStopped() {
+    waiting.removeIf(appender -> !appender.isRunning());
+  }
+
+  boolean mayRead() {
+    return reads < READS_MAX;
+  }
+
+  void readBegan(long nowNanos) {
+    reads++;
+    lastReadNanos = nowNanos;
+  }
+
+  void readEnded() {
+    reads--;
+  }
+
+  /** How long the reads in progress have all lasted, or 0 if another read may begin. */
+  long blockedNanos(long nowNanos) {
+    return mayRead() ? 0 : nowNanos - lastReadNanos;
+  }
+}

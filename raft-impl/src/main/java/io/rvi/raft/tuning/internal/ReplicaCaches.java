@@ -1,0 +1,95 @@
+package io.rvi.raft.tuning.internal;
+
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.common.cache.CacheBuilder;
+import org.apache.ratis.util.AwaitToRun;
+
+/**
+ * Bounds the two caches of a replica that would otherwise grow with the part of the log that it
+ * copies or replays.
+ */
+public final class ReplicaCaches {
+  private static final Field EVICTION =
+      Members.field("raftlog.segmented.SegmentedRaftLog", "cacheEviction");
+  private static final Field REPLIES = Members.field("impl.RetryCacheImpl", "cache");
+
+  /**
+   * Ratis caches a reply for each entry that it applies, and limits only their age. Our clients
+   * never repeat a call id, so nothing depends on these replies.
+   */
+  private static final int REPLIES_MAX = 128;
+
+  private ReplicaCaches() {}
+
+  /**
+   * Bounds the caches of an open replica. Its appenders must read through {@link EntryReader},
+   * because no segment is kept in memory for a follower.
+   */
+  public static void bound(RaftServer.Division replica) {
+    RaftProperties properties = replica.getRaftServer().getProperties();
+    long expiryNanos =
+        RaftServerConfigKeys.RetryCache.expiryTime(properties).toLong(TimeUnit.NANOSECONDS);
+    Members.set(
+        REPLIES,
+        replica.getRetryCache(),
+        CacheBuilder.newBuilder()
+            .maximumSize(REPLIES_MAX)
+            .expireAfterWrite(Duration.ofNanos(expiryNanos))
+            .build());
+
+    AwaitToRun original = (AwaitToRun) Members.get(EVICTION, replica.getRaftLog());
+    Members.set(EVICTION, replica.getRaftLog(), new Eviction(replica, properties));
+    original.close();
+  }
+
+  /**
+   * Evicts segments on the thread that is about to cache another one. Ratis's own thread can miss
+   * its signal, usually evicts only one segment for each, and evicts none between a restart and the
+   * next roll.
+   */
+  private static final class Eviction extends AwaitToRun {
+    private final RaftServer.Division replica;
+    private final int segmentsMax;
+    private final long bytesMax;
+
+    Eviction(RaftServer.Division replica, RaftProperties properties) {
+      super(replica.getMemberId(), () -> {}); // The superclass's thread is never started.
+      this.replica = replica;
+      this.segmentsMax = RaftServerConfigKeys.Log.segmentCacheNumMax(properties);
+      this.bytesMax = RaftServerConfigKeys.Log.segmentCacheSizeMax(properties).getSize();
+    }
+
+    /** Ratis calls this before it loads a segment, and after it has closed one. */
+    @Override
+    public void signal() {
+      RaftLog log = replica.getRaftLog();
+      List<Segment> cached = Segment.closedAndCached(log);
+      long applying = replica.getInfo().getLastAppliedIndex() + 1;
+      int segments = cached.size();
+      long bytes = cached.stream().mapToLong(Segment::bytes).sum();
+      for (Segment segment : cached) {
+        boolean isFull = segments >= segmentsMax || bytes > bytesMax;
+        if (isFull && !segment.contains(applying) && canBeLoadedAgain(log, segment)) {
+          segment.evict();
+          segments--;
+          bytes -= segment.bytes();
+        }
+      }
+    }
+
+    /**
+     * The flush index is too high while a truncation is queued, but the truncated segment's file
+     * then still has its old name.
+     */
+    private static boolean canBeLoadedAgain(RaftLog log, Segment segment) {
+      return segment.lastIndex() < log.getFlushIndex() && segment.file().exists();
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.rvi.raft;
+
+import static io.rvi.raft.ScriptedGroup.entries;
+import static io.rvi.raft.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.raft.storage.SegmentFile;
+import io.rvi.raft.tuning.internal.EntryReader;
+import io.rvi.raft.tuning.internal.ReplicaCaches;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.ClientInvocationId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what a follower keeps in memory of a log of many segments, and reads of the rest. */
+@Tag("slow")
+final class ReplicaCachesTest {
+  private static final int ENTRIES = 400;
+  private static final int SEGMENT_BYTES = 256 << 10;
+  private static final ClientId CLIENT = ClientId.randomId();
+
+  private final Random random = new Random(1);
+  private final List<LogEntryProto> sent = new ArrayList<>();
+  private ScriptedGroup group;
+  private RaftServer.Division follower;
+
+  @BeforeEach
+  void fillTheLog(@TempDir Path root) throws IOException {
+    group = new ScriptedGroup(root);
+    group.set("raft.server.log.segment.size.max", SEGMENT_BYTES + "B");
+    group.set("raft.server.retrycache.expirytime", "600s");
+    group.set("flush", "none");
+    group.set("failureDetection", "5min");
+    follower = group.start(1, 1, 2, 3);
+    ReplicaCaches.bound(follower);
+    for (int index = 0; index < ENTRIES; index++) {
+      // Some entries are larger than a block of the reader, and many share one.
+      byte[] payload = new byte[random.nextInt(index % 10 == 0 ? 150_000 : 2_000)];
+      random.nextBytes(payload);
+      var request = entries(1, 1, index, index + 1);
+      request
+          .getEntriesBuilder(0)
+          .getStateMachineLogEntryBuilder()
+          .setClientId(CLIENT.toByteString())
+          .setCallId(index)
+          .setLogData(ByteString.copyFrom(payload));
+      sent.add(request.getEntries(0));
+      assertThat(group.send(1, request).join()).isEqualTo(index);
+    }
+  }
+
+  @AfterEach
+  void closeGroup() throws IOException {
+    group.close();
+  }
+
+  private long cachedBytes() {
+    EntryReader reader = new EntryReader(follower.getRaftLog());
+    return sent.stream()
+        .filter(entry -> reader.cached(entry.getIndex()) != null)
+        .mapToLong(LogEntryProto::getSerializedSize)
+        .sum();
+  }
+
+  @Test
+  void shouldReadEveryEntryInAnyOrderWithoutCachingIt() throws IOException {
+    long before = cachedBytes();
+    List<LogEntryProto> shuffled = new ArrayList<>(sent);
+    Collections.shuffle(shuffled, random);
+
+    EntryReader reader = new EntryReader(follower.getRaftLog());
+    for (List<LogEntryProto> order : List.of(sent, shuffled)) {
+      for (LogEntryProto entry : order) {
+        assertThat(reader.get(entry.getIndex())).isEqualTo(entry);
+        assertThat(cachedBytes()).isEqualTo(before);
+      }
+    }
+
+    assertThat(before).isLessThanOrEqualTo(3L * SEGMENT_BYTES);
+    assertThat(reader.get(ENTRIES)).isNull();
+  }
+
+  @Test
+  void shouldKeepFewSegmentsAndRepliesAfterApplyingTheWholeLog() {
+    var unused = group.send(1, entries(1, 1, ENTRIES, ENTRIES).setLeaderCommit(ENTRIES - 1));
+    await("the log to be applied", () -> follower.getInfo().getLastAppliedIndex() == ENTRIES - 1);
+
+    assertThat(cachedBytes()).isLessThanOrEqualTo(3L * SEGMENT_BYTES);
+    assertThat(LongStream.range(0, ENTRIES).mapToObj(id -> ClientInvocationId.valueOf(CLIENT, id)))
+        .filteredOn(id -> follower.getRetryCache().getIfPresent(id) != null)
+        .hasSizeBetween(1, 128);
+  }
+
+  @Test
+  void shouldReportADamagedEntry() throws IOException {
+    Path home = follower.getRaftStorage().getStorageDir().getRoot().toPath();
+    SegmentFile segment = SegmentFile.of(home).get(2);
+    byte[] bytes = Files.readAllBytes(segment.path());
+    bytes[30] ^= 1;
+    Files.write(segment.path(), bytes);
+
+    assertThatThrownBy(() -> new EntryReader(follower.getRaftLog()).get(segment.firstIndex()))
+        .isInstanceOf(RaftLogIOException.class);
+  }
+}
