@@ -122,15 +122,32 @@ final class AbandonableZooKeeper extends ZooKeeper {
   /**
    * Closes the socket and stops the threads without closing the session. The session's ephemeral
    * znodes remain until the server expires it.
+   *
+   * <p>The call waits for the connection's thread to end. An interrupt ends only that wait, and
+   * stays pending; the handle is closed all the same.
    */
   void abandon() {
     guard.disconnect = cnxn::disconnect;
-    // If this thread were interrupted, disconnect() would stop the event thread without waiting for
-    // the connection's thread, and the guard would get no more events.
-    boolean wasInterrupted = Thread.interrupted();
-    cnxn.disconnect();
-    if (wasInterrupted) {
+    // If its thread is interrupted, disconnect() stops the event thread without waiting for the
+    // connection's thread, and the guard gets no more events. Nothing can interrupt this thread.
+    Thread closer = new Thread(cnxn::disconnect, "zookeeper-abandon");
+    closer.setDaemon(true);
+    closer.start();
+    try {
+      closer.join();
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Closes the session, unless the handle has been abandoned. Such a handle can still be connected
+   * for a moment if {@link #abandon} was interrupted.
+   */
+  @Override
+  public synchronized void close() throws InterruptedException {
+    if (guard.disconnect == null) {
+      super.close();
     }
   }
 

@@ -5,25 +5,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.isr.testkit.Eventually;
 import io.rvi.isr.testkit.LocalZooKeeper;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that an abandoned handle stays closed. */
 final class AbandonableZooKeeperTest {
   private static final int TIMEOUT_MS = 20_000;
 
+  /** When the thread that abandons the handle is interrupted. */
+  enum Interrupt {
+    NEVER,
+    BEFORE_THE_CALL,
+    WHILE_IT_WAITS
+  }
+
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void shouldStayClosedIfItIsAbandonedDuringTheHandshake(boolean isInterrupted) throws Exception {
+  @EnumSource
+  void shouldStayClosedIfItIsAbandonedDuringTheHandshake(Interrupt interrupt) throws Exception {
+    CompletableFuture<Boolean> resume = new CompletableFuture<>();
     try (LocalZooKeeper server = LocalZooKeeper.start(1_000)) {
       // given a client that has received the handshake, but has not yet changed its state
       CompletableFuture<Thread> connecting = new CompletableFuture<>();
-      CompletableFuture<Boolean> resume = new CompletableFuture<>();
       AbandonableZooKeeper handle =
           AbandonableZooKeeper.open(
               server.connectString(),
@@ -37,7 +47,7 @@ final class AbandonableZooKeeperTest {
       Thread closer =
           new Thread(
               () -> {
-                if (isInterrupted) {
+                if (interrupt == Interrupt.BEFORE_THE_CALL) {
                   Thread.currentThread().interrupt();
                 }
                 handle.abandon();
@@ -46,12 +56,44 @@ final class AbandonableZooKeeperTest {
       closer.setDaemon(true);
       closer.start();
       Eventually.until(() -> "the handle is closed", () -> !handle.getState().isAlive());
+      if (interrupt == Interrupt.WHILE_IT_WAITS) {
+        closer.interrupt();
+      }
+      if (interrupt != Interrupt.NEVER) {
+        Eventually.until(
+            () -> "the caller returns while the client is held", isStillInterrupted::isDone);
+      }
       resume.complete(true);
 
       // then
-      assertThat(isStillInterrupted.get(1, TimeUnit.MINUTES)).isEqualTo(isInterrupted);
+      if (interrupt != Interrupt.NEVER) {
+        Eventually.until(() -> "the client's thread ends", () -> !connection.isAlive());
+      }
+      assertThat(isStillInterrupted.get(1, TimeUnit.MINUTES))
+          .isEqualTo(interrupt != Interrupt.NEVER);
       assertThat(connection.isAlive()).isFalse();
       assertThat(handle.getState().isAlive()).isFalse();
+    } finally {
+      resume.complete(true);
+    }
+  }
+
+  /** Curator closes the handle right after a node has abandoned it. */
+  @Test
+  void shouldLeaveTheSessionIfAnInterruptedCallerAbandonsAndThenCloses() throws Exception {
+    try (LocalZooKeeper server = LocalZooKeeper.start(1_000)) {
+      AbandonableZooKeeper handle =
+          AbandonableZooKeeper.open(server.connectString(), TIMEOUT_MS, event -> {});
+      handle.create("/alive", new byte[0], new ArrayList<>(Paths.OPEN), CreateMode.EPHEMERAL);
+
+      Thread.currentThread().interrupt();
+      handle.abandon();
+      assertThat(Thread.interrupted()).isTrue();
+      assertThat(handle.close(TIMEOUT_MS)).isTrue();
+
+      // The server handles this write after any request to close the session.
+      server.write(1);
+      assertThat(server.ownerOf("/alive")).isEqualTo(handle.getSessionId());
     }
   }
 
