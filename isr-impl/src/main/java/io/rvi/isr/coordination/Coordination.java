@@ -165,6 +165,9 @@ public final class Coordination {
 
   /**
    * Reads a partition's state. The result is at least as new as the state at the time of the call.
+   *
+   * @param current called on the loop; the read waits for a connection. A caller that retries must
+   *     pass an equal callback each time, so that its waiting reads are merged into one.
    */
   public void readState(TopicPartition partition, Consumer<VersionedState> current) {
     writes.read(partition, current);

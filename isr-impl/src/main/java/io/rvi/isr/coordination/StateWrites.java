@@ -7,8 +7,10 @@ import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.protocol.WriteOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
@@ -32,9 +34,22 @@ final class StateWrites {
   private final Paths paths;
   private final LoopExecutor loopExecutor;
   private final Queue<Waiting> waiting = new ArrayDeque<>();
+
+  /**
+   * The reads that wait for a connection. A read has no outcome that could report a refusal, so
+   * none is refused. Instead, equal reads are merged, which leaves one for each caller and
+   * partition however often the caller retries.
+   */
+  private final Set<Read> waitingReads = new LinkedHashSet<>();
+
   private @Nullable Session session;
 
+  /** The number of connections so far, which identifies the latest one. */
+  private long connections;
+
   private record Waiting(Consumer<Session> send) {}
+
+  private record Read(TopicPartition partition, Consumer<VersionedState> current) {}
 
   StateWrites(Paths paths, LoopExecutor loopExecutor) {
     this.paths = paths;
@@ -43,9 +58,13 @@ final class StateWrites {
 
   void connected(Session connected) {
     session = connected;
+    connections++;
     List<Waiting> due = List.copyOf(waiting);
     waiting.clear();
     due.forEach(next -> next.send.accept(connected));
+    List<Read> reads = List.copyOf(waitingReads);
+    waitingReads.clear();
+    reads.forEach(this::send);
   }
 
   void disconnected() {
@@ -123,29 +142,45 @@ final class StateWrites {
 
   /**
    * Reads a partition's state, and retries after each reconnect. The result is at least as new as
-   * the state at the time of this call.
+   * the state at the time of this call. Waiting reads of one partition with equal callbacks are
+   * answered by a single call.
    */
   void read(TopicPartition partition, Consumer<VersionedState> current) {
-    String path = path(partition);
-    submit(
-        by -> {
-          by.handle().sync(path, (code, at, context) -> {}, null);
-          by.handle()
-              .getData(
-                  path,
-                  false,
-                  (code, at, context, data, stat) ->
-                      loopExecutor.run(
-                          () -> {
-                            if (data != null && stat != null) {
-                              current.accept(StateText.state(ZNode.of(path, data, stat)));
-                            } else if (Code.get(code) != Code.NONODE) {
-                              waiting.add(new Waiting(again -> read(partition, current)));
-                            }
-                          }),
-                  null);
-        },
-        unsent -> {});
+    send(new Read(partition, current));
+  }
+
+  private void send(Read read) {
+    Session by = session;
+    if (by == null) {
+      waitingReads.add(read);
+      return;
+    }
+    long sentOn = connections;
+    String path = path(read.partition());
+    by.handle().sync(path, (code, at, context) -> {}, null);
+    by.handle()
+        .getData(
+            path,
+            false,
+            (code, at, context, data, stat) ->
+                loopExecutor.run(
+                    () -> {
+                      if (data != null && stat != null) {
+                        read.current().accept(StateText.state(ZNode.of(path, data, stat)));
+                      } else if (Code.get(code) != Code.NONODE) {
+                        retry(read, sentOn);
+                      }
+                    }),
+            null);
+  }
+
+  private void retry(Read read, long failedOn) {
+    if (failedOn == connections) {
+      waitingReads.add(read);
+    } else {
+      // The reconnect was reported before this failure, and there may never be another.
+      send(read);
+    }
   }
 
   private void transact(

@@ -56,6 +56,15 @@ final class ControllerRunner {
       Peers peers,
       Replicas replicas) {}
 
+  /** Receives a partition's state. It is a record so that reads that wait are equal, and merge. */
+  private record StateReader(ControllerRunner runner, TopicPartition partition)
+      implements Consumer<VersionedState> {
+    @Override
+    public void accept(VersionedState state) {
+      runner.submit(new ControllerEvent.StateRead(partition, state));
+    }
+  }
+
   /**
    * Creates an inactive controller.
    *
@@ -198,9 +207,7 @@ final class ControllerRunner {
     } else if (effect instanceof ControllerEffect.ReadState read) {
       dependencies
           .coordination()
-          .readState(
-              read.partition(),
-              state -> submit(new ControllerEvent.StateRead(read.partition(), state)));
+          .readState(read.partition(), new StateReader(this, read.partition()));
     } else if (effect instanceof ControllerEffect.SendMetadata send) {
       send(send.node(), send.metadata());
     } else if (effect instanceof ControllerEffect.AnswerAdmin answer) {

@@ -9,11 +9,13 @@ import io.rvi.isr.protocol.FetchRequest;
 import io.rvi.isr.protocol.ReplicaEffect;
 import io.rvi.isr.protocol.ReplicaEvent;
 import io.rvi.isr.protocol.TopicPartition;
+import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.protocol.WriteOutcome;
 import io.rvi.isr.wire.ReplicaMessage;
 import io.rvi.spi.TruncatedRecords;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,9 @@ final class EffectExecutor {
   private final HostedReplica replica;
   private final FreshBatches fresh = new FreshBatches();
   private final ResponseSender responses;
+
+  /** The one callback for all reads of the state, so that reads that wait can be merged. */
+  private final Consumer<VersionedState> stateReader;
 
   /**
    * Pending requests by request id. A request is removed only after its response is sent, so that
@@ -57,6 +62,7 @@ final class EffectExecutor {
     this.log = log;
     this.context = context;
     this.replica = replica;
+    this.stateReader = state -> replica.submit(new ReplicaEvent.StateRead(state));
     this.responses =
         new ResponseSender(
             partition,
@@ -238,9 +244,7 @@ final class EffectExecutor {
                   replica.submit(
                       new ReplicaEvent.ProposalAnswered(proposal.proposed().nonce(), outcome)));
     } else if (effect instanceof ReplicaEffect.ReadState) {
-      context
-          .coordination()
-          .readState(partition, state -> replica.submit(new ReplicaEvent.StateRead(state)));
+      context.coordination().readState(partition, stateReader);
     } else if (effect instanceof ReplicaEffect.ConfirmState confirm) {
       context
           .coordination()
