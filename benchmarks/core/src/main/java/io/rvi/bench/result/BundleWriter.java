@@ -2,6 +2,7 @@ package io.rvi.bench.result;
 
 import static io.rvi.bench.result.WriteFailures.wrap;
 
+import io.rvi.bench.internal.stored.Directories;
 import io.rvi.bench.internal.stored.Places;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +77,7 @@ public final class BundleWriter {
     BundleSchemas.check(BundleLayout.PLAN, plan);
     try {
       checkPlace(parent);
-      Files.createDirectories(parent);
+      Directories.create(parent);
       Path directory =
           claim(parent, ID_TIME.format(started) + "-" + Sha256.of(plan).substring(0, 8));
       AtomicFile.write(directory.resolve(BundleLayout.INCOMPLETE), mark("the run did not end"));
@@ -108,6 +109,7 @@ public final class BundleWriter {
     try {
       AtomicFile.write(
           directory.resolve(BundleLayout.INCOMPLETE), mark("its report was being made again"));
+      Directories.sync(directory);
       for (String path : report) {
         Files.delete(directory.resolve(path));
       }
@@ -341,7 +343,11 @@ public final class BundleWriter {
     BundleSchemas.check(BundleLayout.MANIFEST, manifest.bytes());
     write(directory.resolve(BundleLayout.MANIFEST), manifest.bytes());
     try {
+      // A power loss must neither keep the mark's removal without the files, nor bring the mark
+      // back after the run has deleted its resume journal.
+      Directories.syncAbove(directory, files.stream().map(BundleFile::path).toList());
       Files.delete(directory.resolve(BundleLayout.INCOMPLETE));
+      Directories.sync(directory);
     } catch (IOException e) {
       throw wrap("bundle " + directory, e);
     }

@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.stored.Directories;
 import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.Interruptions.Interruption;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -90,6 +91,8 @@ public final class Journal implements AutoCloseable {
     Journal journal =
         new Journal(bundle, lock(bundle), new Start(VERSION, writer.started(), identity));
     try {
+      // The bundle is in the same directory, so this makes both names durable.
+      Directories.syncParent(path(bundle));
       journal.file.append(journal.start);
       journal.append(journal.kept.keepNew(bundle), null, null);
       return journal;
@@ -250,7 +253,10 @@ public final class Journal implements AutoCloseable {
                   Files.readAllBytes(bundle.resolve(RunFiles.PLAN)))
               .directory();
       kept.copy(bundle, copy);
+      // The copy's name must be durable before the journal belongs to it.
+      Directories.syncParent(copy);
       Files.move(path(bundle), path(copy));
+      Directories.syncParent(path(copy));
       bundle = copy;
     }
     BundleWriter writer = BundleWriter.resume(bundle, Instant.parse(start.started()));

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine.resume;
 
+import io.rvi.bench.internal.stored.Directories;
 import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,14 +49,21 @@ final class KeptFiles {
     Map<String, String> added = new TreeMap<>();
     for (String path : list(bundle)) {
       if (!hashes.containsKey(path) && !REWRITTEN.contains(path)) {
-        try (FileChannel file = FileChannel.open(bundle.resolve(path), StandardOpenOption.WRITE)) {
-          file.force(true);
-        }
         added.put(path, Sha256.of(bundle.resolve(path)));
       }
     }
+    sync(bundle, added.keySet());
     hashes.putAll(added);
     return added;
+  }
+
+  private static void sync(Path bundle, Collection<String> paths) throws IOException {
+    for (String path : paths) {
+      try (FileChannel file = FileChannel.open(bundle.resolve(path), StandardOpenOption.WRITE)) {
+        file.force(true);
+      }
+    }
+    Directories.syncAbove(bundle, paths);
   }
 
   /** Throws if a kept file is missing or has changed. */
@@ -134,12 +143,14 @@ final class KeptFiles {
         .filter(path -> !hashes.containsKey(path) && !REWRITTEN.contains(path));
   }
 
+  /** Copies the kept files into another bundle, and makes the copies durable. */
   void copy(Path from, Path to) throws IOException {
     for (String path : hashes.keySet()) {
       Path target = to.resolve(path);
       Files.createDirectories(target.getParent());
       Files.copy(from.resolve(path), target, StandardCopyOption.REPLACE_EXISTING);
     }
+    sync(to, hashes.keySet());
   }
 
   private static Set<String> list(Path bundle) throws IOException {

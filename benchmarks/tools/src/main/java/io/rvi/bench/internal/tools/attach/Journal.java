@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.tools.attach;
 
+import io.rvi.bench.internal.stored.Directories;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Sha256;
 import java.io.IOException;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
  * Records the actions that one run still has to undo. The journal is a directory with one file for
  * each topic to delete and each fault to heal with the user's heal command. An entry is written to
  * disk before the topic is created or the fault is injected, so that a later run finds the entry
- * after this process crashes. The run holds a lock on its journal, so that no other run mistakes
- * its topics for leftovers.
+ * after this process crashes or its machine loses power. The run holds a lock on its journal, so
+ * that no other run mistakes its topics for leftovers.
  */
 final class Journal implements AutoCloseable {
   private static final int VERSION = 1;
@@ -66,7 +67,7 @@ final class Journal implements AutoCloseable {
   static Journal create(Path root, String run) throws IOException {
     // Other runs skip directories with a dot in their name, so they never see this journal before
     // it is locked.
-    Path draft = Files.createDirectories(root).resolve(run + ".new");
+    Path draft = Directories.create(root).resolve(run + ".new");
     FileChannel lock =
         FileChannel.open(
             Files.createDirectory(draft).resolve(LOCK),
@@ -74,7 +75,9 @@ final class Journal implements AutoCloseable {
             StandardOpenOption.WRITE);
     try {
       var unused = lock.lock();
-      return new Journal(Files.move(draft, root.resolve(run)), lock);
+      Path directory = Files.move(draft, root.resolve(run));
+      Directories.sync(root);
+      return new Journal(directory, lock);
     } catch (IOException e) {
       lock.close();
       throw e;
@@ -91,7 +94,7 @@ final class Journal implements AutoCloseable {
     String name = Sha256.of(cluster.getBytes(StandardCharsets.UTF_8)) + "." + LOCK;
     return tryLock(
         FileChannel.open(
-            Files.createDirectories(root).resolve(name),
+            Directories.create(root).resolve(name),
             StandardOpenOption.CREATE,
             StandardOpenOption.WRITE));
   }
@@ -153,7 +156,10 @@ final class Journal implements AutoCloseable {
         StandardOpenOption.TRUNCATE_EXISTING,
         StandardOpenOption.WRITE,
         StandardOpenOption.SYNC);
-    return new Pending(Files.move(draft, directory.resolve(name + EXTENSION)), entry);
+    Path file = Files.move(draft, directory.resolve(name + EXTENSION));
+    // This also makes the lock file durable, without which no later run takes the journal over.
+    Directories.sync(directory);
+    return new Pending(file, entry);
   }
 
   /** Returns the entries of the given kind whose actions have not been undone yet. */

@@ -3,10 +3,12 @@ package io.rvi.bench.internal.tools.attach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.internal.stored.Syncs;
 import io.rvi.bench.internal.tools.attach.Journal.Entry;
 import io.rvi.bench.internal.tools.attach.Journal.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +29,22 @@ final class JournalTest {
       ended.pending(Kind.TOPIC).get(0).clear();
     }
     assertThat(root).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldSyncEveryDirectoryOnTheWayToAnEntry(@TempDir Path home) throws Exception {
+    Path root = home.resolve("state/journals");
+
+    List<Path> synced =
+        Syncs.during(
+            home,
+            () -> {
+              try (Journal journal = Journal.create(root, RUN)) {
+                var unused = journal.add("heal", new Entry(Kind.HEAL, "cluster", "target", "true"));
+              }
+            });
+
+    assertThat(synced).contains(home, home.resolve("state"), root).endsWith(root.resolve(RUN));
   }
 
   @Test
