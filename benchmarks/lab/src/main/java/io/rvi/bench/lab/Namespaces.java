@@ -64,6 +64,8 @@ public final class Namespaces implements Connections, AutoCloseable {
 
   private static final String CUT_PRIORITY = "10";
 
+  private final Path run;
+  private final int cluster;
   private final String name;
   private final RandomGenerator random;
   private final Map<Party, Place> places = new TreeMap<>();
@@ -77,10 +79,15 @@ public final class Namespaces implements Connections, AutoCloseable {
 
   private boolean closed;
 
-  /** Creates an empty network for a cluster, given its directory inside the run directory. */
+  /**
+   * Creates an empty network for a cluster.
+   *
+   * @param directory the cluster's directory inside the run directory, named "c" and a number
+   */
   Namespaces(Path directory, RandomGenerator random) {
-    this.name =
-        NetworkNames.token(Objects.requireNonNull(directory.getParent())) + directory.getFileName();
+    this.run = Objects.requireNonNull(directory.getParent());
+    this.cluster = Integer.parseInt(String.valueOf(directory.getFileName()).substring(1));
+    this.name = NetworkNames.bridge(run, cluster);
     this.random = random;
   }
 
@@ -127,7 +134,7 @@ public final class Namespaces implements Connections, AutoCloseable {
       makeBridge();
     }
     String namespace = name + "-" + party;
-    String outside = name + party;
+    String outside = NetworkNames.device(run, cluster, host(party));
     String address = network + host(party);
     Commands.run("ip", "netns", "add", namespace);
     Commands.run(
@@ -303,7 +310,7 @@ public final class Namespaces implements Connections, AutoCloseable {
     closed = true;
     places.values().forEach(place -> place.probe().close());
     places.clear();
-    NetworkNames.deleteCluster(name);
+    NetworkNames.deleteCluster(run, cluster);
   }
 
   /** A party's namespace and address, the lab's probe socket there, and the next free port. */

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
@@ -26,8 +27,8 @@ final class NetworkNames {
   private static final Path DEVICES = Path.of("/sys/class/net");
 
   /**
-   * The number of digits in a token. The token, the cluster name and the server name must together
-   * fit into a device name of 15 characters.
+   * The number of digits in a token. It leaves room in a device name of 15 characters for a million
+   * clusters.
    */
   private static final int TOKEN_DIGITS = 5;
 
@@ -46,42 +47,72 @@ final class NetworkNames {
     return "rv" + "0".repeat(TOKEN_DIGITS - digits.length()) + digits + "x";
   }
 
-  /** Deletes the devices and namespaces of all clusters of a run. */
-  static void deleteRun(Path run) {
-    delete(token(run) + "c\\d+");
+  /** Returns the name of a cluster's bridge, with which the names of its namespaces begin. */
+  static String bridge(Path run, int cluster) {
+    return token(run) + "c" + cluster;
   }
 
-  /** Deletes the devices and namespaces of the cluster with this name prefix. */
-  static void deleteCluster(String name) {
-    delete(Pattern.quote(name));
+  /**
+   * Returns the name of a server's veth device. A device name has at most 15 characters, which is
+   * too few for the bridge's name and the server's name together. With the cluster's number in base
+   * 36 and the host in two hexadecimal digits, this name fits whenever the bridge's name does.
+   *
+   * @param host the last octet of the server's address
+   */
+  static String device(Path run, int cluster, int host) {
+    return devicePrefix(run, cluster) + HexFormat.of().toHexDigits((byte) host);
+  }
+
+  private static String devicePrefix(Path run, int cluster) {
+    return token(run) + Integer.toString(cluster, 36) + "-";
+  }
+
+  /** Deletes the devices and namespaces of all clusters of a run. */
+  static void deleteRun(Path run) {
+    delete(anyBridge(run), anyDevicePrefix(run));
+  }
+
+  /** Deletes the devices and namespaces of one cluster. */
+  static void deleteCluster(Path run, int cluster) {
+    delete(bridge(run, cluster), devicePrefix(run, cluster));
   }
 
   /** The existing devices and namespaces of a run. */
   static List<String> ofRun(Path run) {
-    List<String> all = new ArrayList<>(devices(token(run) + "c\\d+"));
-    all.addAll(namespaces(token(run) + "c\\d+"));
+    List<String> all = new ArrayList<>(devices(anyBridge(run), anyDevicePrefix(run)));
+    all.addAll(namespaces(anyBridge(run)));
     return all;
   }
 
-  private static List<String> devices(String cluster) {
-    return matching(DEVICES, cluster + "(" + SERVER + ")?");
+  private static String anyBridge(Path run) {
+    return token(run) + "c\\d+";
   }
 
-  private static List<String> namespaces(String cluster) {
-    return matching(PLACE, cluster + "-" + SERVER);
+  private static String anyDevicePrefix(Path run) {
+    return token(run) + "[0-9a-z]+-";
   }
 
-  private static void delete(String cluster) {
+  /** Also finds the leftovers of releases that named a device after its bridge and its server. */
+  private static List<String> devices(String bridge, String devicePrefix) {
+    return matching(DEVICES, bridge + "(" + SERVER + ")?|" + devicePrefix + "\\p{XDigit}{2}");
+  }
+
+  private static List<String> namespaces(String bridge) {
+    return matching(PLACE, bridge + "-" + SERVER);
+  }
+
+  /** Both arguments are regular expressions. A plain name has no special character. */
+  private static void delete(String bridge, String devicePrefix) {
     Cleanup closing = new Cleanup();
     // Delete the devices first. Deleting a veth device removes its peer at once, whereas a deleted
     // namespace takes a while to disappear.
-    for (String device : devices(cluster)) {
+    for (String device : devices(bridge, devicePrefix)) {
       closing.attempt(() -> Commands.run("ip", "link", "del", device));
     }
-    for (String namespace : namespaces(cluster)) {
+    for (String namespace : namespaces(bridge)) {
       closing.attempt(() -> Commands.run("ip", "netns", "del", namespace));
     }
-    closing.finish("network of " + cluster);
+    closing.finish("network of " + bridge);
   }
 
   private static List<String> matching(Path directory, String pattern) {
