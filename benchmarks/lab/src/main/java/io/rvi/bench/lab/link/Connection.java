@@ -49,7 +49,7 @@ final class Connection {
 
   /**
    * Forwards the bytes that are due in both directions. Call it after the link has started or
-   * stopped holding back the bytes of either direction.
+   * stopped holding back the bytes of either direction, or has changed their due times.
    */
   void pump() {
     if (forward != null && backward != null) {

@@ -10,9 +10,10 @@ import java.util.ArrayDeque;
 /**
  * Forwards one direction of one connection, from a source channel to a sink channel.
  *
- * <p>Order is preserved, because a burst (the bytes of one read) is never due before the previous
- * burst. The source is not read while more than {@link #QUEUED_BYTES_MAX} bytes are queued or the
- * sink is unwritable. This bounds memory use, and makes TCP apply backpressure to the sender.
+ * <p>Order is preserved, because a burst (the bytes of one read) that is due still waits for the
+ * previous burst. The source is not read while more than {@link #QUEUED_BYTES_MAX} bytes are queued
+ * or the sink is unwritable. This bounds memory use, and makes TCP apply backpressure to the
+ * sender.
  */
 // Futures can be ignored: a failed write closes its channel, a close cannot fail, and timers are
 // never canceled.
@@ -31,8 +32,11 @@ final class Flow {
   private final ArrayDeque<Burst> queue = new ArrayDeque<>();
   private final HeldDelay delay = new HeldDelay();
   private long queuedBytes;
-  private long lastDueNs;
   private boolean timerSet;
+
+  /** The deadline of the timer that counts. Timers that it has replaced do nothing. */
+  private long timerDueNs;
+
   private boolean unflushed;
 
   Flow(Transport transport, Lane lane, Channel source, Channel sink) {
@@ -40,7 +44,6 @@ final class Flow {
     this.lane = lane;
     this.source = source;
     this.sink = sink;
-    this.lastDueNs = System.nanoTime();
   }
 
   /** Forwards or queues bytes that were read from the source. */
@@ -49,8 +52,7 @@ final class Flow {
       pass(bytes, false);
       return;
     }
-    long nowNs = System.nanoTime();
-    enqueue(bytes, lane.dueNs(bytes.readableBytes(), delay, nowNs), Burst.BYTES);
+    enqueue(bytes, Burst.BYTES);
   }
 
   /** Called when the source has no more bytes to read for now. */
@@ -65,35 +67,42 @@ final class Flow {
    * @param reset whether the source closed with a reset
    */
   void end(boolean reset) {
-    long nowNs = System.nanoTime();
-    enqueue(Unpooled.EMPTY_BUFFER, lane.dueNs(0, delay, nowNs), reset ? Burst.RESET : Burst.END);
+    enqueue(Unpooled.EMPTY_BUFFER, reset ? Burst.RESET : Burst.END);
     pump();
   }
 
-  private void enqueue(ByteBuf bytes, long dueNs, int kind) {
-    lastDueNs = dueNs - lastDueNs > 0 ? dueNs : lastDueNs;
+  private void enqueue(ByteBuf bytes, int kind) {
     queuedBytes += bytes.readableBytes();
     lane.held(bytes.readableBytes());
-    queue.add(new Burst(bytes, lastDueNs, kind));
+    queue.add(new Burst(bytes, lane.enter(bytes.readableBytes(), delay, System.nanoTime()), kind));
   }
 
   /** Forwards the bursts that are due, and sets a timer for the next one. */
   void pump() {
     long nowNs = System.nanoTime();
-    while (!lane.silent() && !queue.isEmpty() && queue.peek().dueNs() - nowNs <= 0) {
+    while (!lane.silent() && !queue.isEmpty() && queue.peek().passage().dueNs() - nowNs <= 0) {
       release(queue.remove());
     }
     flush();
-    if (!timerSet && !lane.silent() && !queue.isEmpty()) {
-      timerSet = true;
-      transport.runAt(queue.peek().dueNs(), this::onTimer);
+    if (!lane.silent() && !queue.isEmpty()) {
+      wakeBy(queue.peek().passage().dueNs());
     }
     updateReading();
   }
 
-  private void onTimer() {
-    timerSet = false;
-    pump();
+  private void wakeBy(long dueNs) {
+    if (!timerSet || dueNs - timerDueNs < 0) {
+      timerSet = true;
+      timerDueNs = dueNs;
+      transport.runAt(dueNs, () -> onTimer(dueNs));
+    }
+  }
+
+  private void onTimer(long dueNs) {
+    if (dueNs == timerDueNs) {
+      timerSet = false;
+      pump();
+    }
   }
 
   private void release(Burst burst) {
@@ -138,6 +147,7 @@ final class Flow {
   void discard() {
     for (Burst burst : queue) {
       lane.held(-burst.bytes().readableBytes());
+      burst.passage().drop();
       burst.bytes().release();
     }
     queue.clear();
@@ -152,8 +162,8 @@ final class Flow {
     }
   }
 
-  /** A chunk of bytes or an end-of-stream marker, and the time at which it is due. */
-  private record Burst(ByteBuf bytes, long dueNs, int kind) {
+  /** A chunk of bytes or an end-of-stream marker, and its schedule. */
+  private record Burst(ByteBuf bytes, Lane.Passage passage, int kind) {
     static final int BYTES = 0;
     static final int END = 1;
     static final int RESET = 2;

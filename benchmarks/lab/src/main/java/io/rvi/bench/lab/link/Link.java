@@ -91,11 +91,15 @@ public final class Link implements AutoCloseable {
     }
   }
 
-  /** Sets a direction's delay and bandwidth. Bytes already in flight keep their due times. */
+  /**
+   * Sets a direction's delay and bandwidth. The bandwidth also applies to the bytes that are
+   * already queued, whereas those bytes keep their delay and their order.
+   */
   public void shape(Direction direction, LinkShape shape) {
     call(
         () -> {
           lane(direction).shape(shape, System.nanoTime());
+          connections.forEach(Connection::pump);
           return null;
         });
   }
@@ -208,12 +212,24 @@ public final class Link implements AutoCloseable {
 
   void forget(Connection connection) {
     connections.remove(connection);
+    freeBandwidth();
+  }
+
+  /**
+   * Gives the bandwidth that discarded bytes would have used to the bytes that wait behind them.
+   */
+  private void freeBandwidth() {
+    if (lanes.values().stream().anyMatch(Lane::hasBacklog)) {
+      lanes.values().forEach(lane -> lane.reschedule(System.nanoTime()));
+      List.copyOf(connections).forEach(Connection::pump);
+    }
   }
 
   private Future<Void> refuseNow() {
     refusing = true;
     List.copyOf(connections).forEach(Connection::reset);
     connections.clear();
+    freeBandwidth();
     return updateListener();
   }
 

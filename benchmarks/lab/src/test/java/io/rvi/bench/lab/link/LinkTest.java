@@ -25,12 +25,19 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LinkTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /** How long a test waits to check that no bytes pass through a link that is cut. */
   private static final int SILENCE_MS = 200;
+
+  /** A rate at which even the first read of {@link #BACKLOG_BYTES} outlasts any test. */
+  private static final LinkShape CRAWLING = new LinkShape(Delay.NONE, 1);
+
+  private static final int BACKLOG_BYTES = 50_000;
 
   private EchoServer echo;
   private Network network;
@@ -232,6 +239,53 @@ class LinkTest {
     assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isGreaterThan(Duration.ofMillis(490));
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {0, 10_000_000})
+  void shouldSpeedUpQueuedBytesWhenTheLimitIsLiftedOrRaised(long bytesPerSecond) throws Exception {
+    link.shape(Direction.FORWARD, CRAWLING);
+    try (Socket first = dial();
+        Socket second = dial()) {
+      byte[] sentFirst = queueBacklog(first, 1);
+      byte[] sentSecond = queueBacklog(second, 2);
+
+      link.shape(Direction.FORWARD, new LinkShape(Delay.NONE, bytesPerSecond));
+      first.getOutputStream().write(7);
+
+      assertThat(first.getInputStream().readNBytes(BACKLOG_BYTES)).isEqualTo(sentFirst);
+      assertThat(first.getInputStream().read()).isEqualTo(7);
+      assertThat(second.getInputStream().readNBytes(BACKLOG_BYTES)).isEqualTo(sentSecond);
+    }
+  }
+
+  @Test
+  void shouldKeepQueuedBytesBackWhenTheLimitIsLiftedDuringACut() throws Exception {
+    link.shape(Direction.FORWARD, CRAWLING);
+    try (Socket socket = dial()) {
+      byte[] sent = queueBacklog(socket, 1);
+      link.silence(Direction.FORWARD);
+
+      link.shape(Direction.FORWARD, LinkShape.PLAIN);
+
+      assertThat(passed(Direction.FORWARD)).isZero();
+      link.heal();
+      assertThat(socket.getInputStream().readNBytes(BACKLOG_BYTES)).isEqualTo(sent);
+    }
+  }
+
+  @Test
+  void shouldSpendNoBandwidthOnTheBytesOfAResetConnection() throws Exception {
+    link.shape(Direction.FORWARD, CRAWLING);
+    try (Socket socket = dial()) {
+      var unused = queueBacklog(socket, 1);
+      link.refuse();
+    }
+    link.heal();
+
+    try (Socket socket = dial()) {
+      roundTrip(socket, 1);
+    }
+  }
+
   @Test
   void shouldDelayAtLeastAsLongAsAsked() throws Exception {
     link.shape(Direction.BACKWARD, LinkShape.delayed(new Delay.Constant(20_000_000)));
@@ -274,6 +328,20 @@ class LinkTest {
       writer.join();
       assertThat(received).isEqualTo(sent);
     }
+  }
+
+  /** Sends seeded random bytes, and returns them once the link has queued them all. */
+  private byte[] queueBacklog(Socket socket, long seed) throws Exception {
+    byte[] sent = new byte[BACKLOG_BYTES];
+    new Random(seed).nextBytes(sent);
+    long expected = held(Direction.FORWARD) + sent.length;
+    socket.getOutputStream().write(sent);
+    await(() -> held(Direction.FORWARD) == expected);
+    return sent;
+  }
+
+  private long held(Direction direction) {
+    return link.state().direction(direction).heldBytes();
   }
 
   private Socket dial() throws IOException {
