@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -18,6 +19,7 @@ import org.apache.ratis.util.AwaitToRun;
 public final class ReplicaCaches {
   private static final Field EVICTION =
       Members.field("raftlog.segmented.SegmentedRaftLog", "cacheEviction");
+  private static final Field LOCK = Members.field("raftlog.RaftLogBase", "lock");
   private static final Field REPLIES = Members.field("impl.RetryCacheImpl", "cache");
 
   /**
@@ -70,6 +72,9 @@ public final class ReplicaCaches {
     @Override
     public void signal() {
       RaftLog log = replica.getRaftLog();
+      if (mayBeTruncating(log)) {
+        return;
+      }
       List<Segment> cached = Segment.closedAndCached(log);
       long applying = replica.getInfo().getLastAppliedIndex() + 1;
       int segments = cached.size();
@@ -82,6 +87,17 @@ public final class ReplicaCaches {
           bytes -= segment.bytes();
         }
       }
+    }
+
+    /**
+     * Ratis loads the entries that it is about to truncate, under the log's write lock. The segment
+     * with the cut must then stay in memory, because it has no file under its new name until the
+     * writer has caught up. A roll also holds the lock, but leaves the newest segment empty.
+     */
+    private static boolean mayBeTruncating(RaftLog log) {
+      Segment newest = Segment.at(log, Long.MAX_VALUE);
+      return ((ReentrantReadWriteLock) Members.get(LOCK, log)).isWriteLocked()
+          && (newest == null || !newest.isEmpty());
     }
 
     /**

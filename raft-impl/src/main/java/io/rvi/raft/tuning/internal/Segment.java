@@ -62,6 +62,10 @@ record Segment(Object hidden) {
     return (Long) Members.get(START, hidden) <= index && index <= lastIndex();
   }
 
+  boolean isEmpty() {
+    return lastIndex() < (Long) Members.get(START, hidden);
+  }
+
   long lastIndex() {
     return (Long) Members.get(END, hidden);
   }

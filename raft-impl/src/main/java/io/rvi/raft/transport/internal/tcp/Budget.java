@@ -91,6 +91,11 @@ final class Budget {
     return !waiting.isEmpty();
   }
 
+  /** Whether a claim of {@link #ANYONE} would be granted now. */
+  synchronized boolean hasRoom(long bytes) {
+    return mayHave(new Claim(ANYONE, bytes, () -> {}), waiting.isEmpty());
+  }
+
   private boolean mayHave(Claim claim, boolean isNext) {
     return !held.containsKey(claim.owner) || (isNext && used + claim.bytes <= bytesMax);
   }

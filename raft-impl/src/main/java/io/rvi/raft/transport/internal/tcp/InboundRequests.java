@@ -9,7 +9,7 @@ import io.rvi.raft.transport.ReplicaChecks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.OptionalInt;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -93,11 +93,11 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
       throw new MalformedFrameException(request.kind() + " is not a request");
     }
     Budget.Claim claim = admission.take();
-    OptionalInt bytesAsked = claim == null ? Reads.bytesAskedBy(request) : OptionalInt.empty();
+    Optional<ReadRequest> read = ReadRequest.of(request);
     if (claim != null) {
       addClaimed(request, claim);
-    } else if (bytesAsked.isPresent()) {
-      reads.add(request, bytesAsked.getAsInt());
+    } else if (read.isPresent()) {
+      reads.add(read.get());
     } else {
       lanes.add(
           request,

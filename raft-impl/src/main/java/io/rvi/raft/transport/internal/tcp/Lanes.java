@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An append is <i>routine</i> if it is sure not to block, and the network thread handles such an
  * append itself. Every other request joins its group's queue, called a <i>lane</i>, and later
  * requests of that group queue behind it. A thread pool processes each lane in order. A group that
- * waits for its disk thus delays no other group and no other connection.
+ * waits for its disk thus delays no other group, until its entries use up their {@link Budget}.
  */
 final class Lanes {
   /** Receives the reply to a request, or its failure, on any thread. It is called exactly once. */

@@ -2,32 +2,25 @@ package io.rvi.raft.transport.internal.tcp;
 
 import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
-import io.rvi.raft.wire.Query;
-import java.nio.BufferUnderflowException;
 import java.util.ArrayDeque;
-import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the reads of one connection, within the memory that their replies may take.
  *
  * <p>Most replies are far smaller than their reads allow, so a read is served at once, and only its
- * reply claims memory. If there is none, the reply is dropped, and the read waits until the memory
- * is reserved. It is then served again, which is safe because a read changes nothing. Later reads
- * queue behind it without being served first.
+ * reply takes memory. If there is none, the reply is dropped and the read is served again, which is
+ * safe because a read changes nothing. If other connections hold the memory, the read returns fewer
+ * records, because they may be slow to release it. Otherwise it waits until its memory is reserved.
  */
 final class Reads {
-  /**
-   * The bytes that a connection may hold without a claim. A consumer near the end of a log
-   * therefore never waits for those that have stopped reading.
-   */
-  private static final int ALLOWANCE_BYTES = 64 << 10;
+  /** The bytes of replies that a connection may hold without a claim on the node's budget. */
+  private static final int ALLOWANCE_BYTES = 256 << 10;
 
-  /** An upper bound on what a reply has beside its records, unless they are tiny. */
-  private static final int ENVELOPE_BYTES = 1 << 10;
+  /** The payload of a shortened read. Several such replies fit in the allowance. */
+  private static final int SHORTENED_BYTES = 32 << 10;
 
   private final NetworkThread network;
   private final Budgets budgets;
@@ -35,10 +28,11 @@ final class Reads {
   private final ReplyWriter replies;
   private final Runnable onAdvance;
 
-  /** The bytes that are reserved for replies, or that the socket has yet to take. */
-  private final AtomicLong held = new AtomicLong();
+  // The bytes that are reserved for replies, or that the socket has yet to take.
+  private final AtomicLong allowed = new AtomicLong();
+  private final AtomicLong claimed = new AtomicLong();
 
-  /** Whether {@link #waiting} has reads. Other threads then report the room that they free. */
+  /** Whether {@link #waiting} has reads. New replies then leave the freed memory to those. */
   private volatile boolean hasWaiting;
 
   // The remaining fields are accessed only on the network thread.
@@ -49,9 +43,9 @@ final class Reads {
 
   private boolean closed;
 
-  private record Waiting(Frame request, long bytes) {}
+  private record Waiting(ReadRequest read, long bytes) {}
 
-  /** Bytes that count towards {@link #held}, with their claim if they exceed the allowance. */
+  /** Memory for one reply. Without a claim, it is part of the allowance. */
   private record Room(long bytes, Budget.@Nullable Claim claim) {}
 
   /** Creates an empty queue, which calls {@code onAdvance} when reads have left it. */
@@ -68,28 +62,8 @@ final class Reads {
     this.onAdvance = onAdvance;
   }
 
-  /** Returns the payload bytes that a request asks for, or empty if it is not a read. */
-  static OptionalInt bytesAskedBy(Frame request) {
-    if (!(request.body() instanceof RaftClientRequestProto client) || client.hasWrite()) {
-      return OptionalInt.empty();
-    }
-    try {
-      Query query = Query.parse(client.getMessage().getContent());
-      Query inner = query instanceof Query.Linearizable wrapped ? wrapped.query() : query;
-      return inner instanceof Query.Read read
-          ? OptionalInt.of(Math.max(0, read.maxBytes()))
-          : OptionalInt.empty();
-    } catch (IllegalArgumentException | BufferUnderflowException malformed) {
-      return OptionalInt.empty(); // The state machine rejects it.
-    }
-  }
-
-  void add(Frame request, int bytesAsked) {
-    if (waiting.isEmpty()) {
-      serve(request, null);
-    } else {
-      enqueue(request, Math.min(bytesAsked, budgets.replyBytesPerConnection()));
-    }
+  void add(ReadRequest read) {
+    serve(read, null);
   }
 
   int waiting() {
@@ -98,7 +72,7 @@ final class Reads {
 
   /** Whether this connection holds memory that some connection is waiting for. */
   boolean isInTheWay() {
-    return held.get() > ALLOWANCE_BYTES && budgets.replies().isContended();
+    return claimed.get() > 0 && budgets.replies().isContended();
   }
 
   void close() {
@@ -110,73 +84,80 @@ final class Reads {
     }
   }
 
-  private void serve(Frame request, @Nullable Room reserved) {
-    long id = request.id();
+  private void serve(ReadRequest read, @Nullable Room reserved) {
+    Frame request = read.frame();
     lanes.add(
         request,
         (body, failure) ->
-            answer(request, Frame.reply(request.kind(), id, body, failure), reserved));
+            answer(read, Frame.reply(request.kind(), request.id(), body, failure), reserved));
   }
 
   /** Runs on any thread. */
-  private void answer(Frame request, Frame reply, @Nullable Room reserved) {
+  private void answer(ReadRequest read, Frame reply, @Nullable Room reserved) {
     int bytes = reply.body().getSerializedSize();
-    Room room = reserved;
-    if (room == null || room.bytes() < bytes) {
-      release(room);
-      room = take(bytes);
+    boolean isReserved = reserved != null && reserved.bytes() >= bytes;
+    if (reserved != null && !isReserved) {
+      release(reserved);
     }
+    Room room = isReserved ? reserved : take(bytes);
     if (room == null) {
-      // The reply may have grown by the time that it is served again, so ask for the most.
-      long most = Math.min(bytesAskedBy(request).orElse(0), budgets.replyBytesPerConnection());
-      var unused = network.submit(() -> enqueue(request, Math.max(most, bytes)));
+      var unused = network.submit(() -> repeat(read, bytes));
     } else {
-      Room taken = room;
-      replies.write(reply, () -> release(taken));
+      replies.write(reply, () -> release(room));
     }
   }
 
   /** Returns room for a reply, or null if there is none now. Runs on any thread. */
   private @Nullable Room take(int bytes) {
-    long before = held.getAndAdd(bytes);
-    if (before + bytes <= ALLOWANCE_BYTES) {
+    if (allowed.addAndGet(bytes) <= ALLOWANCE_BYTES) {
       return new Room(bytes, null);
     }
-    Budget.Claim own =
-        fits(before, bytes) ? budgets.replies().claim(Budget.ANYONE, bytes, () -> {}) : null;
-    Room room = new Room(bytes, own);
-    if (own != null && own.isGranted()) {
-      return room;
+    allowed.addAndGet(-bytes);
+    if (hasWaiting || !fits(bytes)) {
+      return null;
     }
-    release(room);
-    return null;
+    Budget.Claim own = budgets.replies().claim(Budget.ANYONE, bytes, () -> {});
+    if (!own.isGranted()) {
+      own.release();
+      return null;
+    }
+    claimed.addAndGet(bytes);
+    return new Room(bytes, own);
   }
 
-  private boolean fits(long before, long bytes) {
+  private boolean fits(long bytes) {
+    long before = claimed.get();
     return before == 0 || before + bytes <= budgets.replyBytesPerConnection();
   }
 
   /** Runs on any thread. */
-  private void release(@Nullable Room room) {
-    if (room == null) {
+  private void release(Room room) {
+    if (room.claim() == null) {
+      allowed.addAndGet(-room.bytes());
       return;
     }
-    if (room.claim() != null) {
-      room.claim().release();
-    }
-    held.addAndGet(-room.bytes());
+    room.claim().release();
+    claimed.addAndGet(-room.bytes());
     if (hasWaiting) {
       advanceLater();
     }
   }
 
-  private void enqueue(Frame request, long bytes) {
-    if (!closed) {
-      // Tiny records add up to a length field for each, which an eighth covers from 32 bytes on.
-      waiting.add(new Waiting(request, bytes + bytes / 8 + ENVELOPE_BYTES));
-      hasWaiting = true;
-      advance();
+  private void repeat(ReadRequest read, int replyBytes) {
+    if (closed) {
+      return;
     }
+    if (claimed.get() == 0
+        && read.maxBytes() > SHORTENED_BYTES
+        && !budgets.replies().hasRoom(replyBytes)) {
+      serve(read.limitedTo(SHORTENED_BYTES), null);
+      return;
+    }
+    // The limit keeps the reply from outgrowing its reservation as the log grows. It counts no
+    // length fields, so the reservation has a margin for those.
+    waiting.add(new Waiting(read.limitedTo(replyBytes), replyBytes + replyBytes / 8L));
+    hasWaiting = true;
+    advance();
   }
 
   private void advanceLater() {
@@ -185,7 +166,7 @@ final class Reads {
 
   private void advance() {
     for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
-      if (claim == null && fits(held.get(), next.bytes())) {
+      if (claim == null && fits(next.bytes())) {
         claim = budgets.replies().claim(Budget.ANYONE, next.bytes(), this::advanceLater);
       }
       if (claim == null || !claim.isGranted()) {
@@ -193,8 +174,8 @@ final class Reads {
       }
       Room room = new Room(next.bytes(), claim);
       claim = null;
-      held.addAndGet(room.bytes());
-      serve(waiting.remove().request(), room);
+      claimed.addAndGet(room.bytes());
+      serve(waiting.remove().read(), room);
     }
     hasWaiting = !waiting.isEmpty();
     onAdvance.run();

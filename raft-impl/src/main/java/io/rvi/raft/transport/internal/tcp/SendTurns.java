@@ -1,5 +1,6 @@
 package io.rvi.raft.transport.internal.tcp;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,11 +23,24 @@ final class SendTurns {
     waiting.add(appender);
   }
 
-  /** Lets each waiting appender try again, in order. Those that still cannot send queue again. */
+  /**
+   * Lets each waiting appender try again, in order. Those that still cannot send keep their places,
+   * and those that have had their turn and want another go behind them.
+   */
   void advance() {
     List<TcpAppender> queue = List.copyOf(waiting);
     waiting.clear();
-    queue.forEach(TcpAppender::sendWhatIsDue);
+    List<TcpAppender> served = new ArrayList<>();
+    for (TcpAppender appender : queue) {
+      if (appender.takeTurn()) {
+        served.add(appender);
+      }
+    }
+    for (TcpAppender appender : served) {
+      if (waiting.remove(appender)) {
+        waiting.add(appender);
+      }
+    }
   }
 
   void forgetStopped() {

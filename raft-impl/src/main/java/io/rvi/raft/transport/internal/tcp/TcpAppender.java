@@ -206,7 +206,14 @@ final class TcpAppender extends LogAppenderBase {
     sendWhatIsDue();
   }
 
-  void sendWhatIsDue() {
+  /** Sends what is due, and returns whether that included entries. */
+  boolean takeTurn() {
+    long before = getFollower().getNextIndex();
+    sendWhatIsDue();
+    return getFollower().getNextIndex() > before;
+  }
+
+  private void sendWhatIsDue() {
     if (!started || !isRunning()) {
       return;
     }
