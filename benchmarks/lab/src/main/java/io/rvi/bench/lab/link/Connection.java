@@ -20,6 +20,7 @@ final class Connection {
   private @Nullable Channel far;
   private @Nullable Flow forward;
   private @Nullable Flow backward;
+  private boolean abandoned;
 
   Connection(Link link, Channel near) {
     this.link = link;
@@ -70,6 +71,18 @@ final class Connection {
     }
   }
 
+  /**
+   * Passes nothing more in either direction, not even a close, as a firewall that has lost its
+   * state would.
+   */
+  void abandon() {
+    abandoned = true;
+  }
+
+  boolean isAbandoned() {
+    return abandoned;
+  }
+
   private void closedOneSide() {
     if (!near.isOpen() && (far == null || !far.isOpen())) {
       if (forward != null && backward != null) {
@@ -96,7 +109,11 @@ final class Connection {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-      out.accept((ByteBuf) message);
+      if (abandoned) {
+        ((ByteBuf) message).release();
+      } else {
+        out.accept((ByteBuf) message);
+      }
     }
 
     @Override
@@ -111,7 +128,9 @@ final class Connection {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-      out.end(failed);
+      if (!abandoned) {
+        out.end(failed);
+      }
       closedOneSide();
     }
 

@@ -21,6 +21,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +116,21 @@ public final class Link implements AutoCloseable {
           lane(direction).silent(true);
           connections.forEach(Connection::pump);
           return null;
+        });
+  }
+
+  /**
+   * {@linkplain Connection#abandon Abandons} some of the working connections. New ones still work.
+   *
+   * @param chosen selects connections by their position, from the oldest at 0
+   * @return how many connections were working before
+   */
+  int abandon(IntPredicate chosen) {
+    return call(
+        () -> {
+          List<Connection> working = connections.stream().filter(c -> !c.isAbandoned()).toList();
+          IntStream.range(0, working.size()).filter(chosen).forEach(i -> working.get(i).abandon());
+          return working.size();
         });
   }
 

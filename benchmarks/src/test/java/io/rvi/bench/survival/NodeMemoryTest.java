@@ -1,0 +1,159 @@
+package io.rvi.bench.survival;
+
+import static io.rvi.bench.survival.Scene.HEAP_MIB;
+import static io.rvi.bench.survival.Scene.N1;
+import static io.rvi.bench.survival.Scene.N2;
+import static io.rvi.bench.survival.Scene.N3;
+import static io.rvi.bench.survival.Scene.SPEC;
+import static io.rvi.bench.survival.Scene.TOPIC;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Batch;
+import io.rvi.api.Consistency;
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.lab.LoopVolume;
+import io.rvi.bench.lab.Party;
+import io.rvi.bench.lab.Volumes;
+import io.rvi.bench.lab.Waits;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.lab.link.LinkShape;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Makes more data wait at a Raft node than its memory holds, in each of the ways that it can. */
+@Tag("clusters")
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
+class NodeMemoryTest {
+  private static final int MIB = 1 << 20;
+  private static final int MANY_PARTITIONS = 16;
+  private static final int RECORD_BYTES = 64 << 10;
+  private static final int IN_FLIGHT = 32;
+
+  /** Records of twice the heap's size in all. */
+  private static final int BACKLOG = 2 * HEAP_MIB * (MIB / RECORD_BYTES);
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, MANY_PARTITIONS})
+  void shouldCatchUpWithARestartedLeaderThatCommitsNothingMeanwhile(int partitions)
+      throws Exception {
+    try (Scene scene = new Scene(directory, SPEC, partitions)) {
+      scene.cluster.stop(N3);
+      scene.append(scene.client, BACKLOG, RECORD_BYTES, IN_FLIGHT);
+      scene.cluster.stop(N1);
+      scene.cluster.stop(N2);
+
+      scene.cluster.start(N2);
+      scene.cluster.start(N3);
+
+      scene.append(scene.client, partitions, 1, IN_FLIGHT);
+      scene.awaitRecords(N3, BACKLOG + partitions);
+    }
+  }
+
+  @Test
+  void shouldReplayALogLargerThanTheHeapWithoutAnElection() throws Exception {
+    try (Scene scene = new Scene(directory, SPEC, 1)) {
+      scene.append(scene.client, BACKLOG, RECORD_BYTES, IN_FLIGHT);
+      scene.awaitRecords(N3, BACKLOG);
+
+      scene.cluster.stop(N3);
+      scene.cluster.start(N3);
+
+      scene.awaitRecords(N3, BACKLOG);
+    }
+  }
+
+  @Test
+  void shouldMakeLeadersWaitWhileAFollowersDiskHangs() throws Exception {
+    Waits.assume(LoopVolume.unavailable(directory));
+    try (Scene scene =
+        new Scene(directory, SPEC.withVolumes(Volumes.LOOP_MOUNTS), MANY_PARTITIONS)) {
+      LoopVolume disk = scene.cluster.volume(N3).orElseThrow();
+      disk.freeze();
+      try {
+        scene.append(scene.client, 2 * HEAP_MIB, MIB, 8);
+      } finally {
+        disk.thaw();
+      }
+
+      scene.awaitRecords(N3, 2 * HEAP_MIB);
+      assertThat(scene.cluster.status(N1).detail()).as("a slow disk is not silence").isEmpty();
+    }
+  }
+
+  @Test
+  void shouldMakeProducersWaitWhileTheyOutrunTheReplication() throws Exception {
+    try (Scene scene = new Scene(directory, SPEC.withWiring(Wiring.PROXIED), MANY_PARTITIONS)) {
+      for (NodeId follower : List.of(N2, N3)) {
+        scene
+            .links()
+            .shape(Party.node(N1), Party.node(follower), new LinkShape(Delay.NONE, 30 * MIB));
+      }
+      LogClient producer =
+          scene.cluster.connect("flood", Map.of("inFlight", "16", "pendingBytes", "512MiB"));
+
+      scene.append(producer, 2 * HEAP_MIB, MIB, 2 * HEAP_MIB);
+
+      scene.awaitRecords(N1, 2 * HEAP_MIB);
+    }
+  }
+
+  @Test
+  void shouldServeAConsumerWhileOthersHaveStoppedReading() throws Exception {
+    try (Scene scene = new Scene(directory, SPEC.withWiring(Wiring.PROXIED), 1)) {
+      scene.append(scene.client, 12 * MIB / RECORD_BYTES, RECORD_BYTES, IN_FLIGHT);
+      List<CompletableFuture<Batch>> frozen = new ArrayList<>();
+      for (int i = 0; i < 12; i++) {
+        frozen.addAll(freezeWhileReading(scene, "frozen" + i));
+      }
+
+      ReplicatedLog healthy = scene.client.open(TOPIC, 0);
+      for (int i = 0; i < 20; i++) {
+        assertThat(scene.await(healthy.read(0, 8 * MIB, Consistency.COMMITTED)).records())
+            .isNotEmpty();
+        scene.append(scene.client, 1, 1, 1);
+      }
+
+      scene.links().healAll();
+      for (CompletableFuture<Batch> read : frozen) {
+        assertThat(scene.await(read).records()).isNotEmpty();
+      }
+    }
+  }
+
+  /** Starts large reads on a client whose connection then takes nothing and stays open. */
+  private static List<CompletableFuture<Batch>> freezeWhileReading(Scene scene, String name)
+      throws Exception {
+    Map<String, String> patient =
+        Map.of("request.deadline", "7m", "raft.client.rpc.request.timeout", "7m");
+    ReplicatedLog log = scene.cluster.connect(name, patient).open(TOPIC, 0);
+    scene.await(log.read(0, 1, Consistency.COMMITTED));
+    Party client = Party.client(name);
+    scene.links().cutOneWay(Party.node(N1), client);
+    long before = scene.links().traffic(client, Party.node(N1)).passedBytes();
+    List<CompletableFuture<Batch>> reads = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      reads.add(
+          log.read(0, 8 * MIB, i % 2 == 0 ? Consistency.COMMITTED : Consistency.LINEARIZABLE));
+    }
+    Waits.until(
+        "the reads have been sent",
+        () -> scene.links().traffic(client, Party.node(N1)).passedBytes() > before);
+    return reads;
+  }
+}
