@@ -30,6 +30,12 @@ import org.jspecify.annotations.Nullable;
  * committed (R26), apart from the reports that {@code reports()} leaves out. Nodes report their
  * commit points through ZooKeeper and in answer to probes; see {@code KnownCommits}.
  *
+ * <p>The first comparison after a restart that enabled unclean elections is a <em>recovery</em>
+ * (R27). It finds the prefix still stored, and erases it in the write that names the chosen
+ * replica. Every electable log may be an old copy then, so a recovery treats all replicas alike.
+ * Later comparisons must not do so: without the prefix, they cannot tell a newer log from one that
+ * ends in uncommitted records of a skipped epoch (see {@link PrefixRule}).
+ *
  * <p>Nothing is stored until the outcome is known, so the comparison simply starts again after
  * another restart or election.
  */
@@ -47,6 +53,9 @@ final class LogComparison {
   private final ReplicaConfig config;
   private final PartitionState state;
   private final @Nullable CommonPrefix prefix;
+  // The stored prefix if this comparison is a recovery, and null otherwise. A recovery prefers the
+  // logs that hold this prefix, but does not insist on it.
+  private final @Nullable CommonPrefix toErase;
   private final boolean incomplete;
   private final Map<NodeId, FetchRequest> fetches = new TreeMap<>();
   private final Set<NodeId> appeared = new HashSet<>();
@@ -66,6 +75,9 @@ final class LogComparison {
   // leads the current epoch, because ZooKeeper may apply the handover even if the response is lost.
   private @Nullable Member successor;
 
+  // The prefix to store with the successor.
+  private @Nullable CommonPrefix successorPrefix;
+
   LogComparison(
       ReplicaLog log,
       ReplicaConfig config,
@@ -82,6 +94,8 @@ final class LogComparison {
     this.metadata = metadata;
     state = metadata.current().state();
     prefix = PrefixRule.appliesTo(config) ? state.prefix() : null;
+    boolean mayRecover = config.uncleanElection() && log.isInDoubt() && state.restored() == null;
+    toErase = mayRecover ? state.prefix() : null;
     incomplete = prefix != null && !prefix.isIn(log);
     writer = new StateWriter(config);
     metadata.live().forEach(member -> appeared.add(member.node()));
@@ -175,16 +189,19 @@ final class LogComparison {
     Member self = state.leaderMember();
     if (successor == null) {
       Member chosen = isComplete(nowMs) ? mostComplete() : null;
-      if (chosen != null) {
+      if (chosen != null && isFitToLead(chosen)) {
         report(chosen, out);
       }
-      if (self.equals(chosen)) {
+      // A recovery leaves the log in doubt, so that it starts again if its write is not applied.
+      if (self.equals(chosen) && toErase == null) {
         log.setInDoubt(false);
         if (state.restored() == null) {
           return metadata.withLive(fetches.values().stream().map(FetchRequest::follower).toList());
         }
       }
       successor = chosen == null ? beyondCut(nowMs) : chosen;
+      // A recovery that has chosen no log passes to the successor.
+      successorPrefix = chosen == null && toErase != null ? toErase : prefix;
     }
     Member next = successor;
     if (next != null) {
@@ -251,6 +268,15 @@ final class LogComparison {
     return COMPLETENESS.compare(end(fetch), position) >= 0;
   }
 
+  /**
+   * Whether the partition can resume from the chosen replica's log. If not, that replica is only
+   * the next one to check its own log, and nothing has been given up.
+   */
+  private boolean isFitToLead(Member chosen) {
+    FetchRequest fetch = fetches.get(chosen.node());
+    return fetch == null || isCandidate(fetch); // Only the local replica has not fetched.
+  }
+
   private void report(Member chosen, Effects out) {
     Map<NodeId, OffsetAndEpoch> ends = new TreeMap<>(Map.of(state.leader(), ownEnd()));
     fetches.forEach((node, fetch) -> ends.put(node, end(fetch)));
@@ -284,11 +310,13 @@ final class LogComparison {
    * Returns the replicas whose fetches the comparison is still waiting for. The list is empty once
    * any electable replica has fetched, or if this replica's log is not suspected of being
    * incomplete. Replicas that are not electable are listed too, because they may have records that
-   * the only electable replica has lost.
+   * the only electable replica has lost. In a recovery, an electable replica confirms nothing,
+   * because its log may be an old copy too.
    */
   private List<NodeId> awaited() {
     boolean confirmed =
-        (!log.isInDoubt() && !incomplete) || electableFetches().findAny().isPresent();
+        (!log.isInDoubt() && !incomplete)
+            || (toErase == null && electableFetches().findAny().isPresent());
     return confirmed ? List.of() : silent();
   }
 
@@ -386,6 +414,15 @@ final class LogComparison {
     if (prefix != null) {
       return prefix.isProvenBy(end(fetch)) && (higher || incomplete);
     }
+    if (toErase != null) {
+      boolean proven = toErase.isProvenBy(end(fetch));
+      if (toErase.isIn(log)) {
+        return proven && higher;
+      }
+      return proven
+          || (higher
+              && fetches.values().stream().map(LogComparison::end).noneMatch(toErase::isProvenBy));
+    }
     if (state.isElectable(fetch.follower())) {
       return higher;
     }
@@ -423,10 +460,14 @@ final class LogComparison {
   }
 
   /**
-   * Returns the partition state that ends the recovery after ZooKeeper was restored. The state
-   * stores this replica's whole log as the common prefix.
+   * Returns the partition state in which this replica leads the next epoch. After ZooKeeper was
+   * restored, the state stores this replica's whole log as the common prefix. Otherwise it only
+   * erases the prefix.
    */
   private PartitionState recovered(Nonce nonce) {
+    if (toErase != null) {
+      return successorState(state.leader(), state.isr(), state.elr(), nonce, null);
+    }
     long epoch = state.leaderEpoch() + 1;
     CommonPrefix whole = new PrefixRule(log, config, epoch).next(state, log.logEnd());
     return successorState(state.leader(), state.isr(), List.of(), nonce, whole);
@@ -450,7 +491,7 @@ final class LogComparison {
     if (!incomplete || (proof != null && isMoreComplete(proof))) {
       elr.add(state.leaderMember());
     }
-    return successorState(next.node(), isr, elr, nonce, prefix);
+    return successorState(next.node(), isr, elr, nonce, successorPrefix);
   }
 
   private PartitionState successorState(

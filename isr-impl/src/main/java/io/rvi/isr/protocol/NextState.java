@@ -62,6 +62,10 @@ final class NextState {
       elected = step.elected();
       placement = step.placement();
     }
+    // An electable replica needs the prefix to tell whether its log is an old copy. If unclean
+    // elections are enabled, that replica erases the prefix itself (R27).
+    boolean unclean =
+        config.uncleanElection() && elected.isr().stream().noneMatch(state::isElectable);
     return new PartitionState(
         state.topicId(),
         elected.leader(),
@@ -71,7 +75,7 @@ final class NextState {
         writer.epoch(),
         writer.next(),
         placement,
-        config.uncleanElection() ? null : state.prefix(),
+        unclean ? null : state.prefix(),
         state.restored() == null
                 || elected.isr().stream().anyMatch(state.leaderMember()::sameStorage)
             ? state.restored()

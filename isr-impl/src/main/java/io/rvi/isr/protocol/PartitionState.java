@@ -116,6 +116,11 @@ public record PartitionState(
         null);
   }
 
+  PartitionState withoutPrefix() {
+    return new PartitionState(
+        topicId, leader, leaderEpoch, isr, elr, controllerEpoch, nonce, placement, null, restored);
+  }
+
   /**
    * All assigned nodes, including incoming and outgoing ones, preferred leader first.
    *

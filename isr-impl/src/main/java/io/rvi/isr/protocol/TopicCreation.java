@@ -139,8 +139,10 @@ final class TopicCreation {
     List<PartitionState> states = new ArrayList<>();
     for (List<NodeId> partition : replicas) {
       // The log is empty, so every live replica is in sync. The first one leads.
-      states.add(
-          PartitionState.first(create.topicId(), cluster.live(partition), writer.epoch(), nonce));
+      PartitionState first =
+          PartitionState.first(create.topicId(), cluster.live(partition), writer.epoch(), nonce);
+      // With unclean elections enabled, a prefix would make a restart look like a recovery (R27).
+      states.add(config.uncleanElection() ? first.withoutPrefix() : first);
     }
     pending.put(nonce.number(), new Pending(create.requestId(), assignment, states));
     out.add(new ControllerEffect.WriteTopic(nonce.number(), assignment, states));

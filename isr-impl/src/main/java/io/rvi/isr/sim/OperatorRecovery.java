@@ -1,11 +1,15 @@
 package io.rvi.isr.sim;
 
+import io.rvi.isr.protocol.CommonPrefix;
 import io.rvi.isr.protocol.IsrState;
 import io.rvi.isr.protocol.PartitionState;
 import io.rvi.isr.protocol.ReplicaEvent;
 import io.rvi.isr.protocol.ReplicaStatus;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -16,11 +20,17 @@ import java.util.function.Supplier;
  * nodes, miss the recovery and return with records that the recovery discarded. The other nodes
  * must keep the recovered log and accept writes, no matter when the late nodes return or die, and
  * no matter how the other nodes restart.
+ *
+ * <p>In a further recovery no node is late, and the most complete log must survive (G20).
  */
 final class OperatorRecovery {
   private static final int RESTARTS_MAX = 5;
   private static final long RESTARTS_MS = 400;
   private static final long DOWN_MAX_MS = 60;
+  private static final long OFFLINE_MAX_MS = 300;
+  private static final Comparator<SimDisk> COMPLETENESS =
+      Comparator.<SimDisk>comparingLong(disk -> disk.end() == 0 ? -1 : disk.last().epoch())
+          .thenComparingLong(SimDisk::end);
 
   private final SimCluster cluster;
   private final SimPartition partition;
@@ -72,7 +82,7 @@ final class OperatorRecovery {
     late.stream().filter(node -> !isReadmitted(node) && random.percent(50)).forEach(cluster::kill);
     await.accept(this::outOfSync);
     write();
-    checkKept(recovered);
+    checkKept("G8 NoGlobalLoss", recovered);
 
     for (SimNode node : late) {
       if (!isReadmitted(node)) {
@@ -82,6 +92,99 @@ final class OperatorRecovery {
         cluster.restart(node);
       }
     }
+  }
+
+  /**
+   * Restores every node from a copy that is older than ZooKeeper's state, and recovers the
+   * partition with all nodes. All replicas must be in sync beforehand, and the clients stopped.
+   */
+  void runWithAllNodes() {
+    if (partition.present().size() == 1) {
+      return;
+    }
+    cluster.allowUncleanElections(false);
+    restartHealthy();
+    restoreOldCopies();
+    if (random.percent(70)) {
+      // The replicas pass leadership on while the partition is offline, which changes who is
+      // electable when the recovery begins.
+      startTogether();
+      world.runUntil(world.nowMs() + random.between(1, OFFLINE_MAX_MS), cluster::check);
+      healthy.forEach(cluster::stop);
+    }
+    SimDisk best =
+        partition.present().stream().map(SimReplica::disk).max(COMPLETENESS).orElseThrow();
+    SimDisk expected = best.copy(false);
+
+    cluster.allowUncleanElections(true);
+    startTogether();
+    await.accept(this::outOfSync);
+    checkKept("G20 MostCompleteLog", expected);
+
+    cluster.allowUncleanElections(false);
+    restartHealthy();
+    write();
+    checkKept("G8 NoGlobalLoss", expected);
+  }
+
+  /** Leaves all nodes stopped, with logs that lack the stored prefix and end in various epochs. */
+  private void restoreOldCopies() {
+    Map<SimNode, List<SimDisk>> copies = new HashMap<>();
+    for (SimNode node : shuffled()) {
+      if (random.percent(70)) {
+        restart(leader().node());
+        write();
+      }
+      copies.put(node, node.copyStorage(false));
+    }
+    write();
+    long end = leader().disk().end();
+    // Each change of the ISR stores the prefix. The ISR may shrink to any size.
+    List<SimReplica> followers = new ArrayList<>(partition.present());
+    followers.remove(leader());
+    for (int i = random.below(followers.size()); i >= 0; i--) {
+      cluster.stop(followers.remove(random.below(followers.size())).node());
+    }
+    await.accept(() -> isStored(end) ? "" : obstacle("an old prefix"));
+    if (random.percent(50)) {
+      healthy.forEach(cluster::restart);
+      await.accept(this::outOfSync);
+    }
+    int powerLossPercent = random.percent(50) ? 0 : 60;
+    for (SimNode node : healthy) {
+      cluster.stop(node);
+      node.restoreStorage(Objects.requireNonNull(copies.get(node)));
+      if (random.percent(powerLossPercent)) {
+        node.losePower(random, true);
+      }
+    }
+    partition.invariants().givenUp();
+  }
+
+  private boolean isStored(long end) {
+    CommonPrefix prefix = partition.stored().state().prefix();
+    return prefix != null && prefix.end() >= end;
+  }
+
+  /** Starts the nodes in any order, well within the time for which an election waits for them. */
+  private void startTogether() {
+    long gapMaxMs = cluster.config().times().recoveryWaitMs() / 2 / (healthy.size() - 1);
+    for (SimNode node : shuffled()) {
+      world.runUntil(world.nowMs() + random.between(0, gapMaxMs), cluster::check);
+      cluster.restart(node);
+    }
+  }
+
+  private List<SimNode> shuffled() {
+    List<SimNode> nodes = new ArrayList<>();
+    healthy.forEach(node -> nodes.add(random.below(nodes.size() + 1), node));
+    return nodes;
+  }
+
+  private void restart(SimNode node) {
+    cluster.stop(node);
+    cluster.restart(node);
+    await.accept(this::outOfSync);
   }
 
   /**
@@ -204,12 +307,11 @@ final class OperatorRecovery {
     return what + " in an operator's recovery: " + SimZooKeeper.describe(partition.stored());
   }
 
-  private void checkKept(SimDisk recovered) {
+  private void checkKept(String invariant, SimDisk recovered) {
     SimDisk now = leader().disk();
     long end = recovered.end();
     if (now.end() < end || now.prefixHash(end) != recovered.prefixHash(end)) {
-      throw new InvariantViolation(
-          "G8 NoGlobalLoss", "the recovered log " + recovered + " has become " + now);
+      throw new InvariantViolation(invariant, "the log " + recovered + " has become " + now);
     }
   }
 

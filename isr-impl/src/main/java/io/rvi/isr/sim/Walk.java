@@ -124,6 +124,8 @@ final class Walk {
     await(this::unrest);
     new OperatorRecovery(cluster, partition, this::await).run();
     await(this::unrest);
+    new OperatorRecovery(cluster, partition, this::await).runWithAllNodes();
+    await(this::unrest);
   }
 
   private void awaitWrites(SimPartition partition) {

@@ -30,14 +30,17 @@ final class LogComparisonTest {
   private static final ReplicaEvent PROBE_OF_3_FAILED = new ReplicaEvent.FetchFailed(-3);
 
   private static Driver elected(int minInsync, PartitionState state, Member... live) {
-    EpochHistory epochs = EpochHistory.recover(List.of(new OffsetAndEpoch(0, 2)), List.of(), 50);
-    RecoveredLog log = new RecoveredLog(0, 50, 50, 0, epochs, new ProducerState(1, 1), 2);
-    return elected(log, minInsync, state, live);
+    return elected(fiftyRecords(), minInsync, state, live);
   }
 
   private static Driver elected(
       RecoveredLog log, int minInsync, PartitionState state, Member... live) {
-    return new Driver(M1, log, config(minInsync, Flush.GROUP))
+    return elected(log, config(minInsync, Flush.GROUP), state, live);
+  }
+
+  private static Driver elected(
+      RecoveredLog log, ReplicaConfig config, PartitionState state, Member... live) {
+    return new Driver(M1, log, config)
         .turn(
             new ReplicaEvent.Restarted(),
             new ReplicaEvent.MetadataReceived(metadata(M1, new VersionedState(state, 1), live)));
@@ -291,6 +294,114 @@ final class LogComparisonTest {
     assertThat(leads(replica.fetchedBy(M2, 1, 60, 0).fetchedBy(M3, 1, 50, 2))).isTrue();
   }
 
+  @Test
+  void shouldReportNoOutcomeWhileEveryLogLacksThePrefix() {
+    Driver replica = elected(1, withPrefix(state(N1, 4, M1, M2, M3), 90, 3, 3), M1, M2, M3);
+
+    replica.fetchedBy(M2, 1, 10, 1).fetchedBy(M3, 1, 70, 3);
+
+    assertThat(proposed(replica).leader()).isEqualTo(N2);
+    assertThat(replica.all(ReplicaEffect.LogsCompared.class)).isEmpty();
+  }
+
+  @Test
+  void shouldRecoverFromALaterEpochOnAReplicaThatIsNotElectable() {
+    Driver replica = electedUncleanly(1, withPrefix(state(N1, 4, M1), 90, 3, 3), M1, M2, M3);
+
+    PartitionState next = proposed(replica.fetchedBy(M2, 1, 60, 2).fetchedBy(M3, 1, 70, 3));
+
+    assertThat(next.leader()).isEqualTo(N3);
+    assertThat(next.prefix()).isNull();
+  }
+
+  @Test
+  void shouldAwaitEveryReplicaInARecoveryAndEraseThePrefixBeforeLeading() {
+    Driver replica =
+        electedUncleanly(1, withPrefix(state(N1, 4, M1, M2), 90, 3, 3), M1, M2)
+            .turn(PROBE_OF_3_FAILED)
+            .fetchedBy(M2, 1, 40, 2);
+    assertThat(replica.pass(WAIT_MS - 1).all(ReplicaEffect.ProposeIsr.class)).isEmpty();
+
+    PartitionState next = proposed(replica.pass(1));
+
+    assertThat(leads(replica)).isFalse();
+    assertThat(next.leader()).isEqualTo(N1);
+    assertThat(next.leaderEpoch()).isEqualTo(5);
+    assertThat(next.prefix()).isNull();
+  }
+
+  @Test
+  void shouldPreferALogWithThePrefixToASkippedEpochInARecovery() {
+    Driver intact = electedUncleanly(1, withPrefix(state(N1, 5, M1), 50, 2, 4), M1, M2, M3);
+    Driver old = electedUncleanly(1, withPrefix(state(N1, 5, M1), 60, 2, 4), M1, M2, M3);
+
+    assertThat(proposed(intact.fetchedBy(M2, 1, 50, 2).fetchedBy(M3, 1, 70, 3)).leader())
+        .isEqualTo(N1);
+    assertThat(proposed(old.fetchedBy(M2, 1, 60, 2).fetchedBy(M3, 1, 70, 3)).leader())
+        .isEqualTo(N2);
+  }
+
+  @Test
+  void shouldNotYieldToALaterEpochOnAReplicaThatIsNotElectableAfterARecovery() {
+    Driver replica = electedUncleanly(1, state(N1, 5, M1), M1, M2, M3);
+
+    assertThat(leads(replica.fetchedBy(M2, 1, 50, 2).fetchedBy(M3, 1, 70, 3))).isTrue();
+  }
+
+  @Test
+  void shouldRecoverAgainIfItIsElectedAgainBeforeThePrefixIsErased() {
+    Driver replica = electedUncleanly(1, withPrefix(state(N1, 4, M1), 90, 3, 3), M1).pass(WAIT_MS);
+    VersionedState again = new VersionedState(withPrefix(state(N1, 5, M1), 90, 3, 3), 2);
+
+    replica.turn(new ReplicaEvent.MetadataReceived(metadata(M1, again, M1)));
+
+    assertThat(leads(replica)).isFalse();
+    assertThat(proposed(replica.pass(WAIT_MS)).prefix()).isNull();
+  }
+
+  @Test
+  void shouldPassARecoveryOnIfItIsCutOffFromTheOthers() {
+    PartitionState state = withPrefix(state(N1, 4, M1, M2, M3), 90, 3, 3);
+
+    PartitionState next = proposed(electedUncleanly(2, state, M1, M2, M3).pass(WAIT_MS));
+
+    assertThat(next.leader()).isEqualTo(N2);
+    assertThat(next.prefix()).isEqualTo(state.prefix());
+  }
+
+  private static Driver electedUncleanly(int minInsync, PartitionState state, Member... live) {
+    ReplicaConfig clean = config(minInsync, Flush.GROUP);
+    ReplicaConfig unclean =
+        new ReplicaConfig(
+            minInsync,
+            clean.flush(),
+            true,
+            clean.truncation(),
+            clean.times(),
+            clean.fetchBytesMax(),
+            clean.fetchesInFlight(),
+            clean.dedupBatchesMax(),
+            clean.producersMax(),
+            clean.pendingRequestsMax(),
+            clean.rules());
+    return elected(fiftyRecords(), unclean, state, live);
+  }
+
+  private static PartitionState withPrefix(
+      PartitionState state, long end, long lastEpoch, long leaderEpoch) {
+    return new PartitionState(
+        state.topicId(),
+        state.leader(),
+        state.leaderEpoch(),
+        state.isr(),
+        state.elr(),
+        state.controllerEpoch(),
+        state.nonce(),
+        null,
+        new CommonPrefix(end, lastEpoch, leaderEpoch),
+        null);
+  }
+
   /**
    * Tells the replica that, according to node 2's report in ZooKeeper, {@code committed} records
    * are committed.
@@ -342,6 +453,11 @@ final class LogComparisonTest {
         .turn(new ReplicaEvent.MetadataReceived(elected))
         .fetchedBy(second, 1, 70, 2)
         .fetchedBy(M3, 1, committed == 0 ? 50 : 55, 2);
+  }
+
+  private static RecoveredLog fiftyRecords() {
+    EpochHistory epochs = EpochHistory.recover(List.of(new OffsetAndEpoch(0, 2)), List.of(), 50);
+    return new RecoveredLog(0, 50, 50, 0, epochs, new ProducerState(1, 1), 2);
   }
 
   private static RecoveredLog emptyLog() {

@@ -322,7 +322,17 @@ final class Mutations {
               "P16",
               WALKS,
               "a log comparison brings back records that were given up",
-              edit("protocol/LogComparison.java", " && !mayHoldGivenUp(fetch)", "")));
+              edit("protocol/LogComparison.java", " && !mayHoldGivenUp(fetch)", "")),
+          Mutation.of(
+              "P17",
+              WALKS,
+              "the controller erases the prefix before a recovery has compared the logs",
+              edit("protocol/NextState.java", "unclean ? null", "config.uncleanElection() ? null")),
+          Mutation.of(
+              "P18",
+              WALKS,
+              "a recovery stops waiting once an electable replica has reported its log",
+              edit("protocol/LogComparison.java", "toErase == null && electable", "electable")));
 
   /** Further mutations, which exercise the invariant checks that the other mutations do not. */
   static final List<Mutation> OF_CHECKS =
