@@ -105,19 +105,21 @@ final class OperatorRecovery {
     cluster.allowUncleanElections(false);
     restartHealthy();
     restoreOldCopies();
-    if (random.percent(70)) {
+    if (random.percent(50)) {
       // The replicas pass leadership on while the partition is offline, which changes who is
       // electable when the recovery begins.
-      startTogether();
+      shuffled().forEach(cluster::restart);
       world.runUntil(world.nowMs() + random.between(1, OFFLINE_MAX_MS), cluster::check);
       healthy.forEach(cluster::stop);
     }
-    SimDisk best =
-        partition.present().stream().map(SimReplica::disk).max(COMPLETENESS).orElseThrow();
-    SimDisk expected = best.copy(false);
+    SimReplica best =
+        partition.present().stream()
+            .max(Comparator.comparing(SimReplica::disk, COMPLETENESS))
+            .orElseThrow();
+    SimDisk expected = best.disk().copy(false);
 
     cluster.allowUncleanElections(true);
-    startTogether();
+    startTogether(random.percent(70) ? best.node() : shuffled().get(0));
     await.accept(this::outOfSync);
     checkKept("G20 MostCompleteLog", expected);
 
@@ -166,13 +168,12 @@ final class OperatorRecovery {
     return prefix != null && prefix.end() >= end;
   }
 
-  /** Starts the nodes in any order, well within the time for which an election waits for them. */
-  private void startTogether() {
-    long gapMaxMs = cluster.config().times().recoveryWaitMs() / 2 / (healthy.size() - 1);
-    for (SimNode node : shuffled()) {
-      world.runUntil(world.nowMs() + random.between(0, gapMaxMs), cluster::check);
-      cluster.restart(node);
-    }
+  /** Starts all nodes. One of them is slow, but starts while an election still waits for it. */
+  private void startTogether(SimNode slow) {
+    shuffled().stream().filter(node -> node != slow).forEach(cluster::restart);
+    long delayMs = random.percent(70) ? cluster.config().times().recoveryWaitMs() / 2 : 0;
+    world.runUntil(world.nowMs() + delayMs, cluster::check);
+    cluster.restart(slow);
   }
 
   private List<SimNode> shuffled() {
