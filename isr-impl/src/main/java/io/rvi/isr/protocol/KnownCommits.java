@@ -2,10 +2,8 @@ package io.rvi.isr.protocol;
 
 import io.rvi.api.NodeId;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
@@ -25,7 +23,8 @@ final class KnownCommits {
 
   private final ReplicaLog log;
   private final Map<NodeId, OffsetAndEpoch> answers = new HashMap<>();
-  private final Set<NodeId> probed = new HashSet<>();
+  // For each node probed since probing began, whether its latest probe was answered.
+  private final Map<NodeId, Boolean> probed = new HashMap<>();
   private Map<NodeId, OffsetAndEpoch> stored = Map.of();
 
   private long writtenEnd = Long.MAX_VALUE;
@@ -70,7 +69,12 @@ final class KnownCommits {
 
   /** Whether a probe to each of these nodes has been answered or has failed since probing began. */
   boolean hasProbed(List<NodeId> nodes) {
-    return probed.containsAll(nodes);
+    return probed.keySet().containsAll(nodes);
+  }
+
+  /** Whether any of these nodes has answered its latest probe, and is therefore running. */
+  boolean anyAnswers(List<NodeId> nodes) {
+    return nodes.stream().anyMatch(node -> probed.getOrDefault(node, false));
   }
 
   /** Returns the newest report from each of the given nodes. Nodes without a report are omitted. */
@@ -96,11 +100,11 @@ final class KnownCommits {
       if (report != null) {
         answers.put(node, report);
       }
-      probed.add(node);
+      probed.put(node, true);
       return true;
     }
     if (event instanceof ReplicaEvent.FetchFailed failed && failed.correlationId() < 0) {
-      probed.add(new NodeId((int) -failed.correlationId()));
+      probed.put(new NodeId((int) -failed.correlationId()), false);
       return true;
     }
     return false;

@@ -302,8 +302,13 @@ final class LogComparison {
     // A replica that has lost only its ZooKeeper connection is not listed as running, but may know
     // of more committed records than all the others.
     boolean probed = !awaitsProbes() || nowMs - changedMs >= times.lagTimeMaxMs();
-    return waited
-        || (probed && listIsCurrent && metadata.live().stream().noneMatch(this::isSilent));
+    // With unclean elections enabled, no report protects the records of a running replica that the
+    // list omits. A controller with such a list may even have replaced the replica that a recovery
+    // chose.
+    boolean runningIsSilent =
+        metadata.live().stream().anyMatch(this::isSilent)
+            || (config.uncleanElection() && commits.anyAnswers(silent()));
+    return waited || (probed && listIsCurrent && !runningIsSilent);
   }
 
   /**

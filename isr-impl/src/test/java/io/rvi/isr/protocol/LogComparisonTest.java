@@ -360,6 +360,24 @@ final class LogComparisonTest {
   }
 
   @Test
+  void shouldAwaitAnUnlistedReplicaWhileItAnswersProbesIfElectionsMayBeUnclean() {
+    assertThat(proposed(probeOf3Answered().fetchedBy(M3, 1, 70, 3)).leader()).isEqualTo(N3);
+    assertThat(leads(probeOf3Answered().pass(WAIT_MS - 1))).isFalse();
+    assertThat(leads(probeOf3Answered().pass(WAIT_MS))).isTrue();
+    assertThat(leads(probeOf3Answered().turn(PROBE_OF_3_FAILED))).isTrue();
+  }
+
+  private static Driver probeOf3Answered() {
+    OffsetAndEpoch report = new OffsetAndEpoch(10, 2);
+    FetchResponse answer =
+        new FetchResponse(
+            Fixtures.TOPIC_ID, 0, 4, -3, 0, FetchError.NOT_LEADER, report, -1, 0, List.of());
+    return electedUncleanly(1, state(N1, 4, M1, M2, M3), M1, M2)
+        .turn(new ReplicaEvent.FetchAnswered(answer))
+        .fetchedBy(M2, 1, 50, 2);
+  }
+
+  @Test
   void shouldPassARecoveryOnIfItIsCutOffFromTheOthers() {
     PartitionState state = withPrefix(state(N1, 4, M1, M2, M3), 90, 3, 3);
 
