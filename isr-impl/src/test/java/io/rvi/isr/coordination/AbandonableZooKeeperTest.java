@@ -82,13 +82,23 @@ final class AbandonableZooKeeperTest {
   @Test
   void shouldLeaveTheSessionIfAnInterruptedCallerAbandonsAndThenCloses() throws Exception {
     try (LocalZooKeeper server = LocalZooKeeper.start(1_000)) {
+      CompletableFuture<Thread> connecting = new CompletableFuture<>();
+      Pausing servers = new Pausing(server, connecting, CompletableFuture.completedFuture(true));
       AbandonableZooKeeper handle =
-          AbandonableZooKeeper.open(server.connectString(), TIMEOUT_MS, event -> {});
+          AbandonableZooKeeper.open(
+              server.connectString(),
+              TIMEOUT_MS,
+              event -> {},
+              new FastReconnectHostProvider(servers, TIMEOUT_MS));
       handle.create("/alive", new byte[0], new ArrayList<>(Paths.OPEN), CreateMode.EPHEMERAL);
 
-      Thread.currentThread().interrupt();
-      handle.abandon();
-      assertThat(Thread.interrupted()).isTrue();
+      // The client changes its state under this lock, so it stays connected throughout the block.
+      synchronized (connecting.get(1, TimeUnit.MINUTES)) {
+        Thread.currentThread().interrupt();
+        handle.abandon();
+        assertThat(Thread.interrupted()).isTrue();
+        handle.close();
+      }
       assertThat(handle.close(TIMEOUT_MS)).isTrue();
 
       // The server handles this write after any request to close the session.
