@@ -8,12 +8,6 @@ import io.rvi.contract.FreePorts;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.Settings;
-import java.io.File;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,19 +18,12 @@ import org.junit.jupiter.params.provider.CsvSource;
  * yet.
  */
 final class ColdClientTest {
-  private static final String SHADED = "org.apache.ratis.thirdparty.io.";
-
   @ParameterizedTest
   @CsvSource({"tcp, netty.channel.SingleThreadEventLoop", "grpc, grpc.internal.ManagedChannelImpl"})
   void shouldLoadItsTransportBeforeTheDeadlineOfItsFirstRequestStarts(String transport, String type)
       throws Exception {
     // given
-    List<URL> classPath = new ArrayList<>();
-    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-      classPath.add(Path.of(entry).toUri().toURL());
-    }
-    // The loader is never closed, because gRPC's threads still load classes while they shut down.
-    ColdLoader loader = new ColdLoader(classPath);
+    ColdLoader loader = new ColdLoader();
     Callable<?> connect =
         (Callable<?>)
             loader
@@ -48,7 +35,7 @@ final class ColdClientTest {
     try (AutoCloseable client = (AutoCloseable) connect.call()) {
       // then
       assertThat(client).isNotNull();
-      assertThat(loader.hasLoaded(SHADED + type)).isTrue();
+      assertThat(loader.hasLoaded(type)).isTrue();
     }
   }
 
@@ -64,16 +51,6 @@ final class ColdClientTest {
                   "cold",
                   nodes,
                   Settings.resolve(RaftSettings.all(), Map.of("raft.transport", transport))));
-    }
-  }
-
-  private static final class ColdLoader extends URLClassLoader {
-    ColdLoader(List<URL> classPath) {
-      super(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-    }
-
-    boolean hasLoaded(String name) {
-      return findLoadedClass(name) != null;
     }
   }
 }

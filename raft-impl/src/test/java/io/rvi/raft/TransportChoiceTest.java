@@ -99,7 +99,7 @@ final class TransportChoiceTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldNameTheKeyIfAClientOrANodeUsesTheOtherTransport(boolean isTcp) throws Exception {
+  void shouldNameTheKeyIfANodeOrATcpClientUsesTheOtherTransport(boolean isTcp) throws Exception {
     restartAll(isTcp ? TCP : GRPC);
     LogClient client = connect(UNSET);
     client.createTopic("t", 1, 3).get();
@@ -112,8 +112,33 @@ final class TransportChoiceTest {
     Objects.requireNonNull(running.remove(LAST)).halt();
     assertThat(append(client)).isZero();
 
-    other.put("request.deadline", "5s");
-    assertThatThrownBy(() -> append(connect(other))).hasMessageContaining("raft.transport=");
+    if (isTcp) {
+      assertThat(append(connect(other))).isOne();
+    } else {
+      other.put("request.deadline", "5s");
+      assertThatThrownBy(() -> append(connect(other))).hasMessageContaining("raft.transport=");
+    }
+  }
+
+  @Test
+  void shouldNotFoundAClusterWithNodesOfTheOtherTransport() throws Exception {
+    restart(NODES.get(0), TCP);
+    restart(NODES.get(1), TCP);
+    restart(LAST, GRPC);
+    // The gRPC node asks its peers in turn, so the second report shows that it has asked both.
+    for (NodeId node : NODES.subList(0, 2)) {
+      LogNode onTcp = Objects.requireNonNull(running.get(node));
+      await("advice", () -> onTcp.status().detail().contains("raft.transport=grpc"));
+    }
+
+    // when the node, which would keep gRPC if it had created the catalog, restarts without the key
+    restart(LAST, UNSET);
+
+    // then
+    assertThatAllUse(Transport.TCP);
+    LogClient client = connect(UNSET);
+    client.createTopic("t", 1, 3).get();
+    assertThat(append(client)).isZero();
   }
 
   private void assertThatAllUse(Transport transport) {

@@ -36,10 +36,11 @@ final class Links {
 
   /**
    * Returns advice about the transport setting, to add to the error message when no node responds.
-   * The advice is empty if this client detects the transport of the nodes automatically.
+   * The advice is empty unless this client is restricted to TCP, because every node serves gRPC.
    */
   String transportAdvice() {
     return RaftSettings.requiredTransport(spec.settings())
+        .filter(own -> own == Transport.TCP)
         .map(
             own ->
                 ", and that the nodes use "

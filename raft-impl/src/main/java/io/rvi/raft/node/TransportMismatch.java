@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports a peer or client whose transport (TCP or gRPC) differs from this node's, for as long as
- * it keeps trying to connect.
+ * Reports a peer whose transport (TCP or gRPC) differs from this node's, for as long as it keeps
+ * trying to connect.
  */
 final class TransportMismatch {
   private static final Logger LOG = LoggerFactory.getLogger(TransportMismatch.class);

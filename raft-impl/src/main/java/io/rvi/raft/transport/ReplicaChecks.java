@@ -69,7 +69,7 @@ public interface ReplicaChecks {
     return true;
   }
 
-  /** Called when a peer or client uses the other transport; {@code advice} goes in the status. */
+  /** Called when a peer uses the other transport; {@code advice} goes in the status. */
   default void transportMismatch(String advice) {}
 
   /** Called when a leader cannot read the entries that a follower needs. */

@@ -1,0 +1,27 @@
+package io.rvi.raft;
+
+import java.io.File;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+
+/**
+ * Models a new process by a class loader that has loaded nothing of the class path yet. Tests never
+ * close it, because gRPC's threads still load classes while they shut down.
+ */
+final class ColdLoader extends URLClassLoader {
+  private static final String SHADED = "org.apache.ratis.thirdparty.io.";
+
+  ColdLoader() throws MalformedURLException {
+    super(new URL[0], ClassLoader.getPlatformClassLoader());
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      addURL(Path.of(entry).toUri().toURL());
+    }
+  }
+
+  /** Whether a class of Ratis's copy of gRPC or Netty, such as {@code grpc.Server}, is loaded. */
+  boolean hasLoaded(String shadedName) {
+    return findLoadedClass(SHADED + shadedName) != null;
+  }
+}
