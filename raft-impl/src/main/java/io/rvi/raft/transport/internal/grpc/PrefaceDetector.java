@@ -13,8 +13,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
 /**
  * Looks at the first bytes of an accepted connection. If they are not gRPC's, this handler passes
  * them on and leaves the pipeline, so it costs later frames nothing. If they are, it detaches the
- * socket from its channel, whose other handlers see a connection that ended without sending
- * anything.
+ * socket from its channel, and removes all the channel's handlers.
  */
 final class PrefaceDetector extends ChannelInboundHandlerAdapter {
   /** The start of HTTP/2's preface, which a gRPC client sends first. */
@@ -55,7 +54,9 @@ final class PrefaceDetector extends ChannelInboundHandlerAdapter {
     byte[] bytes = ByteBufUtil.getBytes(buffer);
     buffer.release();
     if (context.channel().isOpen()) {
-      context.fireChannelInactive();
+      while (context.pipeline().last() != null) {
+        context.pipeline().removeLast();
+      }
       grpc.accept((SocketChannel) ((AbstractNioChannel) context.channel()).unsafe().ch(), bytes);
     }
   }
