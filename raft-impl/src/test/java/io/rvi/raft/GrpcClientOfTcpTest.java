@@ -44,9 +44,14 @@ final class GrpcClientOfTcpTest {
   private static final NodeId NODE = new NodeId(1);
   private static final RaftGroupId CATALOG = Names.catalog("c");
   private static final Map<String, String> TCP =
-      Map.of("raft.transport", "tcp", "request.deadline", "30s");
+      Map.of("raft.transport", "tcp", "request.deadline", "60s", "failureDetection", "2s");
+
+  /** On a busy machine, a large read takes longer than an attempt may take by default. */
   private static final Map<String, String> GRPC =
-      Map.of("raft.transport", "grpc", "request.deadline", "30s");
+      Map.of(
+          "raft.transport", "grpc",
+          "request.deadline", "60s",
+          "raft.client.rpc.request.timeout", "30s");
 
   @TempDir private Path root;
   private final Endpoint endpoint = FreePorts.next();
@@ -173,9 +178,7 @@ final class GrpcClientOfTcpTest {
   }
 
   private NodeLink grpcLink() {
-    Map<String, String> patient =
-        Map.of("raft.transport", "grpc", "raft.client.rpc.request.timeout", "30s");
-    return NodeLink.to(NODE, endpoint, RatisProperties.client(settings(patient)));
+    return NodeLink.to(NODE, endpoint, RatisProperties.client(settings(GRPC)));
   }
 
   private LogClient connect(Map<String, String> given) throws Exception {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -107,8 +108,8 @@ final class GrpcClientsTest {
       for (long answered = 0; answered < REQUESTS; answered++) {
         assertThat(handled.get() - answered).isLessThanOrEqualTo(16);
         if (isNodeSlow) {
-          assertThat(held.poll(WAIT_MAX_S, TimeUnit.SECONDS))
-              .satisfies(reply -> reply.complete(LARGE));
+          Objects.requireNonNull(held.poll(WAIT_MAX_S, TimeUnit.SECONDS), "no further request")
+              .complete(LARGE);
         }
         call.request(1);
         assertThat(events.poll(WAIT_MAX_S, TimeUnit.SECONDS)).isEqualTo(answered);
