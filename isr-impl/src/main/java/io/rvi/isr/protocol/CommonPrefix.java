@@ -23,6 +23,11 @@ public record CommonPrefix(long end, long lastEpoch, long leaderEpoch) {
     }
   }
 
+  /** Whether the prefix shows that no record of an epoch was committed. */
+  boolean skips(long epoch) {
+    return lastEpoch < epoch && epoch < leaderEpoch;
+  }
+
   /** Whether this replica's own log holds the prefix. */
   boolean isIn(ReplicaLog log) {
     return log.holds(new OffsetAndEpoch(end, lastEpoch));

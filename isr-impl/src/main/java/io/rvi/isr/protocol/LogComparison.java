@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -278,10 +279,8 @@ final class LogComparison {
   }
 
   private void report(Member chosen, Effects out) {
-    Map<NodeId, OffsetAndEpoch> ends = new TreeMap<>(Map.of(state.leader(), ownEnd()));
-    fetches.forEach((node, fetch) -> ends.put(node, end(fetch)));
     List<NodeId> missed = mayBeUnclean() || awaitsProbes() ? silent() : awaited();
-    out.add(new ReplicaEffect.LogsCompared(ends, chosen.node(), missed));
+    out.add(new ReplicaEffect.LogsCompared(ends(), chosen.node(), missed));
   }
 
   private boolean isComplete(long nowMs) {
@@ -292,7 +291,8 @@ final class LogComparison {
       return durable && (silent().isEmpty() || (waited && config.uncleanElection()));
     }
     if (!awaited().isEmpty()) {
-      return isWritable() && waited;
+      // A recovery also awaits others once an electable replica has fetched, but not for good.
+      return waited && (isWritable() || electableFetches().findAny().isPresent());
     }
     // A fetch from a replica that is not listed as running shows that the list may be out of date.
     boolean listIsCurrent =
@@ -367,7 +367,7 @@ final class LogComparison {
         .filter(this::isCandidate)
         .filter(fetch -> !isPassedOver(fetch))
         .max(
-            Comparator.comparing(LogComparison::end, COMPLETENESS)
+            Comparator.comparing((FetchRequest fetch) -> rank(end(fetch)), COMPLETENESS)
                 .thenComparing(fetch -> state.isElectable(fetch.follower())))
         .map(FetchRequest::follower)
         // If this log is incomplete and no other log is provably complete, hand leadership to an
@@ -415,7 +415,7 @@ final class LogComparison {
    * complete log among the electable replicas.
    */
   private boolean isMoreComplete(FetchRequest fetch) {
-    boolean higher = COMPLETENESS.compare(end(fetch), ownEnd()) > 0;
+    boolean higher = COMPLETENESS.compare(rank(end(fetch)), rank(ownEnd())) > 0;
     if (prefix != null) {
       return prefix.isProvenBy(end(fetch)) && (higher || incomplete);
     }
@@ -437,6 +437,35 @@ final class LogComparison {
             .reduce(ownEnd(), BinaryOperator.maxBy(COMPLETENESS));
     return fetch.fetchOffset() > trusted.offset()
         && (trusted.offset() == 0 || fetch.lastFetchedEpoch() == trusted.epoch());
+  }
+
+  /** In a recovery, an epoch that is known to have committed nothing gives a log no advantage. */
+  private OffsetAndEpoch rank(OffsetAndEpoch end) {
+    return toErase != null && toErase.skips(end.epoch())
+        ? new OffsetAndEpoch(end.offset(), toErase.lastEpoch())
+        : end;
+  }
+
+  /**
+   * Removes the replicas that a recovery has rejected although their logs end in a later epoch than
+   * the chosen one. If they stayed electable, the next comparison, which has no prefix to go by,
+   * would prefer them.
+   */
+  private List<Member> withoutRejected(List<Member> members, NodeId chosen) {
+    if (toErase == null || successorPrefix != null) {
+      return members;
+    }
+    Map<NodeId, OffsetAndEpoch> ends = ends();
+    OffsetAndEpoch kept = Objects.requireNonNull(ends.get(chosen));
+    return members.stream()
+        .filter(member -> ends.getOrDefault(member.node(), kept).epoch() <= kept.epoch())
+        .toList();
+  }
+
+  private Map<NodeId, OffsetAndEpoch> ends() {
+    Map<NodeId, OffsetAndEpoch> ends = new TreeMap<>(Map.of(state.leader(), ownEnd()));
+    fetches.forEach((node, fetch) -> ends.put(node, end(fetch)));
+    return ends;
   }
 
   /**
@@ -505,8 +534,8 @@ final class LogComparison {
         state.topicId(),
         leader,
         state.leaderEpoch() + 1,
-        isr,
-        elr,
+        withoutRejected(isr, leader),
+        withoutRejected(elr, leader),
         state.controllerEpoch(),
         nonce,
         state.placement(),

@@ -342,6 +342,35 @@ final class LogComparisonTest {
   }
 
   @Test
+  void shouldLeaveNoRejectedLaterEpochElectableAfterARecovery() {
+    Driver kept = electedUncleanly(1, withPrefix(state(N1, 5, M1, M2, M3), 50, 2, 4), M1, M2, M3);
+    Driver own = electedUncleanly(1, withPrefix(state(N1, 5, M1, M2, M3), 60, 1, 4), M1, M2, M3);
+
+    assertThat(proposed(kept.fetchedBy(M2, 1, 50, 2).fetchedBy(M3, 1, 70, 3)).electable())
+        .containsExactlyInAnyOrder(M1, M2);
+    assertThat(proposed(own.fetchedBy(M2, 1, 60, 1).fetchedBy(M3, 1, 10, 1)).electable())
+        .containsExactlyInAnyOrder(M2, M3);
+  }
+
+  @Test
+  void shouldNotPreferAShorterLogForASkippedEpochIfNoLogHoldsThePrefix() {
+    Driver replica = electedUncleanly(1, withPrefix(state(N1, 5, M1), 90, 2, 4), M1, M2, M3);
+
+    assertThat(proposed(replica.fetchedBy(M2, 1, 55, 2).fetchedBy(M3, 1, 20, 3)).leader())
+        .isEqualTo(N2);
+  }
+
+  @Test
+  void shouldEndARecoveryBelowTheMinIsrOnceAnElectableReplicaHasReported() {
+    Driver replica =
+        electedUncleanly(3, withPrefix(state(N1, 4, M1, M2, M3), 90, 3, 3), M1, M2)
+            .turn(PROBE_OF_3_FAILED)
+            .fetchedBy(M2, 1, 40, 2);
+
+    assertThat(proposed(replica.pass(WAIT_MS)).leader()).isEqualTo(N1);
+  }
+
+  @Test
   void shouldNotYieldToALaterEpochOnAReplicaThatIsNotElectableAfterARecovery() {
     Driver replica = electedUncleanly(1, state(N1, 5, M1), M1, M2, M3);
 
