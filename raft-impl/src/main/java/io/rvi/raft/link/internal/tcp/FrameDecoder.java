@@ -22,9 +22,6 @@ public final class FrameDecoder extends ByteToMessageDecoder {
   /** The bytes of a body that a {@link Gate} sees. Heartbeats, votes and most queries fit. */
   private static final int HEAD_BYTES = 4 << 10;
 
-  /** The start of HTTP/2's preface, which a gRPC client sends first. */
-  private static final int GRPC_CLIENT = 'P' << 24 | 'R' << 16 | 'I' << 8 | ' ';
-
   /** The length and type of a short SETTINGS frame, which a gRPC server sends first. */
   private static final int GRPC_SERVER = 0x04;
 
@@ -121,7 +118,7 @@ public final class FrameDecoder extends ByteToMessageDecoder {
   private @Nullable Frame next(ChannelHandlerContext context, ByteBuf in) throws IOException {
     int start = in.readerIndex();
     int first = in.getInt(start);
-    if (first == GRPC_CLIENT || (first & GRPC_SERVER_MASK) == GRPC_SERVER) {
+    if ((first & GRPC_SERVER_MASK) == GRPC_SERVER) {
       throw new GrpcPeerException(context.channel().remoteAddress());
     }
     if (in.getByte(start) != Frame.MAGIC) {

@@ -2,10 +2,8 @@ package io.rvi.raft.transport.internal.tcp;
 
 import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.FrameDecoder;
-import io.rvi.raft.link.internal.tcp.GrpcPeerException;
 import io.rvi.raft.link.internal.tcp.MalformedFrameException;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
-import io.rvi.raft.transport.ReplicaChecks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -39,7 +37,6 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
 
   private final Channel channel;
   private final RequestHandler handler;
-  private final ReplicaChecks checks;
   private final ReplyWriter replies;
   private final Admission admission;
   private final Lanes lanes;
@@ -53,12 +50,10 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
       Channel channel,
       NetworkThread network,
       RequestHandler handler,
-      ReplicaChecks checks,
       Budgets budgets,
       int bodyBytesMax) {
     this.channel = channel;
     this.handler = handler;
-    this.checks = checks;
     this.replies = new ReplyWriter(channel, bodyBytesMax);
     this.admission =
         new Admission(
@@ -202,9 +197,7 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (cause instanceof GrpcPeerException mismatch) {
-      checks.transportMismatch(String.valueOf(mismatch.getMessage()));
-    } else if (cause instanceof MalformedFrameException || !(cause instanceof IOException)) {
+    if (cause instanceof MalformedFrameException || !(cause instanceof IOException)) {
       LOG.warn("closing the connection from {}: {}", channel.remoteAddress(), cause.toString());
     } else {
       LOG.debug("the connection from {} has failed: {}", channel.remoteAddress(), cause.toString());

@@ -100,7 +100,7 @@ public final class TcpServer implements RaftServerRpc {
         channel -> {
           grpcClients.watch(channel);
           InboundRequests requests =
-              new InboundRequests(channel, network, handler, checks, budgets, bodyBytesMax);
+              new InboundRequests(channel, network, handler, budgets, bodyBytesMax);
           inbound.add(requests);
           return requests;
         });

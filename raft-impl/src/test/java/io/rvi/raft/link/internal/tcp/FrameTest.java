@@ -116,7 +116,6 @@ final class FrameTest {
     "720102000000000000000700002001, 8193 bytes",
     "7201020000000000000007ffffffff, 4294967295 bytes",
     "72010400000000000000070000000107, body of APPEND is invalid",
-    "505249202a20485454502f322e30, raft.transport=grpc",
     "000012040000000000, raft.transport=grpc"
   })
   void shouldNameWhatIsWrongAndReadNothingAfterIt(String hex, String problem) throws IOException {
