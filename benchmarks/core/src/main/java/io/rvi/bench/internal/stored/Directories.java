@@ -2,8 +2,8 @@ package io.rvi.bench.internal.stored;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -11,18 +11,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes the names of files durable. Syncing a file stores only its content. Its creation, renaming
  * or deletion survives a power loss only once its directory has been synced as well.
  */
 public final class Directories {
-  /**
-   * The messages of EINVAL and ENOTSUP, with which some network file systems reject the sync of a
-   * directory. Java does not report the error's number.
-   */
-  private static final Set<String> UNSUPPORTED =
-      Set.of("Invalid argument", "Operation not supported");
+  private static final Logger LOG = LoggerFactory.getLogger(Directories.class);
+  private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
   private Directories() {}
 
@@ -66,18 +65,22 @@ public final class Directories {
   }
 
   /**
-   * Syncs a directory. One that may not be opened, or whose file system cannot sync directories, is
-   * skipped, because it is still usable and no other call would make it durable.
+   * Syncs a directory, and fails if it is missing. Any other failure only causes one warning,
+   * because some file systems cannot sync directories, and Java does not tell that from an error.
    */
   public static void sync(Path directory) throws IOException {
     // A pending interrupt would close the channel before the sync.
     boolean wasInterrupted = Thread.interrupted();
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
+    } catch (NoSuchFileException missing) {
+      throw missing;
     } catch (IOException e) {
-      if (!(e instanceof AccessDeniedException)
-          && !UNSUPPORTED.contains(String.valueOf(e.getMessage()))) {
-        throw e;
+      if (!HAS_WARNED.getAndSet(true)) {
+        LOG.warn(
+            "cannot sync the directory {}, so a power loss may remove its new files: {}",
+            directory,
+            e.toString());
       }
     } finally {
       if (wasInterrupted) {
