@@ -8,6 +8,7 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.Waits;
@@ -38,8 +39,13 @@ class IdleClusterTest {
 
   @Test
   void shouldUseLessThanAFiftiethOfACorePerNode() throws Exception {
+    // An idle node's code takes minutes to become hot enough for C2, so no settling time would keep
+    // that compiler's one-off work out of the measurement.
+    ClusterSpec spec =
+        ClusterSpec.of("isr", 3, Topology.PROCESSES)
+            .withJvm(JvmSpec.DEFAULT.withoutOptimizingCompiler());
     try (Lab lab = Lab.open(directory);
-        Cluster cluster = lab.start(ClusterSpec.of("isr", 3, Topology.PROCESSES))) {
+        Cluster cluster = lab.start(spec)) {
       Topics.create(cluster.connect("creator", Map.of()), TOPIC, 3);
       Waits.pace(System.nanoTime() + SETTLING.toNanos());
 
