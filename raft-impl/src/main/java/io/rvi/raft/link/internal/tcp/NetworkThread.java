@@ -50,8 +50,11 @@ public final class NetworkThread {
 
   private static final int READ_BYTES_MIN = 2 << 10;
 
-  /** A connection that waits for memory keeps the bytes of its last read. */
-  private static final int READ_BYTES_MAX = 64 << 10;
+  /**
+   * A connection that waits for memory keeps the bytes of its last read. A smaller read would split
+   * most full batches, which then take another copy.
+   */
+  private static final int READ_BYTES_MAX = 256 << 10;
 
   private static final int BACKLOG = 1_024;
   private static final long IDLE_THREAD_S = 2;
