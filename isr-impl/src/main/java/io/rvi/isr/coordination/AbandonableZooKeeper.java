@@ -151,13 +151,19 @@ final class AbandonableZooKeeper extends ZooKeeper {
     }
   }
 
+  /** Keeps the guard, because Curator replaces the watcher when it closes a handle. */
+  @Override
+  public synchronized void register(Watcher watcher) {
+    guard.next = watcher;
+  }
+
   /**
    * Passes events on, and disconnects an abandoned handle again if it connects. ZooKeeper's client
    * overwrites the state CLOSED with CONNECTED if it is just processing the server's handshake. It
    * would then keep the session alive, and {@link #abandon} would wait for its thread forever.
    */
   private static final class Guard implements Watcher {
-    private final Watcher next;
+    private volatile Watcher next;
 
     /** Null until the handle is abandoned. */
     private volatile @Nullable Runnable disconnect;

@@ -62,6 +62,7 @@ final class AbandonableZooKeeperTest {
       if (interrupt != Interrupt.NEVER) {
         Eventually.until(
             () -> "the caller returns while the client is held", isStillInterrupted::isDone);
+        handle.register(event -> {}); // Curator does this next, as it closes.
       }
       resume.complete(true);
 
