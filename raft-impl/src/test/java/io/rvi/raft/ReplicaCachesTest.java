@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.ClientInvocationId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +39,7 @@ final class ReplicaCachesTest {
 
   private final Random random = new Random(1);
   private final List<LogEntryProto> sent = new ArrayList<>();
+  private final Disk disk = new Disk();
   private ScriptedGroup group;
   private RaftServer.Division follower;
 
@@ -47,7 +50,7 @@ final class ReplicaCachesTest {
     group.set("raft.server.retrycache.expirytime", "600s");
     group.set("flush", "none");
     group.set("failureDetection", "5min");
-    follower = group.start(1, 1, 2, 3);
+    follower = group.start(1, disk, 1, 2, 3);
     ReplicaCaches.bound(follower);
     for (int index = 0; index < ENTRIES; index++) {
       // Some entries are larger than a block of the reader, and many share one.
@@ -67,6 +70,7 @@ final class ReplicaCachesTest {
 
   @AfterEach
   void closeGroup() throws IOException {
+    disk.flush.complete(null);
     group.close();
   }
 
@@ -108,9 +112,25 @@ final class ReplicaCachesTest {
   }
 
   @Test
+  void shouldKeepTheSegmentOfACutUntilItsFileHasBeenRenamed() throws IOException {
+    RaftLog log = follower.getRaftLog();
+    long cut = oldSegment().firstIndex() + 1;
+    disk.flush = new CompletableFuture<>();
+    var unused = log.append(entries(1, 1, ENTRIES, ENTRIES + 1).getEntriesList());
+
+    unused = log.append(entries(2, 1, cut, cut + 1).getEntriesList());
+
+    assertThat(log.getNextIndex()).isEqualTo(cut + 1);
+    assertThat(log.get(cut - 1)).isEqualTo(sent.get((int) cut - 1));
+  }
+
+  private SegmentFile oldSegment() throws IOException {
+    return SegmentFile.of(follower.getRaftStorage().getStorageDir().getRoot().toPath()).get(2);
+  }
+
+  @Test
   void shouldReportADamagedEntry() throws IOException {
-    Path home = follower.getRaftStorage().getStorageDir().getRoot().toPath();
-    SegmentFile segment = SegmentFile.of(home).get(2);
+    SegmentFile segment = oldSegment();
     byte[] bytes = Files.readAllBytes(segment.path());
     bytes[30] ^= 1;
     Files.write(segment.path(), bytes);

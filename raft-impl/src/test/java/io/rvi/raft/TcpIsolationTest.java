@@ -22,7 +22,6 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,16 +38,6 @@ final class TcpIsolationTest {
 
   private final Disk disk = new Disk();
   private ScriptedGroup group;
-
-  /** A state machine that can block Ratis's log writer. */
-  private static final class Disk extends BaseStateMachine {
-    volatile CompletableFuture<Void> flush = CompletableFuture.completedFuture(null);
-
-    @Override
-    public CompletableFuture<Void> flush(long index) {
-      return flush;
-    }
-  }
 
   @BeforeEach
   void createGroup(@TempDir Path root) throws IOException {

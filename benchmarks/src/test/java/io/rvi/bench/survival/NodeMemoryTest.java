@@ -8,7 +8,6 @@ import static io.rvi.bench.survival.Scene.SPEC;
 import static io.rvi.bench.survival.Scene.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
@@ -19,6 +18,8 @@ import io.rvi.bench.lab.Volumes;
 import io.rvi.bench.lab.Waits;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.lab.link.Direction;
+import io.rvi.bench.lab.link.Link;
 import io.rvi.bench.lab.link.LinkShape;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -115,11 +117,22 @@ class NodeMemoryTest {
 
   @Test
   void shouldServeAConsumerWhileOthersHaveStoppedReading() throws Exception {
+    readBesideOthers(RECORD_BYTES, link -> link.silence(Direction.BACKWARD));
+  }
+
+  /** The slow consumers need longer for one reply than the healthy one's deadline. */
+  @Test
+  void shouldServeLargeRecordsToAConsumerWhileOthersReadSlowly() throws Exception {
+    readBesideOthers(
+        MIB / 2, link -> link.shape(Direction.BACKWARD, new LinkShape(Delay.NONE, 4_000)));
+  }
+
+  private void readBesideOthers(int recordBytes, Consumer<Link> impair) throws Exception {
     try (Scene scene = new Scene(directory, SPEC.withWiring(Wiring.PROXIED), 1)) {
-      scene.append(scene.client, 12 * MIB / RECORD_BYTES, RECORD_BYTES, IN_FLIGHT);
-      List<CompletableFuture<Batch>> frozen = new ArrayList<>();
-      for (int i = 0; i < 12; i++) {
-        frozen.addAll(freezeWhileReading(scene, "frozen" + i));
+      scene.append(scene.client, 12 * MIB / recordBytes, recordBytes, IN_FLIGHT);
+      List<CompletableFuture<Boolean>> others = new ArrayList<>();
+      for (int i = 0; i < 16; i++) {
+        others.addAll(startImpairedReads(scene, "other" + i, impair));
       }
 
       ReplicatedLog healthy = scene.client.open(TOPIC, 0);
@@ -130,26 +143,26 @@ class NodeMemoryTest {
       }
 
       scene.links().healAll();
-      for (CompletableFuture<Batch> read : frozen) {
-        assertThat(scene.await(read).records()).isNotEmpty();
+      for (CompletableFuture<Boolean> foundNothing : others) {
+        assertThat(scene.await(foundNothing)).isFalse();
       }
     }
   }
 
-  /** Starts large reads on a client whose connection then takes nothing and stays open. */
-  private static List<CompletableFuture<Batch>> freezeWhileReading(Scene scene, String name)
-      throws Exception {
+  /** Starts more large reads on a patient client than its link and its sockets can buffer. */
+  private static List<CompletableFuture<Boolean>> startImpairedReads(
+      Scene scene, String name, Consumer<Link> impair) throws Exception {
     Map<String, String> patient =
         Map.of("request.deadline", "7m", "raft.client.rpc.request.timeout", "7m");
     ReplicatedLog log = scene.cluster.connect(name, patient).open(TOPIC, 0);
     scene.await(log.read(0, 1, Consistency.COMMITTED));
     Party client = Party.client(name);
-    scene.links().cutOneWay(Party.node(N1), client);
+    impair.accept(scene.links().link(client, Party.node(N1)).orElseThrow());
     long before = scene.links().traffic(client, Party.node(N1)).passedBytes();
-    List<CompletableFuture<Batch>> reads = new ArrayList<>();
-    for (int i = 0; i < 20; i++) {
-      reads.add(
-          log.read(0, 8 * MIB, i % 2 == 0 ? Consistency.COMMITTED : Consistency.LINEARIZABLE));
+    List<CompletableFuture<Boolean>> reads = new ArrayList<>();
+    for (int i = 0; i < 50; i++) {
+      Consistency consistency = i % 2 == 0 ? Consistency.COMMITTED : Consistency.LINEARIZABLE;
+      reads.add(log.read(0, 8 * MIB, consistency).thenApply(batch -> batch.records().isEmpty()));
     }
     Waits.until(
         "the reads have been sent",

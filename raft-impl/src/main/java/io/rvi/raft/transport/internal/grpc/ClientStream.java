@@ -32,6 +32,9 @@ final class ClientStream extends ServerCall.Listener<RaftClientRequestProto> {
   /** The most that a node returns for a read, unless a single record is larger. */
   private static final int READ_BYTES_MAX = 8 << 20;
 
+  /** A read returns its first record whatever it asks for. This is the default limit of one. */
+  private static final int READ_BYTES_MIN = 1 << 20;
+
   private final ServerCall<RaftClientRequestProto, RaftClientReplyProto> call;
   private final GrpcClients.Requests requests;
   private final Supplier<Status> refusal;
@@ -111,7 +114,7 @@ final class ClientStream extends ServerCall.Listener<RaftClientRequestProto> {
       return replyBytesMax(linearizable.query());
     }
     return query instanceof Query.Read read
-        ? Math.max(0, Math.min(read.maxBytes(), READ_BYTES_MAX))
+        ? Math.max(READ_BYTES_MIN, Math.min(read.maxBytes(), READ_BYTES_MAX))
         : 0;
   }
 

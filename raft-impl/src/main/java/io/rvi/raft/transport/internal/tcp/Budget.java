@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An amount of memory that the connections of a node share. Claims are granted in order of arrival.
@@ -85,6 +86,11 @@ final class Budget {
       waiting.add(claim);
     }
     return claim;
+  }
+
+  /** Claims memory for {@link #ANYONE}, or returns null if that would have to wait. */
+  synchronized @Nullable Claim claimNow(long bytes) {
+    return hasRoom(bytes) ? claim(ANYONE, bytes, () -> {}) : null;
   }
 
   synchronized boolean isContended() {

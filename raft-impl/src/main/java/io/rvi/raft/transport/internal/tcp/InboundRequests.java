@@ -32,7 +32,9 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
   /** How long a peer may leave a request incomplete, or take nothing of a reply. */
   private static final Duration STALL_MAX = Duration.ofSeconds(30);
 
-  /** The same limit while others are waiting for the memory. It is well below their deadlines. */
+  /**
+   * The same limit while others wait for the memory of its request. It is below their deadlines.
+   */
   private static final Duration CONTENDED_STALL_MAX = Duration.ofSeconds(2);
 
   private final Channel channel;
@@ -169,7 +171,7 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
 
     if (hasStalled(notSendingNanos, admission.isInTheWay())) {
       close("it has stopped in the middle of a request");
-    } else if (hasStalled(notReadingNanos, reads.isInTheWay() || admission.isInTheWay())) {
+    } else if (hasStalled(notReadingNanos, admission.isInTheWay())) {
       close("it is not reading its replies");
     } else if (!hasRoom()
         || reads.waiting() > 0

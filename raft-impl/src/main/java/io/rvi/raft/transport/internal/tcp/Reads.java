@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
  * Serves the reads of one connection, within the memory that their replies may take.
  *
  * <p>Most replies are far smaller than their reads allow, so a read is served at once, and only its
- * reply takes memory. If there is none, the reply is dropped and the read is served again, which is
- * safe because a read changes nothing. If other connections hold the memory, the read returns fewer
- * records, because they may be slow to release it. Otherwise it waits until its memory is reserved.
+ * reply takes memory. If there is none, the reply is dropped, and the read waits until room is
+ * reserved. It is then served again, which is safe because a read changes nothing.
+ *
+ * <p>A read waits only for earlier replies on its own connection, because other clients may be slow
+ * to take theirs. While those hold the node's budget, reads return fewer records.
  */
 final class Reads {
   /** The bytes of replies that a connection may hold without a claim on the node's budget. */
@@ -32,21 +34,23 @@ final class Reads {
   private final AtomicLong allowed = new AtomicLong();
   private final AtomicLong claimed = new AtomicLong();
 
+  /**
+   * Whether a shortened read has been promised room for any reply. That reply can exceed the
+   * allowance, because it has at least one record.
+   */
+  private volatile boolean hasPromised;
+
   /** Whether {@link #waiting} has reads. New replies then leave the freed memory to those. */
   private volatile boolean hasWaiting;
 
   // The remaining fields are accessed only on the network thread.
   private final Queue<Waiting> waiting = new ArrayDeque<>();
-
-  /** The claim of the first waiting read. */
-  private Budget.@Nullable Claim claim;
-
   private boolean closed;
 
-  private record Waiting(ReadRequest read, long bytes) {}
+  private record Waiting(ReadRequest read, int replyBytes) {}
 
-  /** Memory for one reply. Without a claim, it is part of the allowance. */
-  private record Room(long bytes, Budget.@Nullable Claim claim) {}
+  /** Memory for one reply. Any thread may release it. */
+  private record Room(long bytes, Runnable release) {}
 
   /** Creates an empty queue, which calls {@code onAdvance} when reads have left it. */
   Reads(
@@ -63,25 +67,18 @@ final class Reads {
   }
 
   void add(ReadRequest read) {
-    serve(read, null);
+    long most = Math.min(read.maxBytes(), budgets.replyBytesPerConnection());
+    boolean isCrowdedOut = claimed.get() == 0 && !budgets.replies().hasRoom(most);
+    serve(isCrowdedOut ? read.limitedTo(SHORTENED_BYTES) : read, null);
   }
 
   int waiting() {
     return waiting.size();
   }
 
-  /** Whether this connection holds memory that some connection is waiting for. */
-  boolean isInTheWay() {
-    return claimed.get() > 0 && budgets.replies().isContended();
-  }
-
   void close() {
     closed = true;
     waiting.clear();
-    if (claim != null) {
-      claim.release();
-      claim = null;
-    }
   }
 
   private void serve(ReadRequest read, @Nullable Room reserved) {
@@ -97,85 +94,83 @@ final class Reads {
     int bytes = reply.body().getSerializedSize();
     boolean isReserved = reserved != null && reserved.bytes() >= bytes;
     if (reserved != null && !isReserved) {
-      release(reserved);
+      reserved.release().run();
     }
     Room room = isReserved ? reserved : take(bytes);
     if (room == null) {
-      var unused = network.submit(() -> repeat(read, bytes));
+      var unused = network.submit(() -> enqueue(read, bytes));
     } else {
-      replies.write(reply, () -> release(room));
+      replies.write(reply, room.release());
     }
   }
 
   /** Returns room for a reply, or null if there is none now. Runs on any thread. */
   private @Nullable Room take(int bytes) {
     if (allowed.addAndGet(bytes) <= ALLOWANCE_BYTES) {
-      return new Room(bytes, null);
+      return new Room(bytes, () -> allowed.addAndGet(-bytes));
     }
     allowed.addAndGet(-bytes);
-    if (hasWaiting || !fits(bytes)) {
+    return hasWaiting ? null : claim(bytes);
+  }
+
+  /** Returns room from the node's budget, or null if there is none now. Runs on any thread. */
+  private @Nullable Room claim(long bytes) {
+    long before = claimed.get();
+    if (before > 0 && before + bytes > budgets.replyBytesPerConnection()) {
       return null;
     }
-    Budget.Claim own = budgets.replies().claim(Budget.ANYONE, bytes, () -> {});
-    if (!own.isGranted()) {
-      own.release();
+    Budget.Claim claim = budgets.replies().claimNow(bytes);
+    if (claim == null) {
       return null;
     }
     claimed.addAndGet(bytes);
-    return new Room(bytes, own);
+    return new Room(
+        bytes,
+        () -> {
+          claim.release();
+          claimed.addAndGet(-bytes);
+          freed();
+        });
   }
 
-  private boolean fits(long bytes) {
-    long before = claimed.get();
-    return before == 0 || before + bytes <= budgets.replyBytesPerConnection();
+  private Room promise() {
+    hasPromised = true;
+    return new Room(
+        Long.MAX_VALUE,
+        () -> {
+          hasPromised = false;
+          freed();
+        });
   }
 
-  /** Runs on any thread. */
-  private void release(Room room) {
-    if (room.claim() == null) {
-      allowed.addAndGet(-room.bytes());
-      return;
-    }
-    room.claim().release();
-    claimed.addAndGet(-room.bytes());
+  private void freed() {
     if (hasWaiting) {
-      advanceLater();
+      var unused = network.submit(this::advance);
     }
   }
 
-  private void repeat(ReadRequest read, int replyBytes) {
-    if (closed) {
-      return;
+  private void enqueue(ReadRequest read, int replyBytes) {
+    if (!closed) {
+      waiting.add(new Waiting(read, replyBytes));
+      hasWaiting = true;
+      advance();
     }
-    if (claimed.get() == 0
-        && read.maxBytes() > SHORTENED_BYTES
-        && !budgets.replies().hasRoom(replyBytes)) {
-      serve(read.limitedTo(SHORTENED_BYTES), null);
-      return;
-    }
-    // The limit keeps the reply from outgrowing its reservation as the log grows. It counts no
-    // length fields, so the reservation has a margin for those.
-    waiting.add(new Waiting(read.limitedTo(replyBytes), replyBytes + replyBytes / 8L));
-    hasWaiting = true;
-    advance();
   }
 
-  private void advanceLater() {
-    var unused = network.submit(this::advance);
-  }
-
+  /** Serves waiting reads. If any remain, this connection holds room whose release calls again. */
   private void advance() {
     for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
-      if (claim == null && fits(next.bytes())) {
-        claim = budgets.replies().claim(Budget.ANYONE, next.bytes(), this::advanceLater);
-      }
-      if (claim == null || !claim.isGranted()) {
+      // The limit keeps the reply from outgrowing its reservation as the log grows. It counts no
+      // length fields, so the reservation has a margin for those.
+      int bytes = next.replyBytes();
+      Room room = claim(bytes + bytes / 8L);
+      if (room != null) {
+        serve(waiting.remove().read().limitedTo(bytes), room);
+      } else if (claimed.get() == 0 && !hasPromised) {
+        serve(waiting.remove().read().limitedTo(SHORTENED_BYTES), promise());
+      } else {
         break;
       }
-      Room room = new Room(next.bytes(), claim);
-      claim = null;
-      claimed.addAndGet(room.bytes());
-      serve(waiting.remove().read(), room);
     }
     hasWaiting = !waiting.isEmpty();
     onAdvance.run();

@@ -14,12 +14,20 @@ final class SendTurns {
   /** Each read holds one message in memory. */
   private static final int READS_MAX = 4;
 
-  private final Set<TcpAppender> waiting = new LinkedHashSet<>();
+  /** An appender, as far as its turns are concerned. */
+  interface Sender {
+    /** Sends what is due, and returns whether that included entries. */
+    boolean takeTurn();
+
+    boolean isRunning();
+  }
+
+  private final Set<Sender> waiting = new LinkedHashSet<>();
   private int reads;
   private long lastReadNanos;
 
   /** Queues an appender for the next {@link #advance}. It keeps its place if it is queued. */
-  void await(TcpAppender appender) {
+  void await(Sender appender) {
     waiting.add(appender);
   }
 
@@ -28,15 +36,15 @@ final class SendTurns {
    * and those that have had their turn and want another go behind them.
    */
   void advance() {
-    List<TcpAppender> queue = List.copyOf(waiting);
+    List<Sender> queue = List.copyOf(waiting);
     waiting.clear();
-    List<TcpAppender> served = new ArrayList<>();
-    for (TcpAppender appender : queue) {
+    List<Sender> served = new ArrayList<>();
+    for (Sender appender : queue) {
       if (appender.takeTurn()) {
         served.add(appender);
       }
     }
-    for (TcpAppender appender : served) {
+    for (Sender appender : served) {
       if (waiting.remove(appender)) {
         waiting.add(appender);
       }

@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * commit index only once per timer tick, so that followers apply entries in batches. The index is
  * sent with the next entries, or with a heartbeat if no entries are sent for a whole tick.
  */
-final class TcpAppender extends LogAppenderBase {
+final class TcpAppender extends LogAppenderBase implements SendTurns.Sender {
   private static final Logger LOG = LoggerFactory.getLogger(TcpAppender.class);
 
   private final Peer peer;
@@ -206,8 +206,8 @@ final class TcpAppender extends LogAppenderBase {
     sendWhatIsDue();
   }
 
-  /** Sends what is due, and returns whether that included entries. */
-  boolean takeTurn() {
+  @Override
+  public boolean takeTurn() {
     long before = getFollower().getNextIndex();
     sendWhatIsDue();
     return getFollower().getNextIndex() > before;
@@ -264,7 +264,9 @@ final class TcpAppender extends LogAppenderBase {
       sendSnapshot(next, snapshots.latest().orElseThrow());
       return false;
     }
-    List<LogEntryProto> cached = read(next, end, new EntryReader(getRaftLog())::cached);
+    // The newest entry is always in memory, and Ratis's own lookup is the fastest.
+    Source memory = next == end - 1 ? getRaftLog()::get : new EntryReader(getRaftLog())::cached;
+    List<LogEntryProto> cached = read(next, end, memory);
     if (!cached.isEmpty()) {
       send(cached);
       return getFollower().getNextIndex() > next;
