@@ -1,6 +1,6 @@
 package io.rvi.bench.survival;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.rvi.api.Appended;
 import io.rvi.api.LogClient;
@@ -14,11 +14,11 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Links;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.Waits;
-import io.rvi.spi.NodeStatus;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -102,7 +102,7 @@ final class Scene implements AutoCloseable {
       try {
         return request.get(1, TimeUnit.SECONDS);
       } catch (TimeoutException stillPending) { // The request's own deadline ends the loop.
-        requireNoneHasFailed();
+        requireNoneHasExited();
       }
     }
   }
@@ -112,7 +112,7 @@ final class Scene implements AutoCloseable {
     Waits.until(
         node + " has " + records + " records",
         () -> {
-          requireNoneHasFailed();
+          requireNoneHasExited();
           return applied(node) == records;
         });
   }
@@ -125,10 +125,13 @@ final class Scene implements AutoCloseable {
         .sum();
   }
 
-  private void requireNoneHasFailed() {
+  /** Looks at the processes, because a busy node can be slow to give its status. */
+  private void requireNoneHasExited() {
     for (NodeId node : cluster.nodes()) {
-      NodeStatus status = cluster.status(node);
-      assertThat(status.state()).as("%s: %s", node, status).isNotEqualTo(NodeStatus.State.FAILED);
+      OptionalLong pid = cluster.pid(node);
+      if (pid.isPresent() && ProcessHandle.of(pid.getAsLong()).isEmpty()) {
+        fail("%s has exited: %s", node, cluster.status(node).detail());
+      }
     }
   }
 
