@@ -30,9 +30,12 @@ final class JmhBundleTest {
 
   @Test
   void shouldCiteAPairedRatioThatAForkMeasured() throws IOException {
+    // At this rate, each turn's last append has 100 ms to end. A busy machine needs that long, and
+    // a fork that misses its rate fails.
     Typed run =
         jmh(
-            "LatencyByReplicas -p backend=isr,memory -p replicas=1,2 -p seconds=1 -p warmUpSeconds=0 -f 1 -p rawDir="
+            "LatencyByReplicas -p backend=isr,memory -p replicas=1,2 -p ratePerSecond=10 -p seconds=6"
+                + " -p warmUpSeconds=0 -f 1 -p rawDir="
                 + temp.resolve("raw"));
     Bundle bundle = bundle(run);
     String id =
@@ -56,11 +59,11 @@ final class JmhBundleTest {
     assertThat(succeed("cite", id))
         .contains(id, "1 trial on 1 cluster", "ONE JVM", "relative to isr (averaged over forks)")
         .doesNotContain("Seconds=");
-    assertThat(succeed("show", bundle.id(), "--all")).contains("Median latency (150 appends/s)");
+    assertThat(succeed("show", bundle.id(), "--all")).contains("Median latency (10 appends/s)");
     assertThat(Reports.markdown(bundle))
         .contains(
             "Median latency relative to isr", "./rvi jmh LatencyByReplicas -p backend=isr,memory")
-        .contains("Median latency (150 appends/s) |")
+        .contains("Median latency (10 appends/s) |")
         .doesNotContain("Not answered by this run");
   }
 
