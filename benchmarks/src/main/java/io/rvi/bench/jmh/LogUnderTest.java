@@ -75,7 +75,9 @@ public class LogUnderTest {
     cell = params.cell(false);
     lab = Lab.open(params.base(), params.testbed());
     try {
-      cluster = lab.start(Topics.withOwnBalancing(CellCluster.spec(cell), Duration.ZERO));
+      cluster =
+          lab.start(
+              Topics.withOwnBalancing(CellCluster.spec(cell).withShortPauses(), Duration.ZERO));
       deadline = CellSettings.deadline(cell);
     } catch (Exception e) {
       // JMH does not call the tear-down method of a state whose setup failed.

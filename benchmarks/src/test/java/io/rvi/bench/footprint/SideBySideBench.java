@@ -60,7 +60,8 @@ final class SideBySideBench {
    * One cluster with two topics. One topic is replicated on all three nodes, and the other has a
    * single replica on the first topic's leader.
    */
-  private record Subject(String name, LogClient client, Operation three, Operation one) {}
+  private record Subject(
+      String name, Cluster cluster, LogClient client, Operation three, Operation one) {}
 
   /** One measurement of one cluster. */
   private interface Figure {
@@ -92,12 +93,17 @@ final class SideBySideBench {
     compare("one at a time, 1 replica, p50 us", s -> p50(WarmUpLoad.closedLoop(s.one(), DEADLINE)));
     compare(
         "100/s, 1 replica, p50 us", s -> p50(WarmUpLoad.openLoop(s.one(), IDLE_RATE, DEADLINE)));
+    for (Subject subject : subjects) {
+      warmAtFullSpeed(subject, subject.three());
+    }
     compare("records/s, 1 partition", s -> throughput(s.three()));
     if (partitions > 1) {
       Map<Subject, Operation> many = new HashMap<>();
       for (Subject subject : subjects) {
         subject.client().createTopic("many", partitions, NODES).get();
-        many.put(subject, roundRobin(subject.client(), "many", partitions));
+        Operation append = roundRobin(subject.client(), "many", partitions);
+        many.put(subject, append);
+        warmAtFullSpeed(subject, append);
       }
       compare(
           "records/s, " + partitions + " partitions",
@@ -110,9 +116,11 @@ final class SideBySideBench {
     // These timeouts are long enough that a saturated machine causes no failover.
     Map<String, String> settings =
         new HashMap<>(Map.of("flush", "none", "failureDetection", "3s", "request.deadline", "60s"));
+    // A warm-up at full speed writes many GiB.
+    settings.put("log.retention.ms", "20s");
     // Disable leader balancing, because a new leader would run code that is not compiled yet.
     settings.put("leader.imbalance.check.interval", "0ms");
-    List<String> flags = new ArrayList<>(JvmSpec.DEFAULT.flags());
+    List<String> flags = new ArrayList<>(JvmSpec.DEFAULT.withShortPauses().flags());
     for (String word : List.of(words).subList(1, words.length)) {
       if (word.startsWith("-")) {
         flags.add(word);
@@ -131,7 +139,22 @@ final class SideBySideBench {
     NodeId alone = cluster.leader("one", 0).orElseThrow();
     client.transferLeadership("three", 0, alone).get();
     Operation three = roundRobin(client, "three", 1);
-    WarmUpCurve curve = ClusterWarmUp.forClosedLoop(cluster, WARM_UP, three, 1, DEADLINE);
+    report(name, ClusterWarmUp.forClosedLoop(cluster, WARM_UP, three, 1, DEADLINE));
+    return new Subject(name, cluster, client, three, roundRobin(client, "one", 1));
+  }
+
+  /**
+   * Runs the load that will be measured until the compilers rest. Many partitions run code that one
+   * does not, and compiling it takes minutes.
+   */
+  private static void warmAtFullSpeed(Subject subject, Operation append) throws Exception {
+    report(
+        subject.name() + " at full speed",
+        new ClusterWarmUp(subject.cluster(), WARM_UP, List.of())
+            .apply(WarmUpLoad.saturation(append, IN_FLIGHT, DEADLINE)));
+  }
+
+  private static void report(String name, WarmUpCurve curve) throws Exception {
     System.out.printf(
         Locale.ROOT,
         "%s after %.0f s  %s%n",
@@ -139,7 +162,6 @@ final class SideBySideBench {
         curve.seconds(),
         name);
     sync();
-    return new Subject(name, client, three, roundRobin(client, "one", 1));
   }
 
   private static Operation roundRobin(LogClient client, String topic, int partitions) {

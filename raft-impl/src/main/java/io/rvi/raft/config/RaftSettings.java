@@ -202,8 +202,9 @@ public final class RaftSettings {
               "Maximum pending request bytes on a leader."),
           bytes(
               "raft.server.log.preallocated.size",
-              "4MiB",
-              "Space preallocated in a segment; 0B disables this."),
+              "256KiB",
+              "Space preallocated in a segment at a time, whose zeros the next fsync waits for; 0B"
+                  + " disables this."),
           count(
               "raft.server.log.segment.cache.num.max",
               "1",

@@ -5,7 +5,6 @@ import io.rvi.bench.config.internal.EffectiveSettings;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
-import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.backend.SyncLimit;
@@ -101,7 +100,7 @@ public record ParitySheet(List<Row> rows) {
                 + "; C1 only in outages, durability, deployment failures and crashes without load"
             : "C1 only";
     rows.add(jvm(config, statements, "heap", config.heapBytes() + "B a node"));
-    rows.add(jvm(config, statements, "collector", String.join(" ", JvmSpec.DEFAULT.flags())));
+    rows.add(jvm(config, statements, "collector", "the G1 collector (serial in failure trials)"));
     rows.add(jvm(config, statements, "compiler", compiler));
     if (statements.stream().anyMatch(one -> one.has(Cell.Trait.NO_LINK_FAULTS))) {
       Function<Statement, String> links =

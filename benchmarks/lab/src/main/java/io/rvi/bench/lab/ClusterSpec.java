@@ -74,6 +74,11 @@ public record ClusterSpec(
         backend, nodes, Topology.EMBEDDED, settings, services, jvm, wiring, volumes);
   }
 
+  /** Returns a copy with the collector for measuring latency. */
+  public ClusterSpec withShortPauses() {
+    return withJvm(jvm.withShortPauses());
+  }
+
   /** Returns a copy with C2 disabled, which suits nodes that are restarted frequently. */
   public ClusterSpec startingOften() {
     return withJvm(jvm.withoutOptimizingCompiler());

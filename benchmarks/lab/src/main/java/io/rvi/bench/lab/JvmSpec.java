@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.lab.internal.host.Linux;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,11 +12,12 @@ import java.util.List;
  */
 public record JvmSpec(int heapMiB, List<String> flags) {
   /**
-   * The serial collector with a small fixed heap. Several nodes may share a few cores, where one
-   * node's concurrent collector threads would compete with another node's request threads.
+   * The serial collector with a small fixed heap. It starts fastest, and takes only the memory that
+   * it uses, which suits trials that start many nodes.
    */
-  public static final JvmSpec DEFAULT = new JvmSpec(512, List.of("-XX:+UseSerialGC"));
+  public static final JvmSpec DEFAULT = new JvmSpec(512, List.of(JvmSpec.SERIAL));
 
+  private static final String SERIAL = "-XX:+UseSerialGC";
   private static final String FIRST_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
   private static final String THRESHOLD_SCALING = "-XX:CompileThresholdScaling=";
 
@@ -38,6 +40,24 @@ public record JvmSpec(int heapMiB, List<String> flags) {
     List<String> more = new ArrayList<>(withThresholdScaling(1).flags);
     more.add(FIRST_COMPILER_ONLY);
     return new JvmSpec(heapMiB, more);
+  }
+
+  /**
+   * Returns a copy for measuring latency, in which G1 on a pre-touched heap replaces the serial
+   * collector. The serial collector copies all young objects at once, and waits for the kernel to
+   * supply each page that it touches first. Another collector is left as it is.
+   */
+  public JvmSpec withShortPauses() {
+    List<String> changed = new ArrayList<>(flags);
+    int at = changed.indexOf(SERIAL);
+    if (at >= 0) {
+      changed.remove(at);
+      if (Linux.isAvailable()) {
+        changed.add(at, "-XX:+UseTransparentHugePages");
+      }
+      changed.addAll(at, List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=10", "-XX:+AlwaysPreTouch"));
+    }
+    return new JvmSpec(heapMiB, changed);
   }
 
   /** Returns a copy with the JIT's compilation thresholds multiplied by a factor. */

@@ -282,7 +282,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
     line.add("-Xlog:all=warning:stderr");
     // Quote the path, because -Xlog would treat a colon in it as a separator.
     line.add(
-        "-Xlog:gc*,safepoint:file=\"" + directory.resolve(name + GC_LOG_SUFFIX) + "\":uptime,tags");
+        "-Xlog:gc,safepoint:file=\"" + directory.resolve(name + GC_LOG_SUFFIX) + "\":uptime,tags");
     // Put the temporary directory inside the cluster's directory, so that the native libraries that
     // are unpacked there are deleted with the cluster.
     line.add("-Djava.io.tmpdir=" + directory.resolve("tmp"));

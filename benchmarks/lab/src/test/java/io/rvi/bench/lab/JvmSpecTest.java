@@ -1,10 +1,11 @@
 package io.rvi.bench.lab;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Checks the JIT compiler flags of the nodes' JVMs. */
+/** Checks the compiler and collector flags of the nodes' JVMs. */
 final class JvmSpecTest {
   @Test
   void shouldScaleThresholdsOnlyIfAskedAndOnlyWithC2() {
@@ -17,5 +18,15 @@ final class JvmSpecTest {
     assertThat(JvmSpec.DEFAULT.thresholdScaling()).isEqualTo(1);
     assertThat(scaled.withoutOptimizingCompiler())
         .isEqualTo(JvmSpec.DEFAULT.withoutOptimizingCompiler());
+  }
+
+  @Test
+  void shouldReplaceOnlyTheSerialCollectorForShortPauses() {
+    JvmSpec chosen = new JvmSpec(512, List.of("-XX:+UseZGC"));
+
+    assertThat(JvmSpec.DEFAULT.withThresholdScaling(0.25).withShortPauses().flags())
+        .contains("-XX:+UseG1GC", "-XX:+AlwaysPreTouch", "-XX:CompileThresholdScaling=0.25")
+        .doesNotContain("-XX:+UseSerialGC");
+    assertThat(chosen.withShortPauses()).isEqualTo(chosen);
   }
 }

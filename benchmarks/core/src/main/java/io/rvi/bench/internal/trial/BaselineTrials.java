@@ -59,7 +59,7 @@ public record BaselineTrials(
   private Histogram appends(Duration measured)
       throws StartException, TrialException, InterruptedException {
     Duration deadline = CellSettings.deadline(cell).plusSeconds(1);
-    try (Cluster cluster = lab.start(CellCluster.spec(cell));
+    try (Cluster cluster = lab.start(CellCluster.spec(cell).withShortPauses());
         LogClient client = cluster.connect("floor", Map.of())) {
       Topics.create(client, TOPIC, cell.replicas());
       TopicClients clients = clients(cluster, client);
@@ -135,7 +135,7 @@ public record BaselineTrials(
   private double appendsPerSecond(int inFlight, Duration measured)
       throws StartException, TrialException, InterruptedException {
     Duration deadline = CellSettings.deadline(cell);
-    try (Cluster cluster = lab.start(CellCluster.spec(cell));
+    try (Cluster cluster = lab.start(CellCluster.spec(cell).withShortPauses());
         LogClient client = cluster.connect("saturation", Map.of())) {
       Topics.create(client, TOPIC, cell.replicas());
       TopicClients clients = clients(cluster, client);

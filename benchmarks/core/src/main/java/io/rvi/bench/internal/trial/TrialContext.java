@@ -36,9 +36,9 @@ public record TrialContext(
     return tuning.apply(CellCluster.spec(cell));
   }
 
-  /** Returns the cluster spec for a cell whose leaders must not move during the load. */
+  /** Returns the cluster spec for measuring latency, with short pauses and leaders that stay. */
   public ClusterSpec steadySpec(Cell cell) {
-    return Topics.withOwnBalancing(spec(cell), Duration.ZERO);
+    return Topics.withOwnBalancing(spec(cell).withShortPauses(), Duration.ZERO);
   }
 
   /** Returns the path of one of a trial's raw files. */
