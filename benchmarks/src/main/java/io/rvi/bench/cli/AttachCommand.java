@@ -12,6 +12,7 @@ import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.tools.attach.AttachSession;
 import io.rvi.bench.internal.tools.attach.input.AttachConfig;
 import io.rvi.bench.internal.tools.attach.input.TargetsFile;
+import io.rvi.bench.internal.trial.ProcessEnd;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -200,7 +201,7 @@ final class AttachCommand implements Callable<Integer> {
     } finally {
       progress.close();
       cleanedUp.complete(true);
-      if (!ShutdownHandler.isProcessEnding()) {
+      if (!ProcessEnd.hasBegun()) {
         var unused = Runtime.getRuntime().removeShutdownHook(hook);
       }
     }

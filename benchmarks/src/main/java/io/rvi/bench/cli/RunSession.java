@@ -28,6 +28,7 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.trial.ProcessEnd;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.Testbed;
@@ -237,7 +238,7 @@ final class RunSession {
           new ShutdownHandler(
               context.terminal(),
               writer,
-              runner::findings,
+              runner,
               progress,
               workPlace,
               Resumption.command(planned, writer.directory(), json));
@@ -253,7 +254,7 @@ final class RunSession {
         // If a JMH benchmark lost records, delete the journal, because resuming would run that
         // benchmark again and hide the loss. After any other failure, keep the journal so that the
         // run can be resumed.
-        if (e.exitCode() == ExitCode.SAFETY && !ShutdownHandler.isProcessEnding()) {
+        if (e.exitCode() == ExitCode.SAFETY && !ProcessEnd.hasBegun()) {
           journal.delete();
         }
         throw e;

@@ -2,11 +2,12 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Section;
-import java.util.function.Supplier;
+import java.io.IOException;
 
 /**
  * Saves the partial bundle when the process is told to exit, for example by Ctrl-C. It writes the
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
 final class ShutdownHandler {
   private final Terminal terminal;
   private final BundleWriter writer;
-  private final Supplier<Findings> findings;
+  private final TrialRunner runner;
   private final RunProgress progress;
   private final WorkDirectory workPlace;
   private final String resumeCommand;
@@ -26,27 +27,17 @@ final class ShutdownHandler {
   ShutdownHandler(
       Terminal terminal,
       BundleWriter writer,
-      Supplier<Findings> findings,
+      TrialRunner runner,
       RunProgress progress,
       WorkDirectory workPlace,
       String resumeCommand) {
     this.terminal = terminal;
     this.writer = writer;
-    this.findings = findings;
+    this.runner = runner;
     this.progress = progress;
     this.workPlace = workPlace;
     this.resumeCommand = resumeCommand;
     this.hook = new Thread(this::keep, "keep-partial-bundle");
-  }
-
-  /** Whether the JVM has begun to shut down. This becomes true before any shutdown hook runs. */
-  static boolean isProcessEnding() {
-    try {
-      Runtime.getRuntime().removeShutdownHook(new Thread(() -> {}));
-      return false;
-    } catch (IllegalStateException e) {
-      return true;
-    }
   }
 
   void arm() {
@@ -66,9 +57,9 @@ final class ShutdownHandler {
     happened = true;
     progress.silence();
     try {
-      writer.add(Section.RAW, "findings.json", RunJson.write(findings.get()));
-      writer.abandon("it was interrupted");
       terminal.say("");
+      writer.add(Section.RAW, "findings.json", RunJson.write(findings()));
+      writer.abandon("it was interrupted");
       terminal.complain(
           "interrupted; the partial bundle is kept and marked incomplete: " + writer.directory());
       terminal.say("To continue, run:");
@@ -77,5 +68,14 @@ final class ShutdownHandler {
       terminal.complain("interrupted; could not update the partial bundle: " + e.getMessage());
     }
     workPlace.closeOnceEmpty();
+  }
+
+  private Findings findings() {
+    try {
+      return runner.interrupt(terminal::say);
+    } catch (IOException e) {
+      terminal.complain("could not store the unfinished loads: " + e.getMessage());
+      return runner.findings();
+    }
   }
 }

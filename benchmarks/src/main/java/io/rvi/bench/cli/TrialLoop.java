@@ -8,6 +8,7 @@ import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.trial.FindingsLog;
+import io.rvi.bench.internal.trial.ProcessEnd;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +52,7 @@ record TrialLoop(
       }
       // The shutdown hooks kill the nodes, and the resulting failures must not be recorded as the
       // trial's result.
-      if (ShutdownHandler.isProcessEnding()) {
+      if (ProcessEnd.hasBegun()) {
         return before;
       }
       Findings added = runner.since(before);

@@ -62,7 +62,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 1)
 @Fork(3)
 @Threads(1)
-@Timeout(time = 1, timeUnit = TimeUnit.DAYS) // One iteration includes every warm-up and load.
+@Timeout(time = 365, timeUnit = TimeUnit.DAYS) // One iteration includes every warm-up and load.
 public class LatencyByReplicas {
 
   /** The separator in a list value. With commas, JMH would run each element in a separate fork. */

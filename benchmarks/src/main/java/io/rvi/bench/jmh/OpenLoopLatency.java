@@ -6,7 +6,10 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.PacedFloor;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.experiment.internal.marks.MissedRate;
+import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.experiments.jmh.TrialScores;
+import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.LoadResult;
@@ -82,7 +85,7 @@ import org.slf4j.LoggerFactory;
 @Measurement(iterations = 1)
 @Fork(3)
 @Threads(1)
-@Timeout(time = 1, timeUnit = TimeUnit.HOURS) // One iteration includes the whole warm-up.
+@Timeout(time = 3, timeUnit = TimeUnit.DAYS) // One iteration includes the warm-up and the load.
 public class OpenLoopLatency {
   private static final Logger LOG = LoggerFactory.getLogger(OpenLoopLatency.class);
   private static final double NS_PER_MS = 1e6;
@@ -119,13 +122,9 @@ public class OpenLoopLatency {
    *     percentile would be infinite, or the consumers fell behind
    */
   static void requireFigures(LoadFinding load) {
-    if (load.saturated()) {
-      throw new IllegalStateException(
-          "SATURATED: "
-              + load.achievedPerSecond()
-              + " of "
-              + load.targetPerSecond()
-              + " a second; lower ratePerSecond");
+    Optional<Warning> missed = MissedRate.warning(List.of(load));
+    if (missed.isPresent()) {
+      throw new IllegalStateException(missed.get().text() + "; lower ratePerSecond");
     }
     for (Percentile percentile : List.of(load.p50(), load.p99(), load.p999())) {
       if (percentile.carried() && percentile.atLeast()) {
@@ -203,6 +202,7 @@ public class OpenLoopLatency {
      */
     Optional<LoadResult> baseline(Cell cell, ClusterParams params) throws InterruptedException {
       if (floorSeconds == 0
+          || ratePerSecond > Loads.RECORDED_RATE_MAX
           || !operation.equals("append")
           || !arrivals.equals("constant")
           || !layout().equals(Workload.Layout.SINGLE)) {

@@ -34,7 +34,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -69,7 +68,6 @@ final class Preflight {
     preflight.warnings.addAll(OptionChecks.check(options, selection, preflight.problems));
     preflight.checkClusters();
     preflight.checkHostCount();
-    preflight.checkOpenLoop();
     preflight.checkWorkload();
     preflight.problems.throwIfAny();
     preflight.warnings.addAll(
@@ -269,29 +267,6 @@ final class Preflight {
         }
       }
     }
-  }
-
-  private void checkOpenLoop() {
-    if (Combinations.of(options, selection).stream()
-        .anyMatch(one -> operations(one) > KeyChecks.APPENDS_MAX)) {
-      impossible(
-          "ratePerSecond and seconds exceed "
-              + KeyChecks.APPENDS_MAX
-              + " operations; lower either");
-    }
-  }
-
-  /**
-   * Returns the number of operations in one open-loop load, or 0 if the benchmark has no open-loop
-   * load of a fixed length.
-   */
-  private static long operations(Combination one) {
-    ToLongFunction<String> number = name -> Long.parseLong(one.params().getOrDefault(name, "0"));
-    long seconds = number.applyAsLong("seconds");
-    return seconds == 0
-        ? 0
-        : (seconds + Math.max(1, number.applyAsLong("warmUpSeconds")))
-            * number.applyAsLong("ratePerSecond");
   }
 
   private void checkWorkload() {

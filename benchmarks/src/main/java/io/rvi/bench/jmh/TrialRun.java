@@ -16,6 +16,7 @@ import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.LoadAudit;
+import io.rvi.bench.internal.trial.ProcessEnd;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.stats.Mark;
@@ -84,8 +85,16 @@ final class TrialRun {
               (step, name) ->
                   Files.createDirectories(directory.resolve(onlyCell.isEmpty() ? step.name() : ""))
                       .resolve(name));
-      for (Trial trial : trials) {
-        runner.run(plan.seed(), trial, phase -> System.out.printf("%n# %s%n", phase));
+      Thread hook = new Thread(() -> keepUnfinished(runner, directory), "keep-unfinished-loads");
+      Runtime.getRuntime().addShutdownHook(hook);
+      try {
+        for (Trial trial : trials) {
+          runner.run(plan.seed(), trial, phase -> System.out.printf("%n# %s%n", phase));
+        }
+      } finally {
+        if (!ProcessEnd.hasBegun()) {
+          Runtime.getRuntime().removeShutdownHook(hook);
+        }
       }
       runner.finish();
       Findings findings = runner.findings();
@@ -98,6 +107,16 @@ final class TrialRun {
           .forEach(
               found -> System.out.printf("%n# %s failed: %s%n", found.floor(), found.failure()));
       return findings;
+    }
+  }
+
+  /** Keeps an interrupted fork's measurements beside its raw files. JMH gets no score from it. */
+  private static void keepUnfinished(TrialRunner runner, Path directory) {
+    try {
+      Findings findings = runner.interrupt(line -> System.out.printf("%n# %s%n", line));
+      Files.writeString(directory.resolve(TrialScores.FINDINGS), RunFiles.write(findings));
+    } catch (IOException e) {
+      System.out.printf("%n# could not store the unfinished loads: %s%n", e.getMessage());
     }
   }
 

@@ -148,7 +148,7 @@ final class RejectedInputTest {
           Read -p recordBytes=2KB              | did you mean 2KiB?
           Read -p recordBytes=2MiB             | record.bytes.max
           Read -p settings=lingr=1ms           | did you mean linger?
-          -p ratePerSecond=50000               | 4000000 operations
+          -p ratePerSecond=2000000             | 1000000
           Failover -p event=controller-kill    | cannot happen with backend=raft
           -p seconds=1.5s                      | a multiple of 1s
           -p settings=min.insync.replicas=4    | 4 exceeds replicas 3

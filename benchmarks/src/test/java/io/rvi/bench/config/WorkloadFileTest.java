@@ -92,13 +92,14 @@ final class WorkloadFileTest {
     "20000, 5, 1, 140, 60, 1",
     "10, 90, 2000, 3540, 86400, 2"
   })
-  void shouldKeepTheRateAndShortenTheLoad(
+  void shouldShortenTheLoadOfAnExperimentThatRecordsEveryAppend(
       int rate, int warmUpMinutes, int minutes, int warmUpSeconds, int seconds, int reduced)
       throws IOException {
     RunConfig config =
         read(
             "producerRate: %s\nwarmupDurationMinutes: %s\ntestDurationMinutes: %s"
-                .formatted(rate, warmUpMinutes, minutes));
+                .formatted(rate, warmUpMinutes, minutes),
+"experiment=deployment");
 
     assertThat(config.load().ratePerSecond()).isEqualTo(rate);
     assertThat(config.load().warmup()).hasSeconds(warmUpSeconds);
@@ -110,8 +111,27 @@ final class WorkloadFileTest {
 
   @Test
   void shouldNotShortenADurationThatAKeySets() {
-    assertThatThrownBy(() -> read("producerRate: 10000\ntestDurationMinutes: 1", "duration=10min"))
+    assertThatThrownBy(() -> read("producerRate: 10000\ntestDurationMinutes: 1", "duration=10min", "experiment=deployment"))
         .hasMessageContaining("duration (command line): exceeds 4000000 appends");
+  }
+
+  @Test
+  void shouldKeepAProductionLoadAsItIs() throws IOException {
+    RunConfig config =
+        read("producerRate: 1000000\nwarmupDurationMinutes: 5\ntestDurationMinutes: 1440");
+
+    assertThat(config.load().ratePerSecond()).isEqualTo(1_000_000);
+    assertThat(config.load().warmup()).hasMinutes(5);
+    assertThat(config.load().duration()).hasHours(24);
+    assertThat(notes).isEmpty();
+  }
+
+  @Test
+  void shouldLeaveOutARateThatASelectedExperimentCannotRecord() throws IOException {
+    RunConfig config = read("producerRate: 50000", "experiment=latency,distance");
+
+    assertThat(config.origin(RunKeys.RATE_PER_SECOND).isUsers()).isFalse();
+    assertThat(notes).anyMatch(note -> note.contains("must be 1 to 20000, not 50000"));
   }
 
   @Test
@@ -135,7 +155,7 @@ final class WorkloadFileTest {
     "backlogDrainRatio, 0.9, no backlog",
     "subscriptionsPerTopic, 3, one consumer group",
     "producerRate, 0, experiment=rate",
-    "producerRate, 50000, must be 1 to 20000",
+    "producerRate, 2000000, must be 1 to 1000000",
     "partitionPerTopic, 4, did you mean partitionsPerTopic?"
   })
   void shouldNameAFieldThatItCannotHonour(String field, String value, String reason)

@@ -61,7 +61,7 @@ final class OpenLoopLatencyTest {
 
   @ParameterizedTest
   @CsvSource({
-    "true, false, SATURATED: 90.0 of 100.0 a second",
+    "true, false, SATURATED: 90 of 100 appends/s were acknowledged: the client sent on schedule",
     "false, true, appends failed",
   })
   void shouldRefuseALoadWhoseFiguresWouldLookFast(

@@ -4,6 +4,7 @@ import io.rvi.spi.LogBackend;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.Service;
+import io.rvi.spi.Setting;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.time.Duration;
@@ -53,6 +54,11 @@ public interface ServerBackend extends LogBackend {
    */
   default boolean runsOnJvm() {
     return true;
+  }
+
+  /** The setting that limits the bytes that one server stores, if the product has such a quota. */
+  default Optional<Setting<Long>> storageQuota() {
+    return Optional.empty();
   }
 
   /**

@@ -16,14 +16,17 @@ import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.config.internal.YamlNode;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.secret.Secrets;
+import io.rvi.bench.load.Arrivals;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -45,7 +48,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,18 +99,22 @@ final class ConfigLayers implements HostKeys.Values {
       Map<Setting<?>, String> overridden,
       GivenValues.ListRemedy listRemedy,
       Problems problems) {
-    this(builtIn, sources, file, List.of(), overridden, listRemedy, problems);
+    this(builtIn, sources, file, List.of(), false, overridden, listRemedy, problems);
   }
 
   /**
    * Merges the sources and the {@code weakest} inputs. The caller has read those inputs from a
    * separate file, and every source overrides them.
+   *
+   * @param recordsEveryAppend whether the command keeps data for each append, whatever experiments
+   *     are selected, so that a workload file must be shortened
    */
   ConfigLayers(
       Collection<LogBackend> builtIn,
       ConfigSources sources,
       @Nullable ConfigFile file,
       List<Input> weakest,
+      boolean recordsEveryAppend,
       Map<Setting<?>, String> overridden,
       GivenValues.ListRemedy listRemedy,
       Problems problems) {
@@ -149,7 +155,7 @@ final class ConfigLayers implements HostKeys.Values {
 
     Origin origin = new Origin(Kind.PRESET, preset.label());
     presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
-    loadWorkload(overridden, problems);
+    loadWorkload(overridden, recordsEveryAppend, problems);
     if (isUsers(RunKeys.WARMUP) && !isUsers(RunKeys.WARMUP_MAX)) {
       // The user's warm-up length wins over the preset's automatic warm-up.
       given.remove(RunKeys.WARMUP_MAX.key());
@@ -371,7 +377,7 @@ final class ConfigLayers implements HostKeys.Values {
   /**
    * Applies the workload file, if there is one. It overrides the preset, but not the user's keys.
    */
-  private void loadWorkload(Map<Setting<?>, String> overridden, Problems problems) {
+  private void loadWorkload(Map<Setting<?>, String> overridden, boolean recordsEveryAppend, Problems problems) {
     String path = value(WorkloadKeys.FILE);
     if (path.equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
       return;
@@ -382,6 +388,10 @@ final class ConfigLayers implements HostKeys.Values {
         overridden.containsKey(WorkloadKeys.PARTITIONS)
             ? Integer.MAX_VALUE
             : value(WorkloadKeys.PARTITIONS);
+    boolean isLimited =
+        recordsEveryAppend
+ || given.containsKey("faults")
+            || !Experiments.recordingEveryAppend(value(Experiments.KEY)).isEmpty();
     try {
       WorkloadFile workload =
           new WorkloadFile(
@@ -390,12 +400,10 @@ final class ConfigLayers implements HostKeys.Values {
                   Optional.ofNullable(
                       overridden.getOrDefault(key, isUsers(key) ? key.key() : null)),
               partitions,
+              isLimited ? Loads.RECORDED_RATE_MAX : (int) Arrivals.RATE_MAX,
               problems);
       given.putAll(workload.values());
-      // If JMH parameters set the rate, warm-up or duration, do not shorten the load here. The JMH
-      // command checks its length later.
-      if (Stream.of(RunKeys.RATE_PER_SECOND, RunKeys.WARMUP, RunKeys.DURATION)
-          .noneMatch(overridden::containsKey)) {
+      if (isLimited) {
         workload.shorten(
             value(RunKeys.RATE_PER_SECOND), value(RunKeys.WARMUP), value(RunKeys.DURATION));
         given.putAll(workload.values());

@@ -108,14 +108,14 @@ public final class RunKeys {
           RECORD_SIZE.meaning(),
           KeyChecks::validateList);
 
-  static final Setting<Integer> RATE_PER_SECOND =
+  public static final Setting<Integer> RATE_PER_SECOND =
       KeyChecks.range(
           "ratePerSecond",
           500,
           1,
-          20_000,
-          "Appends per second in the open-loop load. Every backend must be able to sustain this"
-              + " rate.");
+          1_000_000,
+          "Appends per second in the open-loop load. A design that misses this rate gets no"
+              + " latency.");
 
   static final Setting<Duration> WARMUP =
       new Setting<>(
@@ -141,7 +141,8 @@ public final class RunKeys {
           "duration",
           SettingType.DURATION,
           "8s",
-          "How long the load is measured for each replica count and repetition.",
+          "How long the load is measured for each replica count and repetition. For a long load,"
+              + " also set log.retention.bytes.",
           value -> value.toMillis() < 1_000 || value.toHours() > 24 ? "must be 1s to 24h" : "");
 
   static final Setting<Duration> RESUME_MAX =

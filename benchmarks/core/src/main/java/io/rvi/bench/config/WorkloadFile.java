@@ -31,13 +31,13 @@ import java.util.stream.Stream;
  *
  * <p>{@code partitionsPerTopic}, {@code producersPerTopic} and {@code consumerPerSubscription} set
  * {@code partitions}, {@code producers} and {@code consumers}. {@code messageSize} sets {@code
- * recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is 0 or above 20,000.
+ * recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is 0 or too high.
  * {@code testDurationMinutes} sets {@code duration}, and {@code warmupDurationMinutes} sets {@code
  * warmup}, which replaces the automatic warm-up.
  *
  * <p>The file's topics are merged into one topic, and its subscriptions into one consumer group.
- * The counts are capped at the limits of their keys, and the times are shortened so that a load has
- * at most 4,000,000 appends.
+ * The counts are capped at the limits of their keys. For an experiment that keeps data for each
+ * append, the times are shortened so that a load has at most 4,000,000 appends.
  */
 final class WorkloadFile {
   private static final String TOPICS = "topics";
@@ -94,11 +94,13 @@ final class WorkloadFile {
    * @param override a function that returns the name of the key or JMH parameter through which the
    *     user set a given key, or empty if the user did not. The user's value overrides the file
    * @param partitions the partition count to use if the file sets none or its count is overridden
+   * @param rateMax the highest rate that the selected experiments take
    */
   WorkloadFile(
       ConfigFile file,
       Function<Setting<?>, Optional<String>> override,
       int partitions,
+      int rateMax,
       Problems problems) {
     this.override = override;
     this.problems = problems;
@@ -114,7 +116,7 @@ final class WorkloadFile {
     }
     mapLayout(partitions);
     number(SIZE).ifPresent(bytes -> set(RunKeys.RECORD_BYTES, SIZE, bytes + "B"));
-    number(RATE).ifPresent(this::mapRate);
+    number(RATE).ifPresent(rate -> mapRate(rate, rateMax));
     number(DURATION)
         .ifPresent(
             minutes -> setAtMost(RunKeys.DURATION, DURATION, minutes, DURATION_MINUTES_MAX, "min"));
@@ -179,7 +181,7 @@ final class WorkloadFile {
     note(
         field,
         Kind.REDUCED,
-        "not honoured: a load has at most %s appends, so at %s/s it is %ss instead of %smin"
+        "not honoured: a load of these experiments has at most %s appends, so at %s/s it is %ss instead of %smin"
             .formatted(KeyChecks.APPENDS_MAX, rate, seconds, text(field)));
     return Duration.ofSeconds(seconds);
   }
@@ -261,16 +263,15 @@ final class WorkloadFile {
    * Sets the rate. An unsupported rate produces a note instead of an error. Most published
    * workloads have rates meant for several machines, and those workloads must still be usable.
    */
-  private void mapRate(long rate) {
+  private void mapRate(long rate, int rateMax) {
     Setting<Integer> key = RunKeys.RATE_PER_SECOND;
-    String complaint = key.check().apply((int) rate);
-    if (complaint.isEmpty() || override.apply(key).isPresent()) {
+    if ((rate >= 1 && rate <= rateMax) || override.apply(key).isPresent()) {
       set(key, RATE, "" + rate);
     } else {
       String reason =
           rate == 0
               ? "0 asks for the highest sustainable rate, which experiment=rate finds"
-              : "ratePerSecond " + complaint + ", not " + rate;
+              : "ratePerSecond must be 1 to " + rateMax + ", not " + rate;
       note(
           RATE,
           Kind.UNSUPPORTED,

@@ -1,5 +1,8 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.api.Appended;
+import io.rvi.api.Batch;
+import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.LogConsumer;
 import io.rvi.api.NodeId;
@@ -90,17 +93,16 @@ public final class FlawedBackends {
     }
   }
 
-  private static final class DroppingClient implements LogClient {
-    private final LogClient client;
+  private static final class DroppingClient extends ForwardingClient {
     private final Map<String, Long> ends = new HashMap<>();
 
     DroppingClient(LogClient client) {
-      this.client = client;
+      super(client);
     }
 
     @Override
     public CompletableFuture<TopicDescription> describe(String topic) {
-      return client.describe(topic).thenApply(this::drop);
+      return super.describe(topic).thenApply(this::drop);
     }
 
     private synchronized TopicDescription drop(TopicDescription topic) {
@@ -124,6 +126,19 @@ public final class FlawedBackends {
                   one.highWatermark(),
                   one.logEnd(),
                   one.replicaStates())));
+    }
+  }
+
+  private static class ForwardingClient implements LogClient {
+    private final LogClient client;
+
+    ForwardingClient(LogClient client) {
+      this.client = client;
+    }
+
+    @Override
+    public CompletableFuture<TopicDescription> describe(String topic) {
+      return client.describe(topic);
     }
 
     @Override
@@ -154,6 +169,69 @@ public final class FlawedBackends {
     @Override
     public void close() {
       client.close();
+    }
+  }
+
+  /** Acknowledges the record at {@link #OFFSET} of each log, but stores the one before it again. */
+  public static final class LosesOneRecord extends Flawed {
+    public static final String NAME = "loses-one-record";
+    public static final long OFFSET = 1_500;
+
+    public LosesOneRecord() {
+      super(NAME, Flaw.NONE);
+    }
+
+    @Override
+    public LogClient connect(ClientSpec spec) throws StartException {
+      return new ForwardingClient(super.connect(spec)) {
+        @Override
+        public ReplicatedLog open(String topic, int partition) {
+          return new LosingLog(super.open(topic, partition));
+        }
+      };
+    }
+  }
+
+  private static final class LosingLog implements ReplicatedLog {
+    private final ReplicatedLog log;
+    private long appends;
+    private byte[] previous = {};
+
+    LosingLog(ReplicatedLog log) {
+      this.log = log;
+    }
+
+    @Override
+    public synchronized CompletableFuture<Appended> append(byte[] payload) {
+      if (appends++ != LosesOneRecord.OFFSET) {
+        previous = payload.clone();
+      }
+      return log.append(previous);
+    }
+
+    @Override
+    public String topic() {
+      return log.topic();
+    }
+
+    @Override
+    public int partition() {
+      return log.partition();
+    }
+
+    @Override
+    public CompletableFuture<Batch> read(long fromOffset, int maxBytes, Consistency consistency) {
+      return log.read(fromOffset, maxBytes, consistency);
+    }
+
+    @Override
+    public CompletableFuture<Long> startOffset() {
+      return log.startOffset();
+    }
+
+    @Override
+    public CompletableFuture<Long> highWatermark(Consistency consistency) {
+      return log.highWatermark(consistency);
     }
   }
 

@@ -125,7 +125,7 @@ public final class RunConfigReader {
     Problems problems = new Problems();
     ConfigLayers layers =
         new ConfigLayers(
-            given, sources, sources.readFile(), weakest, Map.of(), GivenValues.ONLY_ONE, problems);
+            given, sources, sources.readFile(), weakest, true, Map.of(), GivenValues.ONLY_ONE, problems);
     layers.share(layers.backends(), problems);
     problems.throwIfAny();
     layers.deviations().forEach(deviations);
@@ -242,7 +242,12 @@ public final class RunConfigReader {
     List<Integer> further = config.value(RunKeys.FLUSH_REPLICAS);
     problems.check(() -> KeyChecks.requireAmongReplicas(config, RunKeys.FLUSH_REPLICAS, further));
     Duration load = config.load().warmup().plus(config.load().duration());
-    problems.check(() -> KeyChecks.limitAppends(config, RunKeys.DURATION, load));
+    Experiments.recordingEveryAppend(config.value(Experiments.KEY)).stream()
+        .limit(1)
+        .forEach(
+            one ->
+                problems.check(
+                    () -> KeyChecks.limitAppends(config, one.name(), RunKeys.DURATION, load)));
     problems.check(() -> WorkloadKeys.layout(config));
     problems.check(() -> checkFsyncDelay(config));
     Experiments.all().forEach(experiment -> problems.check(() -> experiment.check(config)));

@@ -1,5 +1,7 @@
 package io.rvi.bench.load;
 
+import io.rvi.bench.load.internal.SenderCosts;
+import io.rvi.bench.load.internal.ShortRounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,19 +13,6 @@ import java.util.stream.IntStream;
  * @param results in order; at least one
  */
 public record Rounds(List<LoadResult> results) {
-  /**
-   * The maximum length of a round that counts as short. It is also the limit on the total length of
-   * the rounds that the saturation check ignores. A load in a single round may miss its rate by 5%,
-   * and this value is 5% of 12 s, the load duration in the {@code parity} preset.
-   */
-  private static final Duration SHORT_ROUND = Duration.ofMillis(600);
-
-  /**
-   * If there are many short rounds, the saturation check ignores the slowest ones, up to 1/n of all
-   * rounds, where n is this value. With exactly four short rounds, it still ignores one.
-   */
-  private static final int IGNORED_PART = 5;
-
   public Rounds {
     results = List.copyOf(results);
   }
@@ -58,12 +47,7 @@ public record Rounds(List<LoadResult> results) {
     OperationLog joined = new OperationLog(lines.stream().mapToLong(Shifted::intendedNs).toArray());
     lines.forEach(line -> line.appendTo(joined));
     return new LoadResult(
-        whole,
-        joined,
-        new SenderCost(
-            results.stream().mapToLong(round -> round.sender().processorNs()).sum(),
-            results.stream().mapToLong(round -> round.sender().lengthNs()).sum(),
-            results.stream().allMatch(round -> round.sender().realTime())));
+        whole, joined, SenderCosts.sum(results.stream().map(LoadResult::sender).toList()));
   }
 
   /**
@@ -86,17 +70,9 @@ public record Rounds(List<LoadResult> results) {
     if (results.size() > 1) {
       due *= 1 - results.stream().mapToDouble(Rounds::fillingShare).min().orElseThrow();
     }
-    // Ignore the slowest short rounds. A single stall can wipe out a short round's throughput,
-    // whereas overload affects every round.
-    boolean areShort = results.size() > 3 && plan.measured().compareTo(SHORT_ROUND) <= 0;
-    long ignored = Math.min(results.size() / IGNORED_PART, SHORT_ROUND.dividedBy(plan.measured()));
     double achieved =
-        results.stream()
-            .mapToDouble(LoadResult::achievedPerSecond)
-            .sorted()
-            .skip(areShort ? Math.max(1, ignored) : 0)
-            .average()
-            .orElseThrow();
+        ShortRounds.meanRate(
+            results.stream().mapToDouble(LoadResult::achievedPerSecond).toArray(), plan.measured());
     return achieved < LoadResult.SATURATED_BELOW * due * (1 - jitterShare())
         || results.stream().anyMatch(round -> round.counts().of(Outcome.OVERFLOWED) > 0);
   }

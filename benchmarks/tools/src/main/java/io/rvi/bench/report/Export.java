@@ -4,10 +4,13 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.experiments.latency.LatencyAnalysis;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.description.ExportedLoad;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.internal.stored.samples.IntervalTimes;
 import io.rvi.bench.internal.stored.samples.OperationLines;
 import io.rvi.bench.internal.tools.export.OmbExport;
 import io.rvi.bench.result.Bundle;
@@ -113,6 +116,9 @@ public final class Export {
       // cells.
       return texts;
     }
+    if (format == Format.HGRM) {
+      addLongLoads(bundle, plan, texts);
+    }
     for (String path : bundle.files("raw/")) {
       String[] parts = path.split("/", -1);
       if (parts.length != 4
@@ -136,8 +142,7 @@ public final class Export {
       try {
         if (format == Format.HGRM) {
           texts.put(
-              parts[1] + suffix + ".hgrm",
-              distribution(raw, load.warmUp().toNanos()) + "#[Bundle = " + label(bundle) + "]\n");
+              parts[1] + suffix + ".hgrm", distribution(raw, load.warmUp().toNanos(), bundle));
         } else {
           texts.put(
               parts[1] + suffix + ".json",
@@ -148,11 +153,37 @@ public final class Export {
                   format == Format.OMB_STRICT));
         }
       } catch (IOException e) {
-        throw BundleException.damaged(
-            "bundle " + bundle.id() + ": " + path + ": " + e.getMessage(), e);
+        throw damaged(bundle, path, e);
       }
     }
     return texts;
+  }
+
+  /** Adds the distributions of the loads that have an interval log instead of single times. */
+  private static void addLongLoads(Bundle bundle, Plan plan, Map<String, String> texts)
+      throws BundleException {
+    for (LoadLevel level : LoadLevel.of(plan).stream().filter(one -> one.isLong(plan)).toList()) {
+      String file = LatencyAnalysis.file(level);
+      for (String path : bundle.files("raw/")) {
+        String[] parts = path.split("/", -1);
+        if (parts.length == 4 && parts[3].equals(file + IntervalTimes.EXTENSION)) {
+          bundle.checkBeforeReading(path);
+          try {
+            IntervalTimes times = IntervalTimes.appends(bundle.directory().resolve(path));
+            texts.put(
+                parts[1] + "-" + parts[2] + (level == LoadLevel.BASE ? "" : "-" + file) + ".hgrm",
+                distribution(times.whole().response(), times.counts().failures(), bundle));
+          } catch (IOException e) {
+            throw damaged(bundle, path, e);
+          }
+        }
+      }
+    }
+  }
+
+  private static BundleException damaged(Bundle bundle, String path, IOException e) {
+    return BundleException.damaged(
+        "bundle " + bundle.id() + ": " + path + ": " + e.getMessage(), e);
   }
 
   /**
@@ -204,7 +235,8 @@ public final class Export {
    * Returns the percentile distribution of the response times after the warm-up. It cannot be built
    * from the interval log, because the end of the warm-up does not fall on an interval boundary.
    */
-  private static String distribution(Path operations, long warmUpNs) throws IOException {
+  private static String distribution(Path operations, long warmUpNs, Bundle bundle)
+      throws IOException {
     Histogram sum = new Histogram(3);
     long[] failed = {0};
     OperationLines.read(
@@ -219,12 +251,16 @@ public final class Export {
             failed[0]++;
           }
         });
+    return distribution(sum, failed[0], bundle);
+  }
+
+  private static String distribution(Histogram sum, long failed, Bundle bundle) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
     sum.outputPercentileDistribution(out, TICKS_PER_HALF, NS_PER_MS, false);
-    if (failed[0] > 0) {
-      out.println("#[Failed operations, not included = " + failed[0] + "]");
+    if (failed > 0) {
+      out.println("#[Failed operations, not included = " + failed + "]");
     }
-    return bytes.toString(StandardCharsets.UTF_8);
+    return bytes.toString(StandardCharsets.UTF_8) + "#[Bundle = " + label(bundle) + "]\n";
   }
 }

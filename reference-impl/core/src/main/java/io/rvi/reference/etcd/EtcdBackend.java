@@ -93,6 +93,11 @@ public final class EtcdBackend extends KvBackend {
   }
 
   @Override
+  public Optional<Setting<Long>> storageQuota() {
+    return Optional.of(QUOTA);
+  }
+
+  @Override
   public Map<Feature, String> missingFeatures() {
     Map<Feature, String> missing = super.missingFeatures();
     missing.put(Feature.FLUSH_EACH, "etcd cannot be made to fsync once per request");

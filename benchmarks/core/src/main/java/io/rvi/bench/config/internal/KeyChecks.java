@@ -3,7 +3,9 @@ package io.rvi.bench.config.internal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
@@ -20,11 +22,8 @@ import java.util.stream.Collectors;
 
 /** Types and checks that configuration keys share. A check returns "" for a valid value. */
 public final class KeyChecks {
-  /**
-   * The maximum number of appends in one load. The harness records data for each append, and this
-   * limit keeps that data within the client's heap.
-   */
-  public static final int APPENDS_MAX = 4_000_000;
+  /** The maximum number of appends in a load that records data for each append. */
+  public static final int APPENDS_MAX = Loads.RECORDED_APPENDS_MAX;
 
   private KeyChecks() {}
 
@@ -83,12 +82,24 @@ public final class KeyChecks {
     }
   }
 
-  /** Rejects a load that would exceed {@code APPENDS_MAX} appends at the run's rate. */
-  public static void limitAppends(RunConfig config, Setting<?> key, Duration load) {
+  /**
+   * Rejects a load at the run's rate if it is too long or too fast for an experiment that records
+   * data for each append.
+   */
+  public static void limitAppends(
+      RunConfig config, String experiment, Setting<?> key, Duration load) {
+    String remedy = ", or use experiment=latency, which has no such limit";
+    if (config.load().ratePerSecond() > Loads.RECORDED_RATE_MAX) {
+      throw config.refusal(
+          RunKeys.RATE_PER_SECOND,
+          "experiment %s takes at most %d; lower it%s"
+              .formatted(experiment, Loads.RECORDED_RATE_MAX, remedy));
+    }
     if (config.load().ratePerSecond() * (load.toMillis() / 1_000.0) > APPENDS_MAX) {
       throw config.refusal(
           key,
-          "exceeds " + APPENDS_MAX + " appends per repetition at this ratePerSecond; lower either");
+          "exceeds %d appends per repetition of experiment %s at this ratePerSecond; lower either%s"
+              .formatted(APPENDS_MAX, experiment, remedy));
     }
   }
 

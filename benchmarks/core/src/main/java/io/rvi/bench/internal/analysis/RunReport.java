@@ -28,6 +28,7 @@ import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
 import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.internal.stored.samples.Timeline;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
@@ -40,6 +41,7 @@ import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -267,7 +269,7 @@ public final class RunReport {
             read(RunFiles.PLAN),
             read(Conditions.PARITY_PATH),
             tables());
-    data = data.withVariants(variants());
+    data = data.withVariants(variants()).withTimelines(timelines());
     if (run.has(ReportData.BACKENDS_PATH)) {
       data = data.withBackends(read(ReportData.BACKENDS_PATH));
     }
@@ -276,6 +278,26 @@ public final class RunReport {
     }
     rendered = data;
     return new ReportDocument(reports, data).files();
+  }
+
+  /** Reads the timeline of each load's first repetition that has one. */
+  List<Timeline> timelines() throws IOException {
+    Path directory = run.directory();
+    if (directory == null || !Rules.of(run.plan()).takesLongLoads() || !run.hasDirectory("raw")) {
+      return List.of();
+    }
+    Map<String, String> firstByLoad = new LinkedHashMap<>();
+    try (Stream<Path> files = Files.walk(directory.resolve("raw"))) {
+      files
+          .map(file -> directory.relativize(file).toString())
+          .filter(path -> path.endsWith(Timeline.EXTENSION))
+          .sorted()
+          .forEach(path -> firstByLoad.putIfAbsent(path.replaceFirst("/f\\d+/", "/"), path));
+    }
+    return firstByLoad.values().stream()
+        .flatMap(path -> run.read(path, Timeline.class).stream())
+        .sorted(Comparator.comparingDouble(Timeline::ratePerSecond))
+        .toList();
   }
 
   private String read(String path) throws IOException {

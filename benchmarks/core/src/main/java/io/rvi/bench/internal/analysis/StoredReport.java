@@ -34,7 +34,9 @@ public final class StoredReport {
 
   /** Reads the report data of a bundle. The bundle must have a decision table. */
   public static ReportData data(Bundle bundle) throws BundleException {
-    return data(bundle, report(bundle), RunReport::tables);
+    Optional<RunReport> report = report(bundle);
+    return data(bundle, report, RunReport::tables)
+        .withTimelines(derive(bundle, report, RunReport::timelines, List.of()));
   }
 
   private static ReportData data(

@@ -197,6 +197,16 @@ public record ConditionsText(ReportData data) {
     return new Chart(id, finding, title, new Caveats(data).warning(figures), footer, plot);
   }
 
+  /** Creates a chart of values that have no ids. Its footer names the run instead. */
+  public Chart chartWithoutIds(String id, Sentence finding, Plot plot, String method) {
+    plot.colourAs(Palette.of(data));
+    String conditions = join(records(data.table().rows()), host());
+    List<String> footer =
+        List.of(
+            method + " Conditions: " + conditions + ".", data.conditions().standing().citation());
+    return new Chart(id, finding, "", "", footer, plot);
+  }
+
   /**
    * Says which figures are pooled, such as {@code "p98 and p99: pooled over 6600 operations. "}. It
    * is empty if none is.

@@ -20,6 +20,7 @@ import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
 import io.rvi.bench.internal.stored.plan.RateGroups;
 import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.internal.stored.samples.Timeline;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
@@ -47,6 +48,7 @@ import tools.jackson.databind.JsonNode;
  * @param declarations what each backend declared of itself
  * @param cells the cells of all experiments, with one cell per name
  * @param notes what the run did not honour or left out, and why
+ * @param timelines the first repetition of each load that is drawn over time
  */
 public record ReportData(
     DecisionTable table,
@@ -61,12 +63,45 @@ public record ReportData(
     Rules rules,
     Map<String, Cell.Declaration> declarations,
     List<Cell> cells,
-    List<String> notes) {
+    List<String> notes,
+    List<Timeline> timelines) {
   /** The name of the condition that says how crashes were simulated, if no process was killed. */
   static final String SIMULATED_CRASHES = "simulated crashes";
 
   /** Where a bundle describes its backends. */
   public static final String BACKENDS_PATH = "config/backends.json";
+
+  /** Report data without timelines. */
+  public ReportData(
+      DecisionTable table,
+      FigureIndex book,
+      Meanings meanings,
+      Qualifiers qualifiers,
+      String differences,
+      Conditions conditions,
+      List<ParityRow> parity,
+      List<Claims.Claim> claims,
+      List<Section> tables,
+      Rules rules,
+      Map<String, Cell.Declaration> declarations,
+      List<Cell> cells,
+      List<String> notes) {
+    this(
+        table,
+        book,
+        meanings,
+        qualifiers,
+        differences,
+        conditions,
+        parity,
+        claims,
+        tables,
+        rules,
+        declarations,
+        cells,
+        notes,
+        List.of());
+  }
 
   /**
    * Builds the report data from a bundle's derived data and the texts of its plan and parity files.
@@ -151,7 +186,17 @@ public record ReportData(
     return with(book.withVariants(words), conditions, notes);
   }
 
+  /** Returns a copy with these timelines. */
+  public ReportData withTimelines(List<Timeline> drawn) {
+    return with(book, conditions, notes, drawn);
+  }
+
   private ReportData with(FigureIndex figures, Conditions stated, List<String> lines) {
+    return with(figures, stated, lines, timelines);
+  }
+
+  private ReportData with(
+      FigureIndex figures, Conditions stated, List<String> lines, List<Timeline> drawn) {
     return new ReportData(
         table,
         figures,
@@ -165,7 +210,8 @@ public record ReportData(
         rules,
         declarations,
         cells,
-        lines);
+        lines,
+        drawn);
   }
 
   /** The marks of a row. */

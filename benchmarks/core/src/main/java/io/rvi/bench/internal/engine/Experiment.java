@@ -140,6 +140,14 @@ public interface Experiment extends Registration {
   default void check(RunConfig config) {}
 
   /**
+   * Whether the experiment keeps data for each append of a load with the run's rate and duration,
+   * which limits both.
+   */
+  default boolean recordsEveryAppend() {
+    return false;
+  }
+
+  /**
    * Adds the experiment's trials to the draft. New experiments should do so with {@link
    * PlanDraft#trial}.
    */

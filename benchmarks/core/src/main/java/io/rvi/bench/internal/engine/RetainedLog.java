@@ -6,12 +6,13 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.spi.Settings;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
+import java.util.stream.Stream;
 
 /** Estimates how much data one replica of a topic retains at any one time during a load. */
 public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   /**
    * The extra bytes that a replica retains because retention deletes only whole segments. With the
-   * default heap, the segments of a Raft node add up to this size.
+   * default heap, the segments of a Raft node add up to this size. Other backends have a setting.
    */
   private static final double SEGMENT_BYTES = 16 << 20;
 
@@ -40,7 +41,18 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
       double filling = (double) policy.bytes() * partitions / bytesPerSecond;
       seconds = Math.min(seconds, Math.max(policy.ageMsMin() / 1e3, filling));
     }
-    return seconds + SEGMENT_BYTES / bytesPerSecond;
+    return seconds + segmentBytes() / bytesPerSecond;
+  }
+
+  private double segmentBytes() {
+    return Lab.backend(load.backend()).settings().stream()
+        .filter(setting -> setting.key().equals("log.segment.bytes"))
+        .<Object>map(settings::get)
+        .flatMap(value -> value instanceof Number bytes ? Stream.of(bytes) : Stream.empty())
+        .mapToDouble(bytes -> bytes.doubleValue() * partitions)
+        .filter(bytes -> bytes > 0)
+        .findFirst()
+        .orElse(SEGMENT_BYTES);
   }
 
   /** Returns a clause for a warning that explains why the log grows so large. */

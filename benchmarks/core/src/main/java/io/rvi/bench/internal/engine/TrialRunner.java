@@ -2,15 +2,19 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RawFiles;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.experiment.internal.marks.MissedRate;
 import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -69,6 +73,33 @@ public final class TrialRunner {
    */
   public Findings since(Findings before) {
     return found.since(before);
+  }
+
+  /**
+   * Stores what the running trial has measured, for a process that is about to end. Any thread may
+   * call this.
+   *
+   * @param say receives a line for each load that was kept
+   * @return the findings so far, including those of the unfinished loads
+   */
+  public Findings interrupt(Consumer<String> say) throws IOException {
+    FindingsLog all = new FindingsLog();
+    all.restore(findings());
+    for (CellFinding kept : found.keepUnfinished()) {
+      all.add(kept);
+      LoadFinding load = Objects.requireNonNull(kept.load());
+      say.accept(
+          "%s until the interruption: %s appends, p50 %s, p99 %s%s"
+              .formatted(
+                  kept.cell(),
+                  load.counts().total(),
+                  load.p50().text(),
+                  load.p99().text(),
+                  AuditMarks.checked(List.of(load)).map(text -> "; " + text).orElse("")));
+      MissedRate.warning(List.of(load)).ifPresent(missed -> say.accept("  " + missed.text()));
+      AuditMarks.warnings(load).forEach(warning -> say.accept("  " + warning.text()));
+    }
+    return all.snapshot(false);
   }
 
   /** Records that no trial of the plan is left. */

@@ -6,14 +6,17 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.internal.marks.ConditionMarks;
+import io.rvi.bench.experiment.internal.marks.MissedRate;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -48,9 +51,7 @@ public final class CellWarnings {
       }
     }
     List<LoadFinding> loads = CellFilter.found(findings, cell, CellFinding::load);
-    if (loads.stream().anyMatch(LoadFinding::saturated)) {
-      warnings.add(new Warning(Mark.SATURATED));
-    }
+    missedRate(plan, loads).ifPresent(warnings::add);
     warnings.addAll(ConditionMarks.of(loads, "repetitions", plan.marksFigures()));
     if (!plan.marksFigures() && loads.stream().anyMatch(LoadFinding::unsteady)) {
       warnings.add(new Warning(Mark.NOT_STEADY));
@@ -74,5 +75,11 @@ public final class CellWarnings {
       warnings.add(ONE_JVM);
     }
     return warnings;
+  }
+
+  /** Returns the warning if any of these loads missed its rate. */
+  public static Optional<Warning> missedRate(Plan plan, List<LoadFinding> loads) {
+    return MissedRate.warning(loads)
+        .map(one -> Rules.of(plan).takesLongLoads() ? one : new Warning(Mark.SATURATED));
   }
 }

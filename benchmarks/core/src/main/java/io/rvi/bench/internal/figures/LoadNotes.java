@@ -8,10 +8,12 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.experiment.internal.marks.ConditionMarks;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.plan.RateGroups;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.math.BigDecimal;
@@ -40,6 +42,9 @@ public final class LoadNotes {
             Loads.rhythmInWords(shape),
             seconds(shape.measured())));
     highRate(plan).ifPresent(notes::add);
+    if (Rules.of(plan).takesLongLoads()) {
+      notes.addAll(longLoads(plan, findings));
+    }
     Workload.Layout layout = Layouts.of(shape);
     if (!Layouts.isSingle(shape)) {
       notes.add(
@@ -81,6 +86,41 @@ public final class LoadNotes {
     notes.add(warmUp(plan, findings));
     notes.addAll(Pairing.applies(plan) ? pairing(plan, findings) : sharing(plan, layout));
     repeats(findings).ifPresent(notes::add);
+    return notes;
+  }
+
+  private static List<String> longLoads(Plan plan, Findings findings) {
+    List<String> notes = new ArrayList<>();
+    if (plan.shape().measured().compareTo(Loads.SIDE_LOAD_MAX) > 0
+        && !findings.floors().isEmpty()) {
+      notes.add("Each baseline was measured for at most " + seconds(Loads.SIDE_LOAD_MAX) + ".");
+    }
+    for (LoadLevel level : LoadLevel.of(plan)) {
+      double rate = level.shape(plan).ratePerSecond();
+      int group = RateGroups.size(rate);
+      if (level.isLong(plan)) {
+        notes.add(
+            String.format(
+                Locale.ROOT,
+                "At %.0f records/s, times come from histograms and are at most 1%% too long.%s",
+                rate,
+                group == 1 ? "" : " Appends were due in groups of " + group + "."));
+      }
+      for (Cell cell : plan.cells()) {
+        List<LoadFinding> loads = level.loads(findings, cell.name());
+        boolean hasDeleted =
+            loads.stream()
+                .flatMap(load -> Stream.ofNullable(load.audit()))
+                .anyMatch(audit -> audit.records().expired() > 0);
+        AuditMarks.checked(loads)
+            .filter(text -> level.isLong(plan) || hasDeleted)
+            .ifPresent(
+                text ->
+                    notes.add(
+                        String.format(
+                            Locale.ROOT, "%s at %.0f records/s: %s.", cell.name(), rate, text)));
+      }
+    }
     return notes;
   }
 

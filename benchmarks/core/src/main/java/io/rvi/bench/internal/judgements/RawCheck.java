@@ -9,7 +9,10 @@ import io.rvi.bench.experiment.internal.audit.Audits;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.samples.IntervalTimes;
+import io.rvi.bench.internal.stored.samples.LoadTimes;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
+import io.rvi.bench.internal.stored.samples.Timeline;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
@@ -127,7 +130,7 @@ public final class RawCheck {
    * Checks a load's percentiles, slowest times, slices, drift and lateness against its operations,
    * and returns a complaint about the first mismatch.
    */
-  public List<String> load(OperationTimes times, LoadFinding load) {
+  public List<String> load(LoadTimes times, LoadFinding load) {
     List<Percentile> percentiles = List.of(load.p50(), load.p99(), load.p999());
     for (Percentile one : percentiles) {
       boolean isAmongFailed = times.isAmongFailed(one.quantile());
@@ -161,6 +164,42 @@ public final class RawCheck {
   }
 
   /**
+   * Checks a long load against its interval log and its timeline. {@code name} is the path of these
+   * files, without the extension.
+   */
+  public void longLoad(String name, LoadFinding load) {
+    String path = name + IntervalTimes.EXTENSION;
+    file(path, file -> counted(IntervalTimes.appends(file), load));
+    checkEndToEnd(path, load, received -> file -> counted(IntervalTimes.receipts(file), received));
+    LoadConditions conditions = load.conditions();
+    file(
+        name + Timeline.EXTENSION,
+        file -> {
+          Timeline timeline = timeline(file);
+          return expect(
+              conditions == null
+                  || conditions.jvms().stream()
+                      .filter(jvm -> !jvm.process().equals(JvmPauses.HARNESS))
+                      .allMatch(jvm -> jvm.equals(timeline.pauses(jvm.process()))),
+              "the pauses in the findings do not match");
+        });
+  }
+
+  private List<String> counted(IntervalTimes times, LoadFinding load) {
+    return times.counts().equals(load.counts())
+        ? load(times, load)
+        : List.of("the outcomes in the findings do not match");
+  }
+
+  private static Timeline timeline(Path file) throws IOException {
+    try {
+      return RunFiles.read(Files.readString(file), Timeline.class);
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /**
    * Checks a load's end-to-end figures, ignoring the operations in the first {@code warmUpNs}
    * nanoseconds.
    */
@@ -176,7 +215,11 @@ public final class RawCheck {
    * @param ofTimes checks the end-to-end figures against their file, as for any other load
    */
   public void endToEnd(String name, LoadFinding load, Function<LoadFinding, FileCheck> ofTimes) {
-    String path = name + Layouts.END_TO_END_FILE;
+    checkEndToEnd(name + Layouts.END_TO_END_FILE, load, ofTimes);
+  }
+
+  private void checkEndToEnd(
+      String path, LoadFinding load, Function<LoadFinding, FileCheck> ofTimes) {
     LoadFinding received = load.endToEnd();
     if ((received != null) != (Layouts.of(run.plan().shape()).consumers() > 0)) {
       complain(path, "the consumers of " + RunFiles.PLAN + " do not match the findings");
@@ -187,7 +230,7 @@ public final class RawCheck {
     }
   }
 
-  private boolean latenessMatches(OperationTimes times, LoadFinding load, List<Percentile> all) {
+  private boolean latenessMatches(LoadTimes times, LoadFinding load, List<Percentile> all) {
     long lateNs = times.latenessNs(0.99);
     if (run.plan().marksFigures()) {
       return lateNs == load.latenessP99Ns()
@@ -220,8 +263,8 @@ public final class RawCheck {
         "pauses of the findings are not these");
   }
 
-  private List<String> receipts(OperationTimes times, LoadFinding received) {
-    return times.of("committed") == received.counts().of(Outcome.COMMITTED)
+  private List<String> receipts(LoadTimes times, LoadFinding received) {
+    return times.committed() == received.counts().of(Outcome.COMMITTED)
         ? load(times, received)
         : List.of("the number of records received is not that of the findings");
   }

@@ -1,9 +1,12 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.api.Appended;
+import io.rvi.api.ReplicatedLog;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>This code runs during the measurement, so it stores only three numbers per record. They are
  * kept in chunks that are never copied and that the garbage collector need not trace.
  */
-final class AckedOffsets {
+final class AckedOffsets implements AckTracker {
   static final Comparator<Ack> BY_OFFSET = Comparator.comparingLong(Ack::offset);
 
   private static final int FIELDS = 3;
@@ -35,6 +38,12 @@ final class AckedOffsets {
    * The number of latest appends that a sample always includes, because a log loses its tail first.
    */
   private static final int TAIL = 64;
+
+  /**
+   * How many ranges of consecutive offsets are read back from a sample, in total over all
+   * partitions.
+   */
+  private static final int SAMPLE_RUNS = 32;
 
   private final boolean isSample;
   private final int blockRecords;
@@ -62,11 +71,9 @@ final class AckedOffsets {
     this.seed = seed;
   }
 
-  /**
-   * Tracks an append. The returned future completes with the same result as {@code append}, after
-   * the outcome has been recorded.
-   */
-  CompletableFuture<Appended> track(int partition, long stamp, CompletableFuture<Appended> append) {
+  @Override
+  public CompletableFuture<Appended> track(
+      int partition, long stamp, CompletableFuture<Appended> append) {
     long number = sent.getAndIncrement();
     if (isSample && !isSampled(number / blockRecords)) {
       tail.lazySet((int) (number % TAIL), new Skipped(partition, stamp, append));
@@ -100,11 +107,44 @@ final class AckedOffsets {
    * not every completion is observed, so progress is inferred from new sends. That detects a stall
    * only in a closed loop, which sends only after an append has completed.
    */
-  synchronized boolean isStalled() {
+  @Override
+  public synchronized boolean isStalled() {
     long progress = isSample ? sent.get() : ended;
     boolean isStalled = progress == earlierProgress && (isSample || sent.get() > ended);
     earlierProgress = progress;
     return isStalled;
+  }
+
+  @Override
+  public void check(ReadBack reader, ReplicatedLog log, int partitions)
+      throws InterruptedException {
+    List<Ack> all = of(log.partition());
+    reader.check(
+        log, isSample ? thinned(all, partitions, new Random(seed + log.partition())) : all);
+  }
+
+  /**
+   * Keeps a random subset of the ranges of consecutive offsets, to limit the number of reads. The
+   * last range is always kept, because a log loses its tail first.
+   */
+  private static List<Ack> thinned(List<Ack> all, int partitions, Random random) {
+    List<List<Ack>> runs = new ArrayList<>();
+    int from = 0;
+    for (int i = 1; i <= all.size(); i++) {
+      if (i == all.size() || all.get(i).offset() > all.get(i - 1).offset() + 1) {
+        runs.add(all.subList(from, i));
+        from = i;
+      }
+    }
+    int wanted = Math.max(2, SAMPLE_RUNS / partitions);
+    if (runs.size() <= wanted) {
+      return all;
+    }
+    Collections.shuffle(runs.subList(0, runs.size() - 1), random);
+    return runs.subList(runs.size() - wanted, runs.size()).stream()
+        .flatMap(List::stream)
+        .sorted(BY_OFFSET)
+        .toList();
   }
 
   /** Returns the acknowledgements of a partition, sorted by offset. */

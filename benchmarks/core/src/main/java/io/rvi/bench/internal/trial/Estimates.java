@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import java.time.Duration;
@@ -17,6 +18,11 @@ public final class Estimates {
 
   /** The time to read all records back and close the cluster. */
   public static final double READ_BACK_S = 1;
+
+  /** The time that each record and each byte add to the read-back of a long load. */
+  private static final double READ_RECORD_S = 1e-6;
+
+  private static final double READ_BYTE_S = 4e-9;
 
   /** The time to run the checks and read the counters before and after one slice of a load. */
   public static final double SLICE_S = 0.05;
@@ -123,6 +129,11 @@ public final class Estimates {
   /** The time to warm up an already warm cluster for another load. */
   public static double furtherWarmUp(Shape shape) {
     return within(shape.warmUpLimits().forFurtherShape(), FURTHER_SHAPE_S);
+  }
+
+  /** The time to read back every record of a long load, if retention deletes none. */
+  public static double readBack(Shape shape, Cell cell) {
+    return Loads.appends(shape) * (READ_RECORD_S + cell.recordBytes() * READ_BYTE_S);
   }
 
   /** Converts a duration to seconds. */

@@ -7,6 +7,8 @@ import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.SlowFinding;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,6 +27,8 @@ public final class FindingsLog {
   public final List<SlowFinding> slow = new CopyOnWriteArrayList<>();
   public final List<RateFinding> rate = new CopyOnWriteArrayList<>();
 
+  private final List<Unfinished> unfinished = new CopyOnWriteArrayList<>();
+
   /** Returns the findings that were added or replaced since a snapshot. */
   public Findings since(Findings before) {
     return new Findings(
@@ -35,6 +39,28 @@ public final class FindingsLog {
         changed(before.slow(), slow),
         changed(before.rate(), rate),
         false);
+  }
+
+  /** A measurement that can be stored before it has ended. */
+  public interface Unfinished {
+    /** Writes its raw files, and returns its finding so far. Any thread may call this. */
+    CellFinding keep() throws IOException;
+  }
+
+  /** Registers a running measurement, and returns the action that withdraws it. */
+  public Runnable whileUnfinished(Unfinished measurement) {
+    unfinished.add(measurement);
+    return () -> unfinished.remove(measurement);
+  }
+
+  /** Stores the running measurements, and returns the findings of those that have any. */
+  public List<CellFinding> keepUnfinished() throws IOException {
+    List<CellFinding> kept = new ArrayList<>();
+    for (Unfinished one : unfinished) {
+      kept.add(one.keep());
+    }
+    kept.removeIf(found -> found.load() == null);
+    return kept;
   }
 
   private static <T> List<T> changed(List<T> before, List<T> now) {

@@ -8,16 +8,13 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.experiment.internal.marks.Warning;
-import io.rvi.bench.internal.trial.AckedOffsets.Ack;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.NodeHosts;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,21 +30,13 @@ public final class LoadAudit {
    */
   private static final int REPEATS_MAX = 2;
 
-  /**
-   * How many ranges of consecutive offsets are read back from a sample, in total over all
-   * partitions.
-   */
-  private static final int SAMPLE_RUNS = 32;
-
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Logger LOG = LoggerFactory.getLogger(LoadAudit.class);
 
   private final Cluster cluster;
   private final TopicClients clients;
   private final Cell cell;
-  private final Extent extent;
-  private final long seed;
-  private final AckedOffsets acks;
+  private final AckTracker acks;
   private final long beganNs = System.nanoTime();
   private final Set<String> dropouts = new LinkedHashSet<>();
   private final List<String> repeated = new ArrayList<>();
@@ -62,12 +51,18 @@ public final class LoadAudit {
 
   /** Prepares the audit of appends that go through {@link TopicClients#append(long)}. */
   public LoadAudit(Cluster cluster, TopicClients clients, Cell cell, Extent extent, long seed) {
+    this(
+        cluster,
+        clients,
+        cell,
+        new AckedOffsets(extent == Extent.SAMPLE, clients.stamped(0).length, seed));
+  }
+
+  LoadAudit(Cluster cluster, TopicClients clients, Cell cell, AckTracker acks) {
     this.cluster = cluster;
     this.clients = clients;
     this.cell = cell;
-    this.extent = extent;
-    this.seed = seed;
-    this.acks = new AckedOffsets(extent == Extent.SAMPLE, clients.stamped(0).length, seed);
+    this.acks = acks;
   }
 
   /** Begins a round, which tracks appends and watches the replicas until it is closed. */
@@ -140,10 +135,8 @@ public final class LoadAudit {
    */
   public LoadFinding.Audit readBack() throws InterruptedException {
     ReadBack reader = new ReadBack(cluster, clients::stamped, beganNs, PATIENCE);
-    Random random = new Random(seed);
     for (ReplicatedLog log : clients.partitions()) {
-      List<Ack> all = acks.of(log.partition());
-      reader.check(log, extent == Extent.ALL ? all : thinned(all, random));
+      acks.check(reader, log, clients.partitions().size());
     }
     return new LoadFinding.Audit(reader.result(), List.copyOf(dropouts), repeated);
   }
@@ -163,29 +156,5 @@ public final class LoadAudit {
         default -> {}
       }
     }
-  }
-
-  /**
-   * Keeps a random subset of the ranges of consecutive offsets, to limit the number of reads. The
-   * last range is always kept, because a log loses its tail first.
-   */
-  private List<Ack> thinned(List<Ack> all, Random random) {
-    List<List<Ack>> runs = new ArrayList<>();
-    int from = 0;
-    for (int i = 1; i <= all.size(); i++) {
-      if (i == all.size() || all.get(i).offset() > all.get(i - 1).offset() + 1) {
-        runs.add(all.subList(from, i));
-        from = i;
-      }
-    }
-    int wanted = Math.max(2, SAMPLE_RUNS / clients.partitions().size());
-    if (runs.size() <= wanted) {
-      return all;
-    }
-    Collections.shuffle(runs.subList(0, runs.size() - 1), random);
-    return runs.subList(runs.size() - wanted, runs.size()).stream()
-        .flatMap(List::stream)
-        .sorted(AckedOffsets.BY_OFFSET)
-        .toList();
   }
 }

@@ -19,8 +19,12 @@ public record LoadFiles(LoadResult load, long startEpochMs) {
 
   /** Writes both files; {@code eventsNs} are the times of faults since the start of the load. */
   public void write(RawFiles raw, Step step, String name, List<Long> eventsNs) throws IOException {
+    write(file -> raw.file(step, file), name, eventsNs);
+  }
+
+  void write(LoadWatch.Place files, String name, List<Long> eventsNs) throws IOException {
     new IntervalLog(load.operations(), "write", startEpochMs, eventsNs)
-        .write(raw.file(step, name + ".hlog"));
-    OperationsFile.write(load.operations(), raw.file(step, name + ".csv.gz"));
+        .write(files.file(name + ".hlog"));
+    OperationsFile.write(load.operations(), files.file(name + ".csv.gz"));
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
@@ -29,6 +30,16 @@ public final class LoadFindings {
    */
   record Slicing(int set, int perRound) {}
 
+  /**
+   * What a finding holds beside its own operations. Each part is null if it was not measured.
+   *
+   * @param endToEnd the same appends, timed until a consumer received them
+   */
+  record Beside(
+      @Nullable LoadConditions conditions,
+      Slices.@Nullable Cpu cpu,
+      @Nullable LoadFinding endToEnd) {}
+
   /** Returns the load's slices, or null if the load is not sliced. */
   static @Nullable Slices slices(@Nullable Slicing how, Rounds rounds, Slices.@Nullable Cpu cpu) {
     return how == null
@@ -56,7 +67,8 @@ public final class LoadFindings {
   static LoadFinding endToEnd(
       Rounds all, OpenLoopPlan whole, @Nullable Slicing slicing, boolean keepsSlowest, Path file)
       throws IOException {
-    return of(all, whole, slicing, keepsSlowest, null, null, file);
+    return of(
+        all, written(all, whole, file), slicing, keepsSlowest, null, new Beside(null, null, null));
   }
 
   /**
@@ -70,20 +82,33 @@ public final class LoadFindings {
       @Nullable LoadFinding endToEnd,
       Path file)
       throws IOException {
-    return of(all, whole, new Slicing(0, 1), true, warmUp, endToEnd, file);
+    return of(
+        all,
+        written(all, whole, file),
+        new Slicing(0, 1),
+        true,
+        warmUp,
+        new Beside(null, null, endToEnd));
+  }
+
+  private static LoadResult written(Rounds all, OpenLoopPlan whole, Path file) throws IOException {
+    LoadResult load = all.joined(whole);
+    OperationsFile.write(load.operations(), file);
+    return load;
+  }
+
+  /** Builds the finding of some rounds, which {@code load} joins. */
+  static LoadFinding of(Rounds all, LoadResult load, OpenLoad.Storage storage, Beside beside) {
+    return of(all, load, storage.slicing(), storage.keepsSlowest(), null, beside);
   }
 
   private static LoadFinding of(
       Rounds all,
-      OpenLoopPlan whole,
+      LoadResult load,
       @Nullable Slicing slicing,
       boolean keepsSlowest,
       @Nullable WarmUpCurve warmUp,
-      @Nullable LoadFinding endToEnd,
-      Path file)
-      throws IOException {
-    LoadResult load = all.joined(whole);
-    OperationsFile.write(load.operations(), file);
+      Beside beside) {
     return new LoadFinding(
         load.plan().arrivals().ratePerSecond(),
         all.achievedPerSecond(),
@@ -98,15 +123,15 @@ public final class LoadFindings {
         !load.steady(),
         0,
         new OutcomeCounts(Map.of()),
-        null,
+        beside.conditions(),
         null,
         null,
         warmUp,
         null,
-        endToEnd,
+        beside.endToEnd(),
         keepsSlowest ? slowest(load) : null,
         null,
         null,
-        slices(slicing, all, null));
+        slices(slicing, all, beside.cpu()));
   }
 }

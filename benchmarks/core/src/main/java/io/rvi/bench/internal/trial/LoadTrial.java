@@ -3,7 +3,6 @@ package io.rvi.bench.internal.trial;
 import io.rvi.api.LogException;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadBytes;
-import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RawFiles;
 import io.rvi.bench.experiment.Shape;
@@ -14,19 +13,11 @@ import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.Cluster;
-import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.ClosedLoop;
 import io.rvi.bench.load.ClosedLoopPlan;
-import io.rvi.bench.load.LoadClock;
-import io.rvi.bench.load.LoadResult;
-import io.rvi.bench.load.OpenLoop;
-import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.Operation;
-import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
-import io.rvi.bench.load.Rounds;
-import io.rvi.bench.load.RunningLoad;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.StartException;
@@ -39,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -72,40 +64,21 @@ public final class LoadTrial implements AutoCloseable {
   private static final int OWN_QUANTILES = 200;
   private static final double PERCENT = 100;
 
-  /**
-   * The limit on an open loop's appends in flight, expressed in seconds of load at the offered
-   * rate.
-   */
-  private static final int BEHIND_MAX_S = 5;
-
-  /**
-   * How long before the measured phase the {@code LoadWatch} starts. It takes milliseconds to read
-   * every thread's CPU time, and that delay must not affect the p99.
-   */
-  private static final long WATCH_AHEAD_NS = 50_000_000;
-
   private final Cluster cluster;
   private final Shape shape;
   private final Duration deadline;
   private final Duration roundTrip;
-  private final long seed;
   private final TopicClients clients;
   private final int inFlight;
   private final Operation append;
   private final WorkloadOperations asked;
-  private final LoadWatch watch;
-  private final LoadAudit latencyAudit;
+  private final OpenLoad open;
   private final LoadAudit throughputAudit;
-  private final List<LoadResult> rounds = new ArrayList<>();
-  private final List<LoadResult> receipts = new ArrayList<>();
   private final List<ClosedLoop.Result> saturations = new ArrayList<>();
-  private long startEpochMs;
-  private long sent;
   private Duration pipelineWait = Duration.ZERO;
   private @Nullable List<Long> ownNs;
   private LoadFinding.@Nullable Audit latencyFound;
   private boolean keepsSlowest;
-  private Optional<Throwable> latencyError = Optional.empty();
   private Optional<Throwable> throughputError = Optional.empty();
   private LoadFindings.@Nullable Slicing slicing;
 
@@ -122,24 +95,43 @@ public final class LoadTrial implements AutoCloseable {
   public LoadTrial(
       Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed, int group)
       throws StartException, TrialException, InterruptedException {
+    this(cluster, clients, cell, shape, seed, group, setup -> new RecordedLoad(setup, group));
+  }
+
+  /**
+   * Prepares loads whose open loop is {@linkplain Loads#isLong long}, and so stores histograms
+   * instead of single times.
+   */
+  public static LoadTrial ofLongLoad(
+      Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed)
+      throws StartException, TrialException, InterruptedException {
+    return new LoadTrial(cluster, clients, cell, shape, seed, 1, LongLoad::new);
+  }
+
+  private LoadTrial(
+      Cluster cluster,
+      TopicClients clients,
+      Cell cell,
+      Shape shape,
+      long seed,
+      int group,
+      Function<OpenLoad.Setup, OpenLoad> kind)
+      throws StartException, TrialException, InterruptedException {
     this.cluster = cluster;
     this.shape = shape;
     this.deadline = CellSettings.deadline(cell);
     this.roundTrip =
         Duration.ofNanos(
             Loads.delay(shape, cell).map(delay -> Math.round(2 * delay.meanNs())).orElse(0L));
-    this.seed = seed;
     this.clients = clients;
     this.inFlight = Layouts.inFlight(LoadFigures.PIPELINE_DEPTH, clients.layout(), cell);
     this.append = clients::append;
-    this.watch = new LoadWatch(cluster, clients.topic());
-    LoadAudit.Extent extent = group > 1 ? LoadAudit.Extent.SAMPLE : LoadAudit.Extent.ALL;
-    this.latencyAudit = new LoadAudit(cluster, clients, cell, extent, seed);
     this.throughputAudit = new LoadAudit(cluster, clients, cell, LoadAudit.Extent.SAMPLE, seed);
     this.asked =
         group > 1
             ? WorkloadOperations.groups(group, clients)
             : WorkloadOperations.of(Loads.workload(shape).kind(), cluster, clients);
+    this.open = kind.apply(new OpenLoad.Setup(cluster, clients, cell, shape, seed, asked));
   }
 
   /**
@@ -168,12 +160,12 @@ public final class LoadTrial implements AutoCloseable {
 
   /** Starts a period without load, after the last round. */
   public void beginIdle() throws IOException {
-    watch.start();
+    open.watch().start();
   }
 
   /** Ends the period without load, and records the CPU time that the replicas used during it. */
   public void endIdle() throws IOException {
-    watch.countIdle();
+    open.watch().countIdle();
   }
 
   /** A warm-up load with one operation in flight. */
@@ -183,7 +175,7 @@ public final class LoadTrial implements AutoCloseable {
 
   /** A warm-up load at the measured rate. */
   public WarmUpLoad openLoop() {
-    return WarmUpLoad.openLoop(asked, arrivals(), deadline);
+    return open.warmUp();
   }
 
   /** A warm-up load at full speed. */
@@ -210,84 +202,26 @@ public final class LoadTrial implements AutoCloseable {
    * overhead, which a prediction based only on link delays does not include.
    */
   public void measureOwnTime() throws InterruptedException {
-    OpenLoopPlan plan = plan(shape.warmUp(), Loads.ownTime(shape));
-    Histogram response;
-    try (LoadAudit.Round audited = latencyAudit.begin()) {
-      response = new OpenLoop(plan, append, LoadClock.system()).run().response(Outcome.COMMITTED);
-      latencyAudit.keep(audited.finish());
-    }
+    Histogram response = open.sample(Loads.ownTime(shape));
     ownNs =
         IntStream.range(0, OWN_QUANTILES)
             .mapToObj(i -> response.getValueAtPercentile(PERCENT * (i + 0.5) / OWN_QUANTILES))
             .toList();
   }
 
-  /**
-   * Runs one round of the open loop. If a replica drops out, the round is repeated a limited number
-   * of times. Returns the operations of the attempt that is kept.
-   */
-  public OperationLog latencyRound() throws TrialException, IOException, InterruptedException {
-    for (int before = rounds.size(); rounds.size() == before; ) {
-      sent += attemptRound().size();
-    }
-    return rounds.get(rounds.size() - 1).operations();
+  /** Runs one round of the open loop. */
+  public void latencyRound() throws TrialException, IOException, InterruptedException {
+    open.round();
   }
 
   /** The number of appends sent in all latency rounds, including repeated rounds. */
   public long sent() {
-    return sent;
+    return open.sent();
   }
 
-  private OperationLog attemptRound() throws TrialException, IOException, InterruptedException {
-    clients.awaitConsumers(deadline);
-    if (rounds.isEmpty()) {
-      watch.beforeFirstRound();
-      startEpochMs = System.currentTimeMillis();
-    }
-    OpenLoopPlan plan = plan(perRound(shape.warmUp()), perRound(shape.measured()));
-    clients.startTiming();
-    boolean isLeadInShort = plan.warmUp().toNanos() < WATCH_AHEAD_NS;
-    if (isLeadInShort) {
-      watch.start();
-    }
-    try (LoadAudit.Round audited = latencyAudit.begin();
-        RunningLoad running = RunningLoad.start(plan, asked)) {
-      int unwatched = isLeadInShort ? 0 : watchBeforeCounting(running.loop(), plan);
-      LoadResult round = running.await();
-      LoadWatch.End end = watch.end();
-      List<String> dropouts = audited.finish();
-      // A round with a failed append is never discarded, whatever caused the failure.
-      boolean counts =
-          round.counts().of(Outcome.COMMITTED) < round.intended()
-              || !latencyAudit.repeats(dropouts);
-      if (counts) {
-        watch.count(end, round.operations().size() - unwatched);
-        rounds.add(round);
-        latencyError = latencyError.or(running.loop()::firstError);
-        latencyAudit.keep(dropouts);
-      }
-      ClusterWarmUp.requireAllNodes(cluster);
-      if (!counts) {
-        latencyAudit.awaitReturn(dropouts);
-      }
-      ReceiveTimes received = clients.stopTiming(deadline);
-      if (counts && clients.layout().consumers() > 0) {
-        receipts.add(new LoadResult(plan, running.loop().timedTo(received::of), round.sender()));
-      }
-      return round.operations();
-    }
-  }
-
-  /**
-   * Starts the {@code LoadWatch} shortly before the measured phase, and returns the number of
-   * appends sent until then.
-   */
-  private int watchBeforeCounting(OpenLoop loop, OpenLoopPlan plan)
-      throws IOException, InterruptedException {
-    LoadClock clock = LoadClock.system();
-    clock.parkUntil(clock.nowNs() + plan.warmUp().toNanos() - loop.elapsedNs() - WATCH_AHEAD_NS);
-    watch.start();
-    return loop.operations().size();
+  /** Whether the outcome of every append of the latency rounds is final. */
+  public boolean hasEnded() {
+    return open.hasEnded();
   }
 
   /**
@@ -328,7 +262,7 @@ public final class LoadTrial implements AutoCloseable {
    */
   public LoadFinding.Audit readLatencyBack() throws InterruptedException {
     if (latencyFound == null) {
-      latencyFound = latencyAudit.readBack();
+      latencyFound = open.readBack();
     }
     return latencyFound;
   }
@@ -349,53 +283,56 @@ public final class LoadTrial implements AutoCloseable {
       @Nullable WarmUpCurve throughputWarmUp,
       @Nullable LoadBytes bytes)
       throws TrialException, IOException, InterruptedException {
-    Rounds all = new Rounds(rounds);
-    LoadResult load = all.joined(plan(shape.warmUp(), shape.measured()));
-    new LoadFiles(load, startEpochMs).write(raw, step, name, List.of());
+    LoadFinding load = open.finish(storage(raw, step, name), pauseLogs);
     Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
     for (ClosedLoop.Result round : saturations) {
       round.counts().byOutcome().forEach((how, count) -> counts.merge(how, count, Long::sum));
     }
     double throughput =
         saturations.stream().mapToDouble(ClosedLoop.Result::committedPerSecond).average().orElse(0);
-    if (all.achievedPerSecond() == 0 && load.counts().of(Outcome.COMMITTED) == 0) {
-      throw nothingCommitted("the open loop", load.counts(), latencyError);
+    if (load.achievedPerSecond() == 0 && load.counts().of(Outcome.COMMITTED) == 0) {
+      throw nothingCommitted("the open loop", load.counts(), open.firstError());
     }
     if (!saturations.isEmpty() && throughput == 0) {
       throw nothingCommitted("the load at full speed", new OutcomeCounts(counts), throughputError);
     }
-    LoadConditions conditions = watch.conditions(load.sender(), pauseLogs);
     return new LoadFinding(
-        load.plan().arrivals().ratePerSecond(),
-        all.achievedPerSecond(),
-        load.percentile(0.5),
-        load.percentile(0.99),
-        load.percentile(0.999),
-        load.service(Outcome.COMMITTED).getValueAtPercentile(50),
-        load.latenessNs(0.99),
+        load.targetPerSecond(),
+        load.achievedPerSecond(),
+        load.p50(),
+        load.p99(),
+        load.p999(),
+        load.serviceP50Ns(),
+        load.latenessP99Ns(),
         load.counts(),
-        all.saturated(),
+        load.saturated(),
         load.senderLate(),
-        !load.steady(),
+        load.unsteady(),
         throughput,
         new OutcomeCounts(counts),
-        conditions,
+        load.conditions(),
         bytes,
         ownNs,
         warmUp,
         throughputWarmUp,
-        receipts.isEmpty()
-            ? null
-            : LoadFindings.endToEnd(
-                new Rounds(receipts),
-                load.plan(),
-                slicing,
-                keepsSlowest,
-                raw.file(step, name + Layouts.END_TO_END_FILE)),
-        keepsSlowest ? LoadFindings.slowest(load) : null,
+        load.endToEnd(),
+        load.slowest(),
         readLatencyBack(),
         saturations.isEmpty() ? null : throughputAudit.readBack(),
-        LoadFindings.slices(slicing, all, watch.cpu()));
+        load.slices());
+  }
+
+  /**
+   * Writes the raw files of an open loop that will not be finished, and returns its latencies so
+   * far, or empty if there are none. Any thread may call this during a round.
+   */
+  public Optional<LoadFinding> keepUnfinished(RawFiles raw, Step step, String name)
+      throws IOException {
+    return open.store(storage(raw, step, name));
+  }
+
+  private OpenLoad.Storage storage(RawFiles raw, Step step, String name) {
+    return new OpenLoad.Storage(file -> raw.file(step, file), name, slicing, keepsSlowest);
   }
 
   private static TrialException nothingCommitted(
@@ -408,23 +345,6 @@ public final class LoadTrial implements AutoCloseable {
                 "none ended in time, so check the disk of the work directory or measure longer");
     return new TrialException(
         load + " committed nothing (" + counts.failures() + " operations failed); " + cause, null);
-  }
-
-  private Duration perRound(Duration whole) {
-    return whole.dividedBy(Loads.rounds(shape));
-  }
-
-  /**
-   * Returns the arrivals for the next round. Each round has its own seed, so random arrivals differ
-   * between rounds.
-   */
-  private Arrivals arrivals() {
-    return Loads.arrivals(shape, seed + rounds.size());
-  }
-
-  private OpenLoopPlan plan(Duration uncounted, Duration counted) {
-    int inFlightMax = (int) Math.ceil(BEHIND_MAX_S * shape.ratePerSecond());
-    return new OpenLoopPlan(arrivals(), uncounted, counted, inFlightMax, deadline);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.ProcessorUse;
 import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.internal.trial.timeline.EventWatch;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.NodeHosts;
@@ -18,7 +19,6 @@ import io.rvi.bench.lab.internal.host.CpuTicks;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.load.SenderCost;
 import java.io.IOException;
-import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,13 +38,14 @@ import org.jspecify.annotations.Nullable;
  * client and the replicas at the start and end of each round, never in between.
  */
 final class LoadWatch {
-  /** The size limit for a JVM's safepoint log. Even the longest load produces far less. */
+  /** The size limit for a JVM's safepoint log. A round that keeps it produces far less. */
   private static final int LOG_BYTES_MAX = 16 << 20;
 
   private static final long NS_PER_MS = 1_000_000;
 
   private final Cluster cluster;
   private final String topic;
+  private final boolean keepsPauseLogs;
   private final Map<NodeId, Long> logOffsets = new TreeMap<>();
   private final Map<NodeId, String> pauseLogs = new TreeMap<>();
   private final Map<String, Supplier<Optional<ThreadTimes>>> processes = new LinkedHashMap<>();
@@ -72,7 +73,12 @@ final class LoadWatch {
   private long idleNs;
   private long idleLengthNs;
 
-  LoadWatch(Cluster cluster, String topic) {
+  /**
+   * Prepares a watch. If it does not keep the pause logs, which are too large for a long load, the
+   * caller must add up the nodes' pauses.
+   */
+  LoadWatch(Cluster cluster, String topic, boolean keepsPauseLogs) {
+    this.keepsPauseLogs = keepsPauseLogs;
     this.cluster = cluster;
     this.topic = topic;
   }
@@ -98,15 +104,20 @@ final class LoadWatch {
     }
   }
 
+  /** The replicas that have a pause log. They are known from the first round on. */
+  List<NodeId> jvms() {
+    return List.copyOf(pauseLogs.keySet());
+  }
+
   /** Samples the counters. Call it when the measured part of a round begins. */
   void start() throws IOException {
-    for (NodeId node : pauseLogs.keySet()) {
+    for (NodeId node : keepsPauseLogs ? jvms() : List.<NodeId>of()) {
       logOffsets.put(node, NodeHosts.of(cluster, node).size(PauseLog.of(cluster, node)));
     }
     threads.clear();
     threads.putAll(look());
     startThrottled = CpuQuota.now().throttledPeriods();
-    startCollectorMs = collectorMs();
+    startCollectorMs = EventWatch.collectorMs();
     startCpuNs = processorNs();
     startTicks = CpuTicks.now();
     startNs = System.nanoTime();
@@ -130,7 +141,12 @@ final class LoadWatch {
     long endCpuNs = processorNs();
     CpuTicks endTicks = CpuTicks.now();
     return new End(
-        atNs, endCpuNs, endTicks, CpuQuota.now().throttledPeriods(), collectorMs(), look());
+        atNs,
+        endCpuNs,
+        endTicks,
+        CpuQuota.now().throttledPeriods(),
+        EventWatch.collectorMs(),
+        look());
   }
 
   private Map<String, ThreadTimes> look() {
@@ -194,12 +210,18 @@ final class LoadWatch {
   /** Sums up the rounds, and keeps each replica's pause log as a raw file. */
   LoadConditions conditions(SenderCost sender, Place place) throws IOException {
     List<JvmPauses> jvms = new ArrayList<>();
-    jvms.add(new JvmPauses(JvmPauses.HARNESS, collectorNs, collectorNs, 0));
     for (Map.Entry<NodeId, String> log : pauseLogs.entrySet()) {
       Files.writeString(
           place.file(log.getKey() + ".gc.log"), log.getValue(), StandardCharsets.ISO_8859_1);
       jvms.add(JvmPauses.of(log.getKey().toString(), log.getValue()));
     }
+    return conditions(sender, jvms);
+  }
+
+  /** Sums up the rounds, during which the replicas had these pauses. */
+  LoadConditions conditions(SenderCost sender, List<JvmPauses> ofNodes) throws IOException {
+    List<JvmPauses> jvms = new ArrayList<>(ofNodes);
+    jvms.add(0, new JvmPauses(JvmPauses.HARNESS, collectorNs, collectorNs, 0));
     OptionalDouble cores = sender.cores();
     return new LoadConditions(
         measuredNs,
@@ -277,13 +299,6 @@ final class LoadWatch {
     // A node that restarted during the round has a new log, all of which belongs to this load.
     long begin = host.size(log) < from ? 0 : from;
     return new String(host.read(log, begin, LOG_BYTES_MAX), StandardCharsets.ISO_8859_1);
-  }
-
-  private static long collectorMs() {
-    return ManagementFactory.getGarbageCollectorMXBeans().stream()
-        .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-        .filter(ms -> ms > 0)
-        .sum();
   }
 
   private static long processorNs() {

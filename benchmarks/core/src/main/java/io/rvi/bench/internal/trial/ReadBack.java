@@ -1,21 +1,23 @@
 package io.rvi.bench.internal.trial;
 
-import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
 import io.rvi.api.LogRecord;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.AckedOffsets.Ack;
+import io.rvi.bench.internal.trial.AckedSpans.Span;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.internal.fleet.Fleet;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,14 +63,71 @@ final class ReadBack {
     int next = 0;
     while (next < acks.size() && System.nanoTime() - giveUpNs < 0) {
       int settled = settle(log, acks.subList(next, acks.size()));
-      if (settled == 0) {
-        TimeUnit.MILLISECONDS.sleep(RETRY_MS);
-      } else {
-        next += settled;
-        giveUpNs = System.nanoTime() + patience.toNanos();
-      }
+      progress(settled > 0);
+      next += settled;
     }
     unread += acks.size() - next;
+  }
+
+  /**
+   * Checks a span of a long load. Its checksum cannot show how many records differ, so a span that
+   * does not match counts as one lost record.
+   */
+  void check(ReplicatedLog log, Span span) throws InterruptedException {
+    String place =
+        "offsets %d to %d of %s-%d"
+            .formatted(span.first(), span.end() - 1, log.topic(), log.partition());
+    if (span.reused() > 0) {
+      lose(span.reused(), "two records were acknowledged at one of the " + place);
+    }
+    long checksum = 0;
+    boolean areWhole = true;
+    long bytes = Math.max(1, records.apply(0).length);
+    for (long next = span.first(); next < span.end(); ) {
+      if (System.nanoTime() - giveUpNs >= 0) {
+        unread += span.records();
+        return;
+      }
+      long from = next;
+      for (LogRecord record :
+          read(log, from, (int) Math.min(READ_BYTES, (span.end() - from) * bytes))) {
+        if (record.offset() == next && next < span.end()) {
+          long stamp = ByteBuffer.wrap(Arrays.copyOf(record.payload(), Long.BYTES)).getLong();
+          areWhole &= Arrays.equals(record.payload(), records.apply(stamp));
+          checksum += AckedSpans.checksum(next++, stamp);
+        }
+      }
+      boolean isAbsent =
+          next == from && explainAbsence(log, from, start -> span.records(), span.end() - from) > 0;
+      progress(isAbsent || next > from);
+      if (isAbsent) {
+        return;
+      }
+    }
+    if (areWhole && checksum == span.checksum()) {
+      intact += span.records();
+    } else {
+      lose(1, "at least one of the " + place + " holds a different record");
+    }
+  }
+
+  private void progress(boolean isMade) throws InterruptedException {
+    if (isMade) {
+      giveUpNs = System.nanoTime() + patience.toNanos();
+    } else {
+      TimeUnit.MILLISECONDS.sleep(RETRY_MS);
+    }
+  }
+
+  /** Adds up the results of two read-backs, and keeps the detail of the graver or earlier one. */
+  static LoadFinding.Records sum(LoadFinding.Records first, LoadFinding.Records second) {
+    boolean isFirstGraver = first.lost() > 0 || (second.lost() == 0 && first.unread() > 0);
+    return new LoadFinding.Records(
+        first.intact() + second.intact(),
+        first.lost() + second.lost(),
+        first.expired() + second.expired(),
+        first.unread() + second.unread(),
+        (isFirstGraver ? first : second).detail());
   }
 
   /** The totals of all checks. */
@@ -84,25 +143,25 @@ final class ReadBack {
    */
   private int settle(ReplicatedLog log, List<Ack> acks) throws InterruptedException {
     long offset = acks.get(0).offset();
+    int compared = compare(log, read(log, offset, bytesToRead(acks)), acks);
+    if (compared > 0) {
+      return compared;
+    }
+    LongUnaryOperator below = start -> acks.stream().takeWhile(ack -> ack.offset() < start).count();
+    return (int) explainAbsence(log, offset, below, acks.size());
+  }
+
+  /** Returns the records from an offset on, or none if the read fails. */
+  private List<LogRecord> read(ReplicatedLog log, long offset, int bytes)
+      throws InterruptedException {
     String what = "reading " + place(log, offset);
+    lastFailure = what + " returned nothing";
     try {
-      Batch batch =
-          BoundedWait.result(
-              log.read(offset, bytesToRead(acks), Consistency.COMMITTED), patience, what);
-      int compared = compare(log, batch, acks);
-      if (compared > 0) {
-        return compared;
-      }
-      lastFailure = what + " returned nothing";
+      return BoundedWait.result(log.read(offset, bytes, Consistency.COMMITTED), patience, what)
+          .records();
     } catch (TrialException e) {
       lastFailure = e.getMessage();
-    }
-    try {
-      return explainAbsence(log, acks);
-    } catch (TrialException | LabException e) {
-      // No record could be classified. Drop this exception, because the failure of the read above
-      // is more informative.
-      return 0;
+      return List.of();
     }
   }
 
@@ -120,9 +179,9 @@ final class ReadBack {
     return count * each;
   }
 
-  private int compare(ReplicatedLog log, Batch batch, List<Ack> acks) {
+  private int compare(ReplicatedLog log, List<LogRecord> served, List<Ack> acks) {
     int count = 0;
-    for (LogRecord record : batch.records()) {
+    for (LogRecord record : served) {
       for (; count < acks.size() && acks.get(count).offset() == record.offset(); count++) {
         if (Arrays.equals(record.payload(), records.apply(acks.get(count).stamp()))) {
           intact++;
@@ -134,24 +193,36 @@ final class ReadBack {
     return count;
   }
 
-  private int explainAbsence(ReplicatedLog log, List<Ack> acks)
-      throws TrialException, InterruptedException {
-    long offset = acks.get(0).offset();
-    long start = BoundedWait.result(log.startOffset(), patience, "asking for the log's start");
-    if (offset < start) {
-      int deleted = (int) acks.stream().takeWhile(ack -> ack.offset() < start).count();
-      if (mayHaveExpired()) {
-        expired += deleted;
-      } else {
-        lose(deleted, place(log, offset) + " was deleted, though retention had to keep more");
+  /**
+   * Looks for evidence of why an offset cannot be read, and returns how many records it accounts
+   * for.
+   *
+   * @param below gives the number of the records in question that a start offset has deleted
+   * @param remaining the number of those at or after the offset
+   */
+  private long explainAbsence(
+      ReplicatedLog log, long offset, LongUnaryOperator below, long remaining)
+      throws InterruptedException {
+    try {
+      long start = BoundedWait.result(log.startOffset(), patience, "asking for the log's start");
+      if (offset < start) {
+        long deleted = below.applyAsLong(start);
+        if (mayHaveExpired()) {
+          expired += deleted;
+        } else {
+          lose(deleted, place(log, offset) + " was deleted, though retention had to keep more");
+        }
+        return deleted;
       }
-      return deleted;
+      if (endsBefore(log, offset)) {
+        lose(remaining, place(log, offset) + " is beyond the end of the log");
+        return remaining;
+      }
+      return 0;
+    } catch (TrialException | LabException e) {
+      // Drop this exception, because the failure of the read is more informative.
+      return 0;
     }
-    if (endsBefore(log, offset)) {
-      lose(acks.size(), place(log, offset) + " is beyond the end of the log");
-      return acks.size();
-    }
-    return 0;
   }
 
   /**
@@ -184,7 +255,7 @@ final class ReadBack {
         .anyMatch(one -> one.replicaStates().stream().allMatch(state -> state.logEnd() <= offset));
   }
 
-  private void lose(int count, String evidence) {
+  private void lose(long count, String evidence) {
     lost += count;
     if (firstLoss == null) {
       firstLoss = evidence;

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * round and index in their payload. Offsets cannot be used, because the producer may learn an
  * offset after the consumer has received the record, or never.
  */
-final class ReceiveTimes {
+final class ReceiveTimes implements Receipts {
   /** The placeholder for loads that are not timed end to end. */
   static final ReceiveTimes NONE = new ReceiveTimes(0);
 
@@ -28,15 +28,18 @@ final class ReceiveTimes {
   }
 
   /**
-   * Returns the first eight bytes of a record, which identify this round and the record's index in
-   * it.
+   * Identifies this round and the record's index in it. An index is unique only within a round, so
+   * loads that are not timed end to end use the append's number instead.
    */
-  long stamp(long index) {
-    return ((long) round << Integer.SIZE) | Integer.toUnsignedLong((int) index);
+  @Override
+  public long stamp(long index, long number) {
+    long position = round == NONE.round ? number : index;
+    return ((long) round << Integer.SIZE) | Integer.toUnsignedLong((int) position);
   }
 
   /** Notes a record's first receipt. Records of other rounds are ignored. */
-  void received(byte[] payload, long nowNs) {
+  @Override
+  public void received(byte[] payload, long nowNs) {
     ByteBuffer stamp = ByteBuffer.wrap(payload);
     if (round != NONE.round && stamp.getInt() == round) {
       put(stamp.getInt(), nowNs);

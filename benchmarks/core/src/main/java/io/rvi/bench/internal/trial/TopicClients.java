@@ -44,9 +44,9 @@ public final class TopicClients implements AutoCloseable {
   private final long cycle;
 
   private final @Nullable ConsumerGroup consumers;
-  private volatile ReceiveTimes receipts = ReceiveTimes.NONE;
+  private volatile Receipts receipts = ReceiveTimes.NONE;
   private ReceiveTimes latest = ReceiveTimes.NONE;
-  private volatile @Nullable AckedOffsets tracked;
+  private volatile @Nullable AckTracker tracked;
 
   /**
    * Connects the clients of an empty topic. If that fails, closing the cluster closes them.
@@ -119,12 +119,9 @@ public final class TopicClients implements AutoCloseable {
    */
   private CompletableFuture<Appended> appendStamped(
       int producer, int partition, long index, long number) {
-    ReceiveTimes round = receipts;
-    // An index is unique only within a round that is timed end to end. Other loads therefore use
-    // the global append number.
-    long stamp = round.stamp(round.equals(ReceiveTimes.NONE) ? number : index);
+    long stamp = receipts.stamp(index, number);
     CompletableFuture<Appended> append = append(producer, partition, stamped(stamp));
-    AckedOffsets acks = tracked;
+    AckTracker acks = tracked;
     return acks == null ? append : acks.track(partition, stamp, append);
   }
 
@@ -139,7 +136,7 @@ public final class TopicClients implements AutoCloseable {
    * Records the acknowledgements of subsequent appends in {@code acks}. Pass null to stop
    * recording.
    */
-  void track(@Nullable AckedOffsets acks) {
+  void track(@Nullable AckTracker acks) {
     tracked = acks;
   }
 
@@ -168,6 +165,11 @@ public final class TopicClients implements AutoCloseable {
     if (layout.partitions() > 1) {
       Topics.spreadLeaders(cluster, first, topic());
     }
+  }
+
+  /** Lets {@code listener} stamp newly appended records, and tells it of every receipt. */
+  void reportTo(Receipts listener) {
+    receipts = listener;
   }
 
   /** Starts recording the times at which consumers receive newly appended records. */

@@ -144,13 +144,13 @@ final class LoadAuditTest {
     Shape shape = new Shape(200, Duration.ZERO, BRIEF, Duration.ZERO, Duration.ZERO, 0);
     try (TopicClients clients = clients(cluster, DropsAReplica.ONCE, Layout.SINGLE);
         LoadTrial trial = new LoadTrial(cluster, clients, cell, shape, 1)) {
-      int appends = trial.latencyRound().size();
+      trial.latencyRound();
 
       Audit audit = trial.readLatencyBack();
 
       assertThat(audit.repeatedRounds()).singleElement().asString().contains("in-sync set");
       assertThat(audit.dropouts()).isEmpty();
-      assertThat(audit.records().intact()).as("of both attempts").isEqualTo(2L * appends);
+      assertThat(audit.records().intact()).as("of both attempts").isEqualTo(2 * 20);
     }
   }
 

@@ -5,6 +5,7 @@ import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.LogHeap;
 import io.rvi.bench.internal.engine.PlannedLoad;
@@ -20,7 +21,10 @@ import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.BundleWriter;
+import io.rvi.spi.Settings;
+import io.rvi.spi.server.ServerBackend;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -28,9 +32,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns if a fixed-rate load would exhaust the heap or the disk. The check applies only to backends
- * that keep an index of their log in the heap. It warns instead of failing because the estimate is
- * uncertain: batching and warm-ups depend on the machine, and a rate sweep may stop early.
+ * Warns if a fixed-rate load would exhaust the heap, the disk or a backend's quota. It warns
+ * instead of failing because the estimate is uncertain: batching and warm-ups depend on the
+ * machine, and a rate sweep may stop early.
  */
 public record LogGrowthCheck(PlannedRun run) {
   private static final String LOAD_KEYS = "ratePerSecond, duration or warmup";
@@ -42,6 +46,7 @@ public record LogGrowthCheck(PlannedRun run) {
   public List<Result> results() {
     List<Result> results = new ArrayList<>();
     heap(Runtime.getRuntime().maxMemory()).ifPresent(results::add);
+    quota().ifPresent(results::add);
     if (!run.config().topology().isRemote()) {
       disk(BundleWriter.nearestExisting(run.config().work()).toFile().getUsableSpace())
           .ifPresent(results::add);
@@ -55,6 +60,7 @@ public record LogGrowthCheck(PlannedRun run) {
    */
   Optional<Result> heap(long ownHeapBytes) {
     return loads()
+        .flatMap(List::stream)
         .map(
             load ->
                 new LogHeap(
@@ -73,43 +79,88 @@ public record LogGrowthCheck(PlannedRun run) {
   }
 
   /**
-   * Returns a warning if a load would fill the disk, or empty if every load fits. Loads are checked
-   * separately, because each cluster is deleted before the next step starts.
+   * Returns a warning if the clusters that run together would fill the disk, or empty if they all
+   * fit. Clusters are deleted before the next ones start.
    */
   Optional<Result> disk(long freeBytes) {
     return loads()
-        .filter(load -> diskNeeded(load) > freeBytes)
+        .filter(together -> diskNeeded(together) > freeBytes)
         .max(Comparator.comparingDouble(this::diskNeeded))
+        .map(together -> warning(diskText(together, freeBytes)));
+  }
+
+  private String diskText(List<PlannedLoad> together, long freeBytes) {
+    PlannedLoad largest =
+        Collections.max(together, Comparator.comparingDouble(load -> diskNeeded(List.of(load))));
+    List<String> backends = together.stream().map(PlannedLoad::backend).distinct().toList();
+    return String.format(
+        Locale.ROOT,
+        "%s would fill the disk%s: %s, so %s replicas need about %d MiB, and %s has %d MiB free;"
+            + " %sset -P work=DIR to a larger disk, or lower recordBytes, %s",
+        largest.backend(),
+        backends.size() == 1 ? "" : " that " + Sentence.names(backends.stream()) + " share",
+        log(largest).cause(),
+        backends.size() == 1 ? "its" : "all",
+        mebibytes(diskNeeded(together)),
+        run.config().work(),
+        freeBytes >> 20,
+        together.stream()
+            .map(load -> log(load).remedy())
+            .filter(remedy -> !remedy.isEmpty())
+            .findFirst()
+            .orElse(""),
+        largest.keys());
+  }
+
+  /** Returns a warning if a load would exceed the bytes that its backend lets a server store. */
+  Optional<Result> quota() {
+    return loads().flatMap(List::stream).flatMap(load -> quota(load).stream()).findFirst();
+  }
+
+  private Optional<Result> quota(PlannedLoad load) {
+    if (!(Lab.backend(load.backend()) instanceof ServerBackend backend)) {
+      return Optional.empty();
+    }
+    double needed = replicaBytes(load) * load.cells().size();
+    Settings settings = run.config().settingsOf(load.backend());
+    return backend
+        .storageQuota()
+        .filter(key -> needed > settings.get(key))
         .map(
-            load ->
+            key ->
                 warning(
                     String.format(
                         Locale.ROOT,
-                        "%s would fill the disk: %s, so its replicas need about"
-                            + " %d MiB, and %s has %d MiB free; %sset -P work=DIR to a larger disk, or"
-                            + " lower recordBytes, %s",
+                        "%s would fill its quota of %d MiB: %s, so each server needs at least %d"
+                            + " MiB; %sraise %s.%s, or lower recordBytes, %s",
                         load.backend(),
+                        settings.get(key) >> 20,
                         log(load).cause(),
-                        mebibytes(diskNeeded(load)),
-                        run.config().work(),
-                        freeBytes >> 20,
+                        mebibytes(needed),
                         log(load).remedy(),
+                        load.backend(),
+                        key.key(),
                         load.keys())));
   }
 
-  private Stream<PlannedLoad> loads() {
+  /** Returns the run's loads, grouped by the clusters that are up at the same time. */
+  private Stream<List<PlannedLoad>> loads() {
     return Stream.concat(
-            run.trials().stream().flatMap(this::loadsOf),
-            Experiments.collect(one -> one.loadsAtOwnRates(run.plan())).stream())
-        .filter(load -> Lab.backend(load.backend()).heapBytesPerEntry() > 0);
+        run.trials().stream().flatMap(this::loadsOf),
+        Experiments.collect(one -> one.loadsAtOwnRates(run.plan())).stream().map(List::of));
   }
 
-  private Stream<PlannedLoad> loadsOf(Trial trial) {
+  private Stream<List<PlannedLoad>> loadsOf(Trial trial) {
     Plan plan = run.plan();
     double duration = Estimates.seconds(run.config().load().duration());
     if (trial.step() instanceof Step.LoadStep step) {
-      return Groups.by(step.cells(), new SharedClusters(plan)::clusterOf).stream()
-          .map(cells -> atRunRate(cells, duration, Pairing.isInOneJvm(plan)));
+      // Record sizes take turns, each on its own clusters.
+      return Groups.by(step.cells(), Cell::recordBytes).stream()
+          .map(
+              ofSize ->
+                  Groups.by(ofSize, new SharedClusters(plan)::clusterOf).stream()
+                      .map(cells -> atRunRate(cells, duration, Pairing.isInOneJvm(plan)))
+                      .toList());
     }
     if (trial.step() != null || Experiments.of(trial).replacedKeys().containsKey("duration")) {
       return Stream.empty();
@@ -117,7 +168,7 @@ public record LogGrowthCheck(PlannedRun run) {
     // Some trials end as soon as their last event, such as a crash, is over. They may be shorter
     // than the configured duration.
     double seconds = Math.min(duration, trial.task().seconds());
-    return trial.cells().stream().map(cell -> atRunRate(List.of(cell), seconds, false));
+    return trial.cells().stream().map(cell -> List.of(atRunRate(List.of(cell), seconds, false)));
   }
 
   /**
@@ -134,8 +185,12 @@ public record LogGrowthCheck(PlannedRun run) {
         LOAD_KEYS);
   }
 
-  private double diskNeeded(PlannedLoad load) {
-    return log(load).peak(rate -> rate) * load.cells().get(0).recordBytes() * load.replicas();
+  private double diskNeeded(List<PlannedLoad> together) {
+    return together.stream().mapToDouble(load -> replicaBytes(load) * load.replicas()).sum();
+  }
+
+  private double replicaBytes(PlannedLoad load) {
+    return log(load).peak(rate -> rate) * load.cells().get(0).recordBytes();
   }
 
   private RetainedLog log(PlannedLoad load) {

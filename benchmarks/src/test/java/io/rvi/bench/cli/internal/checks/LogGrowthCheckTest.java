@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the warnings about Raft loads that outgrow the heap or the disk. */
+/** Tests the warnings about loads that outgrow the heap, the disk or a quota. */
 final class LogGrowthCheckTest {
   private static final long GIB = 1L << 30;
 
@@ -95,7 +95,32 @@ final class LogGrowthCheckTest {
     assertThat(check(MILLION).disk(2 * GIB).orElseThrow().text())
         .contains("need about 2930 MiB", "2048 MiB free", "work=DIR", "recordBytes");
     assertThat(check(MILLION).disk(3 * GIB)).isEmpty();
-    assertThat(check(MILLION + " backend=isr").disk(2 * GIB)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"isr", "raft", "kafka"})
+  void shouldWarnOfAFullDiskUnlessTheBackendHasRetention(String backend) {
+    String keys = MILLION + " ratePerSecond=50000 duration=15min backend=" + backend;
+
+    assertThat(check(keys).disk(64 * GIB).orElseThrow().text())
+        .contains(backend + " would fill the disk", "set log.retention.bytes");
+    assertThat(check(keys + " " + backend + ".log.retention.bytes=" + GIB).disk(64 * GIB))
+        .isEmpty();
+  }
+
+  @Test
+  void shouldAddUpTheClustersThatRunTogether() {
+    assertThat(check(MILLION + " backend=isr;raft").disk(3 * GIB).orElseThrow().text())
+        .contains("the disk that isr and raft share", "all replicas need about 5860 MiB");
+  }
+
+  @Test
+  void shouldWarnOfAFullQuota() {
+    String keys = MILLION + " backend=etcd flush=group recordBytes=4KiB etcd.quota-backend-bytes=";
+
+    assertThat(check(keys + "2GiB").quota().orElseThrow().text())
+        .contains("quota of 2048 MiB", "at least 3907 MiB", "raise etcd.quota-backend-bytes");
+    assertThat(check(keys + "4GiB").quota()).isEmpty();
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,27 @@ public final class AuditMarks {
    */
   public static boolean hasLoss(LoadFinding load) {
     return warnings(load).stream().anyMatch(warning -> warning.mark() == Mark.PROMISE_BROKEN);
+  }
+
+  /**
+   * Says how many records of these latency loads were checked, or is empty if none has an audit.
+   */
+  public static Optional<String> checked(List<LoadFinding> loads) {
+    List<LoadFinding.Records> all =
+        loads.stream()
+            .flatMap(load -> Stream.ofNullable(load.audit()))
+            .map(LoadFinding.Audit::records)
+            .toList();
+    long intact = all.stream().mapToLong(LoadFinding.Records::intact).sum();
+    long expired = all.stream().mapToLong(LoadFinding.Records::expired).sum();
+    String deleted =
+        String.format(
+            Locale.ROOT, ", and retention had deleted %,d before they were read", expired);
+    return all.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            String.format(Locale.ROOT, "%,d acknowledged records were read back intact", intact)
+                + (expired == 0 ? "" : deleted));
   }
 
   private static String count(long some, LoadFinding.Records of, String state, String load) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,12 +63,16 @@ public final class SliceMarks {
   public static Slice slice(long[] responsesNs) {
     long[] sorted = responsesNs.clone();
     Arrays.sort(sorted);
+    return slice(sorted.length, rank -> sorted[(int) rank - 1]);
+  }
+
+  /** Summarizes response times that are given by their rank, from 1 for the fastest. */
+  public static Slice slice(long count, LongUnaryOperator atRank) {
     List<Long> slowest = new ArrayList<>();
-    for (long rank = 1; rank <= sorted.length; rank = nextRank(rank)) {
-      slowest.add(sorted[(int) (sorted.length - rank)]);
+    for (long rank = 1; rank <= count; rank = nextRank(rank)) {
+      slowest.add(atRank.applyAsLong(count - rank + 1));
     }
-    return new Slice(
-        sorted.length, sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2], slowest);
+    return new Slice(count, count == 0 ? 0 : atRank.applyAsLong((count + 1) / 2), slowest);
   }
 
   /**

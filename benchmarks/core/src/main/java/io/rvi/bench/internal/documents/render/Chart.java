@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.documents.render;
 
 import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.StringJoiner;
@@ -67,7 +66,7 @@ public record Chart(
 
   /** The plotted figures as CSV. */
   public String csv() {
-    return FigureFiles.csv(plot.figures());
+    return plot.csv();
   }
 
   Element element(int width) {

@@ -101,7 +101,8 @@ public final class MarkdownRenderer extends Renderer {
   @Override
   void chart(Chart chart) {
     text.add("![" + escape(chart.finding().text()) + "](" + chart.path() + ".svg)");
-    text.add("[Data and ids](" + chart.path() + ".csv)");
+    String name = chart.plot().figures().isEmpty() ? "Data" : "Data and ids";
+    text.add("[" + name + "](" + chart.path() + ".csv)");
   }
 
   @Override

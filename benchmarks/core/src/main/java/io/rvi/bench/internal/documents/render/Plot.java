@@ -1,13 +1,14 @@
 package io.rvi.bench.internal.documents.render;
 
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The data of a chart, which can be laid out at any width. */
-public abstract sealed class Plot permits LinePlot, BarPlot {
+public abstract sealed class Plot permits LinePlot, BarPlot, TimePlot {
   final List<String> series;
 
   /**
@@ -42,6 +43,11 @@ public abstract sealed class Plot permits LinePlot, BarPlot {
   /** The figures that have a point or bar of their own. */
   public Stream<CitedFigure> drawn() {
     return figures().stream();
+  }
+
+  /** The plotted data as CSV. */
+  String csv() {
+    return FigureFiles.csv(figures());
   }
 
   abstract void draw(Canvas canvas);

@@ -2,8 +2,11 @@ package io.rvi.bench.internal.documents.render;
 
 import io.rvi.bench.stats.IntervalKind;
 import java.awt.geom.Line2D;
+import java.awt.geom.Point2D;
+import java.awt.geom.Rectangle2D;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jsoup.nodes.Element;
 
 /**
@@ -42,6 +45,29 @@ record Shapes(Element group, String paint, String paper, int symbol) {
   void line(Line2D line, int variant) {
     stroke("M" + at(line.getX1(), line.getY1()) + "L" + at(line.getX2(), line.getY2()), 2)
         .attr("stroke-dasharray", DASHES.get(variant % DASHES.size()));
+  }
+
+  /** A line through many points. A single point is drawn as a dot. */
+  void trace(List<Point2D> points, double width, double opacity) {
+    String path =
+        points.stream()
+            .map(one -> at(one.getX(), one.getY()))
+            .collect(Collectors.joining("L", "M", "h0"));
+    stroke(path, width)
+        .attr("stroke-opacity", number(opacity))
+        .attr("stroke-linecap", "round")
+        .attr("stroke-linejoin", "round");
+  }
+
+  /** Filled rectangles without an outline. */
+  void boxes(List<Rectangle2D> boxes) {
+    StringBuilder path = new StringBuilder();
+    for (Rectangle2D box : boxes) {
+      path.append('M').append(at(box.getMinX(), box.getMinY()));
+      path.append('H').append(number(box.getMaxX())).append('V').append(number(box.getMaxY()));
+      path.append('H').append(number(box.getMinX())).append('z');
+    }
+    group.appendElement("path").attr("d", path.toString()).attr("fill", paint);
   }
 
   /** An interval with a cap at each end. */

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 record Charts(ReportData data, Readings run) {
   static List<Block.Answer> of(ReportData data) {
     Charts charts = new Charts(data, Readings.of(data));
-    return Stream.of(Topic.values())
-        .flatMap(topic -> charts.answer(topic).stream())
+    return Stream.concat(
+            Stream.of(Topic.values()).flatMap(topic -> charts.answer(topic).stream()),
+            LatencyOverTime.of(data).stream())
         .sorted(Comparator.comparing(Charts::isFlat))
         .toList();
   }

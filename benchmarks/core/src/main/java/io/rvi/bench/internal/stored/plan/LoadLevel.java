@@ -38,6 +38,11 @@ public enum LoadLevel {
         : Loads.withRate(plan.shape(), Objects.requireNonNull(highRate(plan)));
   }
 
+  /** Whether this level's load stores histograms instead of single times. */
+  public boolean isLong(Plan plan) {
+    return Rules.of(plan).takesLongLoads() && Loads.isLong(shape(plan));
+  }
+
   /** Returns this level's load in one repetition, or null if the repetition has none. */
   public @Nullable LoadFinding load(CellFinding found) {
     return this == BASE ? found.load() : found.highRateLoad();

@@ -7,7 +7,9 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.OpenLoopPlan;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,6 +21,15 @@ public final class Loads {
    * The number of appends per round trip at which appends start to queue visibly behind each other.
    */
   public static final double APART_BELOW = 0.2;
+
+  /** The most appends for which a load keeps single times. They then fit the client's heap. */
+  public static final int RECORDED_APPENDS_MAX = OpenLoopPlan.OPERATIONS_MAX / 2;
+
+  /** The highest rate for which a load keeps single times or a history. */
+  public static final int RECORDED_RATE_MAX = 20_000;
+
+  /** The longest that a baseline, or another load that only serves as a reference, is measured. */
+  public static final Duration SIDE_LOAD_MAX = Duration.ofMinutes(1);
 
   /** The measured time is divided by this to get {@link #ownTime}. */
   private static final int OWN_PART = 6;
@@ -39,7 +50,20 @@ public final class Loads {
    * the implementation's overhead.
    */
   public static Duration ownTime(Shape shape) {
-    return shape.measured().dividedBy(OWN_PART);
+    return Collections.min(List.of(shape.measured().dividedBy(OWN_PART), SIDE_LOAD_MAX));
+  }
+
+  /** The number of appends in a load, including its lead-in. */
+  public static double appends(Shape shape) {
+    return shape.ratePerSecond() * shape.warmUp().plus(shape.measured()).toMillis() / 1e3;
+  }
+
+  /**
+   * Whether a load of the latency experiment is long, which means that it has too many appends, or
+   * too many in a second, to keep a time for each.
+   */
+  public static boolean isLong(Shape shape) {
+    return shape.ratePerSecond() > RECORDED_RATE_MAX || appends(shape) > RECORDED_APPENDS_MAX;
   }
 
   /**
@@ -48,6 +72,21 @@ public final class Loads {
    */
   public static Shape withMeasured(Shape shape, Duration length) {
     return with(shape, shape.ratePerSecond(), length, shape.rounds());
+  }
+
+  /** Returns the shape with its lead-in and its measured part capped, for a baseline. */
+  public static Shape forBaseline(Shape shape) {
+    return new Shape(
+        shape.ratePerSecond(),
+        Collections.min(List.of(shape.warmUp(), SIDE_LOAD_MAX.dividedBy(4))),
+        Collections.min(List.of(shape.measured(), SIDE_LOAD_MAX)),
+        shape.saturation(),
+        shape.resumeMax(),
+        shape.lossRecords(),
+        shape.linkDelay(),
+        shape.warmUpMax(),
+        shape.workload(),
+        shape.rounds());
   }
 
   /** Returns a copy of the shape with a different rate. */

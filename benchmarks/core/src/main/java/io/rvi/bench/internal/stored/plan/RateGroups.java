@@ -8,7 +8,7 @@ import java.time.Duration;
  * Decides how a rate sweep groups its appends. At high rates, the sweep sends appends in groups,
  * and times each group as one operation that ends with its last append. Without groups, waking the
  * sender for each append would take a CPU core away from the cluster, and the stored times would
- * take megabytes per rate.
+ * take megabytes per rate. A long load sends the same groups, but times each append.
  */
 public final class RateGroups {
 
@@ -22,6 +22,11 @@ public final class RateGroups {
   private static final int GROUPS_PER_SECOND_MIN = 1_200;
 
   private RateGroups() {}
+
+  /** Returns the number of appends that are sent together at a rate. */
+  public static int size(double ratePerSecond) {
+    return ratePerSecond <= SINGLE_RATE_MAX ? 1 : (int) (ratePerSecond / GROUPS_PER_SECOND_MIN);
+  }
 
   /**
    * Returns the number of appends that are grouped into one operation. If the load has enough
@@ -37,7 +42,6 @@ public final class RateGroups {
       return 1;
     }
     long appends = rate * rates.counted().toMillis() / 1_000;
-    return (int)
-        Math.max(1, Math.min(rate / GROUPS_PER_SECOND_MIN, appends / (RatePlan.appendsMin() + 1)));
+    return (int) Math.max(1, Math.min(size(rate), appends / (RatePlan.appendsMin() + 1)));
   }
 }

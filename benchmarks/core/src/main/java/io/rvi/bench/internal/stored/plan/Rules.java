@@ -255,6 +255,14 @@ public record Rules(int version) {
   }
 
   /**
+   * Whether the latency experiment takes {@linkplain Loads#isLong long loads}. The same versions
+   * cap the baseline's time, and say who missed a rate and how many records were read back.
+   */
+  public boolean takesLongLoads() {
+    return version >= 17;
+  }
+
+  /**
    * Whether disk-loss and power-loss trials determine if and when the surviving replicas serve
    * requests again.
    */

@@ -16,10 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The times of the open-loop operations that were scheduled to start within a time window, whatever
- * their outcome. Quantiles use the nearest rank over all these operations, and a failed operation
- * counts as infinitely slow.
+ * their outcome.
  */
-public final class OperationTimes {
+public final class OperationTimes implements LoadTimes {
   private final Map<String, Long> byOutcome = new HashMap<>();
   private long ackedWithin;
 
@@ -92,7 +91,7 @@ public final class OperationTimes {
     return acks.build().sorted().toArray();
   }
 
-  /** The number of operations that were scheduled in the window. */
+  @Override
   public long intended() {
     return responsesNs.length;
   }
@@ -111,30 +110,27 @@ public final class OperationTimes {
     return byOutcome.getOrDefault(outcome, 0L);
   }
 
-  /** Whether so many operations failed that the quantile lies among them. */
-  public boolean isAmongFailed(double quantile) {
-    return rank(quantile) > committedNs.length;
+  @Override
+  public long committed() {
+    return committedNs.length;
   }
 
-  /** The response time at a quantile, by nearest rank over every intended operation. */
+  @Override
   public long valueNs(double quantile) {
     return committedNs[(int) rank(quantile) - 1];
   }
 
-  /**
-   * Returns a quantile of the service time, which excludes the sender's lateness, or null if the
-   * quantile falls among the failed operations.
-   */
+  @Override
   public @Nullable Long serviceNs(double quantile) {
     return isAmongFailed(quantile) ? null : (Long) serviceNs[(int) rank(quantile) - 1];
   }
 
-  /** The times of all committed operations, slowest first, and the number of failed operations. */
+  @Override
   public SlowestTimes slowest() {
     return SlowestTimes.of(intended(), committedNs, serviceNs);
   }
 
-  /** Whether the response times do not drift. */
+  @Override
   public boolean isSteady() {
     return LoadResult.isSteady(responsesNs);
   }
@@ -149,19 +145,12 @@ public final class OperationTimes {
     return isAmongFailed(quantile) ? null : (Long) valueNs(quantile);
   }
 
-  /** Returns a quantile of the sender's lateness, or 0 if there are no operations. */
+  @Override
   public long latenessNs(double quantile) {
     return latenessNs.length == 0 ? 0 : latenessNs[(int) rank(quantile) - 1];
   }
 
-  private long rank(double quantile) {
-    return Math.max(1, (long) Math.ceil(quantile * intended()));
-  }
-
-  /**
-   * Whether these operations, taken in order, reproduce the stored summaries of the slices (short
-   * periods) in which the load was measured.
-   */
+  @Override
   public boolean matches(Slices slices) {
     int from = 0;
     for (Slices.Slice stored : slices.each()) {

@@ -129,6 +129,11 @@ public final class DeploymentExperiment implements Experiment {
   }
 
   @Override
+  public boolean recordsEveryAppend() {
+    return true;
+  }
+
+  @Override
   public void check(RunConfig config) {
     FlushChoices.check(config);
     if (config.value(Experiments.KEY).contains(name()) && config.value(TRIALS) > 0) {

@@ -131,7 +131,7 @@ final class DeploymentRun implements PairedGroup.Member {
     Zones zones = started().zoned().zones();
     serverBytes -= zones.serverBytes();
     clientBytes -= zones.clientBytes();
-    var unused = started().trial().latencyRound();
+    started().trial().latencyRound();
     serverBytes += zones.serverBytes();
     clientBytes += zones.clientBytes();
   }

@@ -190,7 +190,7 @@ final class DistanceCluster implements LoadTarget {
   private void slice(Topic topic)
       throws StartException, TrialException, IOException, InterruptedException {
     Injected delayed = delayLinks(topic);
-    var unused = topic.trial().latencyRound();
+    topic.trial().latencyRound();
     Clusters.evidence(delayed);
     delayed.heal();
     // Wait for the followers, so that they do not spend CPU time on catching up during the next

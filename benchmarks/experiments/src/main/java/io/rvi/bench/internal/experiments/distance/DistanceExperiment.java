@@ -131,6 +131,11 @@ public final class DistanceExperiment implements Experiment {
   }
 
   @Override
+  public boolean recordsEveryAppend() {
+    return true;
+  }
+
+  @Override
   public void check(RunConfig config) {
     if (!config.value(Experiments.KEY).contains(name())) {
       return;

@@ -69,8 +69,8 @@ public final class FaultsExperiment implements Experiment {
 
   @Override
   public void check(RunConfig config) {
-    if (config.faultLoad().compareTo(config.load().duration()) > 0) {
-      KeyChecks.limitAppends(config, FAULTS, config.faultLoad());
+    if (!config.faults().entries().isEmpty()) {
+      KeyChecks.limitAppends(config, name(), FAULTS, config.faultLoad());
     }
   }
 

@@ -27,6 +27,7 @@ import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.ProcessEnd;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
@@ -83,6 +84,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   private List<NodeId> placement = List.of();
   private @Nullable ClusterWarmUp warmUp;
   private final List<Cluster> clusters = new ArrayList<>();
+  private final List<Runnable> unfinished = new ArrayList<>();
   private final List<Injected> delayed = new ArrayList<>();
   private final Map<LoadLevel, WarmUpCurve> latencyCurves = new EnumMap<>(LoadLevel.class);
   private @Nullable WarmUpCurve throughputCurve;
@@ -234,14 +236,21 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
       TopicClients clients = clients(cluster, client, name, cell);
       Map<LoadLevel, LoadTrial> trials = new EnumMap<>(LoadLevel.class);
       for (LoadLevel level : LoadLevel.of(plan)) {
+        Shape load = level.shape(plan);
         LoadTrial trial =
-            held.add(new LoadTrial(cluster, clients, cell, level.shape(plan), context.seed()));
+            held.add(
+                level.isLong(plan)
+                    ? LoadTrial.ofLongLoad(cluster, clients, cell, load, context.seed())
+                    : new LoadTrial(cluster, clients, cell, load, context.seed()));
         trial.keepSlowest();
         trials.put(level, trial);
       }
       created.add(new CellTopic(cell, cluster, client, clients, trials));
     }
     topics.addAll(created);
+    for (CellTopic topic : created) {
+      unfinished.add(context.found().whileUnfinished(() -> keepUnfinished(topic)));
+    }
     return created;
   }
 
@@ -467,9 +476,46 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
                 isBase ? topic.bytes().asLoadBytes(topic.cell().recordBytes()) : null));
   }
 
+  /** Stores what a topic's loads have measured so far. Any thread may call this. */
+  private CellFinding keepUnfinished(CellTopic topic) throws IOException {
+    Map<LoadLevel, LoadFinding> found = new EnumMap<>(LoadLevel.class);
+    for (LoadLevel level : LoadLevel.of(plan)) {
+      keepUnfinished(topic, level).ifPresent(load -> found.put(level, load));
+    }
+    return new CellFinding(
+        topic.cell().name(),
+        fork,
+        found.get(LoadLevel.BASE),
+        null,
+        null,
+        "interrupted",
+        found.get(LoadLevel.HIGH));
+  }
+
+  private Optional<LoadFinding> keepUnfinished(CellTopic topic, LoadLevel level)
+      throws IOException {
+    Step place = new Step.CellStep(topic.cell(), fork);
+    return topic.trial(level).keepUnfinished(context.raw(), place, LatencyAnalysis.file(level));
+  }
+
+  /**
+   * Stops the clusters. If a long load has failed, its files are written first, because they may
+   * hold hours of measurement, and its finding may show lost records.
+   */
   @Override
-  public void close() {
-    held.close();
+  public void close() throws IOException {
+    try {
+      for (CellTopic topic : topics) {
+        for (LoadLevel level : LoadLevel.of(plan)) {
+          Load which = new Load(topic.cell(), level);
+          if (level.isLong(plan) && !loads.containsKey(which)) {
+            keepUnfinished(topic, level).ifPresent(load -> loads.put(which, load));
+          }
+        }
+      }
+    } finally {
+      held.close();
+    }
   }
 
   /**
@@ -478,6 +524,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
    */
   @Override
   public void record(FindingsLog found, @Nullable String failure) {
+    if (!ProcessEnd.hasBegun()) {
+      unfinished.forEach(Runnable::run);
+    }
     for (Cell cell : cells) {
       LoadFinding base = kept(new Load(cell, LoadLevel.BASE), failure);
       LoadFinding high = kept(new Load(cell, LoadLevel.HIGH), failure);

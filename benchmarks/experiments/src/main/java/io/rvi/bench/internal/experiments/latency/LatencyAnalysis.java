@@ -91,7 +91,8 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
     own.addAudits(loads, "repetitions");
     loads.forEach(own::addConsumers);
     List<Mark> marks = new LoadFigures(run.plan()).percentile(loads, LoadFinding::p50).marks();
-    own.addIf(marks.contains(Mark.SATURATED), Severity.DEGRADED, new Warning(Mark.SATURATED));
+    CellWarnings.missedRate(run.plan(), loads)
+        .ifPresent(missed -> own.addIf(true, Severity.DEGRADED, missed));
     for (Warning warning : ConditionMarks.of(loads, "repetitions", true)) {
       own.addIf(
           marks.contains(warning.mark()) && warning.mark() != Mark.CPU_STARVED,

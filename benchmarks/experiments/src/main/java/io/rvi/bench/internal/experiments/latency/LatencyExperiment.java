@@ -222,14 +222,6 @@ public final class LatencyExperiment implements Experiment {
               + config.load().ratePerSecond()
               + "; raise it or set it to 0");
     }
-    Duration load = config.load().warmup().plus(config.load().duration());
-    if (hasHighRate(config) && rate * Estimates.seconds(load) > KeyChecks.APPENDS_MAX) {
-      throw config.refusal(
-          HIGH_RATE,
-          "exceeds "
-              + KeyChecks.APPENDS_MAX
-              + " appends per repetition at this duration; lower either");
-    }
   }
 
   private static boolean hasHighRate(RunConfig config) {
@@ -264,6 +256,11 @@ public final class LatencyExperiment implements Experiment {
     ExperimentChoice.Latency chosen = config.experiments().latency();
     if (!WorkloadKeys.layout(config).equals(Workload.Layout.SINGLE)) {
       draft.note("latency gets no baseline, prediction or claim: each " + Layouts.SINGLE_ONLY);
+    }
+    if (config.load().ratePerSecond() > Loads.RECORDED_RATE_MAX) {
+      draft.note(
+          "latency gets no baseline, which sends single appends, above a ratePerSecond of "
+              + Loads.RECORDED_RATE_MAX);
     }
     if (config.value(HIGH_RATE) > 0 && !hasHighRate(config)) {
       draft.note(

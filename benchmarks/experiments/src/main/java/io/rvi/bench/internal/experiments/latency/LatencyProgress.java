@@ -56,7 +56,10 @@ final class LatencyProgress {
             : cell.recordBytes() + " B ")
         + "p50 "
         + median(load)
-        + (high == null ? "" : ", at " + run.rate(LoadLevel.HIGH) + " " + median(high));
+        + (high == null ? "" : ", at " + run.rate(LoadLevel.HIGH) + " " + median(high))
+        + (LoadLevel.BASE.isLong(run.plan())
+            ? AuditMarks.checked(List.of(load)).map(text -> " (" + text + ")").orElse("")
+            : "");
   }
 
   private static String median(LoadFinding load) {

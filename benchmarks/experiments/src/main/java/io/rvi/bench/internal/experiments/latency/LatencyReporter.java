@@ -201,7 +201,9 @@ public final class LatencyReporter implements ExperimentReport {
       String raw = RawCheck.directory(finding.cell(), finding.fork());
       for (LoadLevel level : LoadLevel.values()) {
         LoadFinding load = level.load(finding);
-        if (load != null) {
+        if (load != null && level.isLong(run.plan())) {
+          check.longLoad(raw + LatencyAnalysis.file(level), load);
+        } else if (load != null) {
           long warmUpNs = run.plan().shape().warmUp().toNanos();
           check.file(
               raw + LatencyAnalysis.file(level) + ".csv.gz",

@@ -92,11 +92,14 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
 
   /**
    * Returns the baselines to measure. There are none if the load has several partitions or clients,
-   * because a baseline replicates one log for one sender.
+   * because a baseline replicates one log for one sender. Nor are there any at rates that only a
+   * batching client can send.
    */
   private List<SlicedBaseline> baselines(long seed) {
     List<SlicedBaseline> baselines =
-        Pairing.applies(plan) && Layouts.isSingle(plan.shape())
+        Pairing.applies(plan)
+                && Layouts.isSingle(plan.shape())
+                && plan.shape().ratePerSecond() <= Loads.RECORDED_RATE_MAX
             ? BaselineTarget.under(step.cells(), baselineShape(), seed)
             : List.of();
     if (Pairing.hasOnlyMedians(plan)) {
@@ -106,11 +109,13 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   /**
-   * Returns the baselines' load shape. A preview reports only their medians, so it needs far fewer
-   * appends.
+   * Returns the baselines' load shape, whose time is capped. A preview reports only their medians,
+   * so it needs far fewer appends.
    */
   private Shape baselineShape() {
-    return Pairing.isShortened(plan) ? Slicing.forMedians(plan.shape()) : plan.shape();
+    return Pairing.isShortened(plan)
+        ? Slicing.forMedians(Loads.forBaseline(plan.shape()))
+        : Loads.forBaseline(plan.shape());
   }
 
   /**
@@ -274,6 +279,9 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
           Estimates.READ_BACK_S
               + Estimates.SLICE_S * Loads.rounds(shape)
               + Estimates.seconds(shape.warmUp().plus(shape.measured()));
+      for (LoadLevel level : LoadLevel.of(plan)) {
+        seconds += level.isLong(plan) ? Estimates.readBack(level.shape(plan), cell) : 0;
+      }
       seconds += LoadLevel.of(plan).size() * perLevel + Estimates.seconds(shape.saturation());
       seconds +=
           Loads.delay(shape, cell).isPresent()

@@ -13,6 +13,8 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.internal.stored.samples.IntervalTimes;
+import io.rvi.bench.internal.stored.samples.LoadTimes;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.SlowestTimes;
@@ -79,12 +81,15 @@ final class PercentileFigures {
 
   private static Map<Double, Value> read(RunData run, LoadLevel level, String cell)
       throws IOException {
-    List<OperationTimes> forks = new ArrayList<>();
+    List<LoadTimes> forks = new ArrayList<>();
     for (CellFinding finding : run.findings().cells()) {
       if (finding.cell().equals(cell) && level.load(finding) != null) {
-        String path =
-            RawCheck.directory(cell, finding.fork()) + LatencyAnalysis.file(level) + ".csv.gz";
-        forks.add(OperationTimes.read(run.path(path), run.plan().shape().warmUp().toNanos()));
+        String name = RawCheck.directory(cell, finding.fork()) + LatencyAnalysis.file(level);
+        forks.add(
+            level.isLong(run.plan())
+                ? IntervalTimes.appends(run.path(name + IntervalTimes.EXTENSION))
+                : OperationTimes.read(
+                    run.path(name + ".csv.gz"), run.plan().shape().warmUp().toNanos()));
       }
     }
     List<LoadFinding> loads = level.loads(run.findings(), cell);
@@ -92,7 +97,7 @@ final class PercentileFigures {
     // pooled p99. The figures of released bundles were computed that way, and must not change.
     List<SlowestTimes> times =
         level == LoadLevel.HIGH || loads.stream().allMatch(load -> load.slowest() != null)
-            ? forks.stream().map(OperationTimes::slowest).toList()
+            ? forks.stream().map(LoadTimes::slowest).toList()
             : List.of();
     Map<Double, Value> values = new LinkedHashMap<>();
     for (double quantile : loads.isEmpty() ? List.<Double>of() : QUANTILES) {
@@ -105,14 +110,14 @@ final class PercentileFigures {
   }
 
   private static Figure percentile(
-      Plan plan, double quantile, List<OperationTimes> forks, List<LoadFinding> loads) {
+      Plan plan, double quantile, List<LoadTimes> forks, List<LoadFinding> loads) {
     if (loads.stream().anyMatch(LoadFinding::saturated)) {
       return Figure.missing("ms", "the rate was missed");
     }
     List<List<Mark>> marks = new ArrayList<>();
     List<Long> valuesNs = new ArrayList<>();
     for (int i = 0; i < forks.size(); i++) {
-      OperationTimes times = forks.get(i);
+      LoadTimes times = forks.get(i);
       if (!SampleSize.carries(quantile, times.intended())) {
         return Figure.missing("ms", times.intended() + " operations do not carry it");
       }

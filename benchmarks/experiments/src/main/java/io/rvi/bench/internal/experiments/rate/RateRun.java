@@ -26,8 +26,6 @@ import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.DirtyPages;
-import io.rvi.bench.load.OperationLog;
-import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.StartException;
@@ -147,10 +145,10 @@ final class RateRun {
       LoadedCluster.awaitLevel(cluster, clients.topic(), "before " + rate + "/s");
       clients.spreadLeaders();
       DirtyPages.writeBack(cluster);
-      OperationLog operations = trial.latencyRound();
+      trial.latencyRound();
       // Wait for late appends, so that both the findings and the raw files record their final
       // outcome.
-      boolean ended = BoundedWait.until(() -> haveEnded(operations), END_MAX);
+      boolean ended = BoundedWait.until(trial::hasEnded, END_MAX);
       LoadFinding load =
           trial.finish(
               context.raw(),
@@ -166,14 +164,5 @@ final class RateRun {
       }
       return RungVerdict.of(load, plan);
     }
-  }
-
-  private static boolean haveEnded(OperationLog operations) {
-    for (int i = 0; i < operations.size(); i++) {
-      if (operations.outcome(i) == Outcome.TIMED_OUT) {
-        return false;
-      }
-    }
-    return true;
   }
 }

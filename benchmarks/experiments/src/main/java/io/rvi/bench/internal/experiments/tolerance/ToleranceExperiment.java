@@ -156,6 +156,11 @@ public final class ToleranceExperiment implements Experiment {
   @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
+    if (config.load().crashes() && config.load().ratePerSecond() > Loads.RECORDED_RATE_MAX) {
+      draft.note(
+          "crash trials record every append, and so send only %d a second; experiment=latency skips them"
+              .formatted(Loads.RECORDED_RATE_MAX));
+    }
     for (Grid.Point point : draft.points()) {
       if (config.load().crashes() && isLeftToTheory(config, point)) {
         draft.grid(point, draft.variants(point));
@@ -288,10 +293,12 @@ public final class ToleranceExperiment implements Experiment {
 
   /**
    * Returns the append rate of crash trials. A rate that was chosen for warm nodes in one JVM is
-   * capped, because it would overload cold processes or many concurrent clusters.
+   * capped, because it would overload cold processes or many concurrent clusters. Any other is
+   * capped at what a history can record.
    */
   private static double crashRate(double ratePerSecond, boolean isForOneJvm) {
-    return isForOneJvm ? Math.min(ratePerSecond, PREVIEW_RATE_PER_SECOND_MAX) : ratePerSecond;
+    return Math.min(
+        ratePerSecond, isForOneJvm ? PREVIEW_RATE_PER_SECOND_MAX : Loads.RECORDED_RATE_MAX);
   }
 
   private static double crash(Shape shape, Cell cell, int writesResume) {

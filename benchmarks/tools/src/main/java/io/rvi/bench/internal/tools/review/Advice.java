@@ -3,6 +3,7 @@ package io.rvi.bench.internal.tools.review;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.tools.review.Limit.Status;
 import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
@@ -34,8 +35,8 @@ record Advice(String purpose, List<String> settings) {
    */
   private static final int RECORD_BYTES_MAX = 1 << 20;
 
-  /** The largest value that {@code ratePerSecond} accepts. */
-  private static final int RATE_MAX = 20_000;
+  /** The largest value of {@code ratePerSecond} that every experiment accepts. */
+  private static final int RATE_MAX = Loads.RECORDED_RATE_MAX;
 
   /** Placeholder host names. Their number is also the maximum replica count of a suggested run. */
   private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.tools.attach.input;
 
+import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
@@ -235,7 +236,9 @@ public final class AttachConfig {
               + WorkloadKeys.tooManyConsumers(number("consumers"), number("partitions")));
     }
     int base = number("ratePerSecond");
-    if (watch != null) {
+    if (base > Loads.RECORDED_RATE_MAX) {
+      problems.add(at("ratePerSecond") + "attach takes at most " + Loads.RECORDED_RATE_MAX);
+    } else if (watch != null) {
       limit(problems, "--watch: ", base, watch.plus(control()));
     } else {
       limit(problems, at("duration"), base, time("warmup").plus(time("duration")));

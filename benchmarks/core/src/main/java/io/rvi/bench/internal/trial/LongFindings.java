@@ -1,0 +1,106 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Slices;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.samples.IntervalTimes;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.internal.ShortRounds;
+import io.rvi.bench.stats.SampleSize;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the findings of a long load from its interval log.
+ *
+ * <p>A long load misses its rate only if too little was committed in all. An append that could not
+ * be sent counts as failed, so that a single stall does not void hours of measurement.
+ */
+record LongFindings(
+    Shape shape, Duration deadline, LoadFindings.@Nullable Slicing slicing, int intervalsPerRound) {
+
+  /** Returns the finding of a complete load, given the rate that each round achieved. */
+  LoadFinding of(IntervalTimes times, double[] achievedPerSecond, LoadFindings.Beside beside) {
+    double judged =
+        ShortRounds.meanRate(achievedPerSecond, shape.measured().dividedBy(Loads.rounds(shape)));
+    return of(
+        times, Arrays.stream(achievedPerSecond).average().orElseThrow(), judged, beside, null);
+  }
+
+  /** Returns the finding of the consumers' times. */
+  LoadFinding of(IntervalTimes receipts) {
+    return of(receipts, new LoadFindings.Beside(null, null, null), null);
+  }
+
+  /** Returns a finding whose rate counts the committed operations, whenever they ended. */
+  LoadFinding of(
+      IntervalTimes times, LoadFindings.Beside beside, LoadFinding.@Nullable Audit audit) {
+    double achieved = times.committed() / seconds(times);
+    return of(times, achieved, achieved, beside, audit);
+  }
+
+  private LoadFinding of(
+      IntervalTimes times,
+      double achieved,
+      double judged,
+      LoadFindings.Beside beside,
+      LoadFinding.@Nullable Audit audit) {
+    List<Percentile> all = Stream.of(0.5, 0.99, 0.999).map(at -> percentile(times, at)).toList();
+    double due = Math.min(shape.ratePerSecond(), times.intended() / seconds(times));
+    IntervalTimes.Interval whole = times.whole();
+    return new LoadFinding(
+        shape.ratePerSecond(),
+        achieved,
+        all.get(0),
+        all.get(1),
+        all.get(2),
+        (whole.service().getTotalCount() > 0 ? whole.service() : whole.response())
+            .getValueAtPercentile(50),
+        times.latenessNs(0.99),
+        times.counts(),
+        judged < LoadResult.SATURATED_BELOW * due,
+        all.stream().anyMatch(Percentile::senderLate),
+        !times.isSteady(),
+        0,
+        new OutcomeCounts(Map.of()),
+        beside.conditions(),
+        null,
+        null,
+        null,
+        null,
+        beside.endToEnd(),
+        null,
+        audit,
+        null,
+        slicing == null
+            ? null
+            : new Slices(
+                slicing.set(),
+                times.parts(intervalsPerRound).stream().map(IntervalTimes::slice).toList(),
+                beside.cpu()));
+  }
+
+  private static double seconds(IntervalTimes times) {
+    return Math.max(1, times.whole().lengthMs()) / 1e3;
+  }
+
+  private Percentile percentile(IntervalTimes times, double quantile) {
+    boolean isCarried = SampleSize.carries(quantile, times.intended());
+    return times.isAmongFailed(quantile)
+        ? new Percentile(quantile, deadline.toNanos(), true, isCarried, times.intended())
+        : new Percentile(
+            quantile,
+            times.valueNs(quantile),
+            false,
+            isCarried,
+            times.intended(),
+            times.serviceNs(quantile));
+  }
+}

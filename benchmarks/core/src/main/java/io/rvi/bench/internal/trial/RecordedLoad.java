@@ -1,0 +1,266 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.samples.Timeline;
+import io.rvi.bench.internal.trial.timeline.EventWatch;
+import io.rvi.bench.internal.trial.timeline.TimelineRecorder;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.LoadClock;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.OperationLog;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.Rounds;
+import io.rvi.bench.load.RunningLoad;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open loop that keeps a time for every operation. If a replica drops out of a round, the round
+ * is repeated a limited number of times.
+ */
+final class RecordedLoad implements OpenLoad {
+  /** The limit on the appends in flight, expressed in seconds of load at the offered rate. */
+  private static final int BEHIND_MAX_S = 5;
+
+  private final Setup setup;
+  private final Shape shape;
+  private final TopicClients clients;
+  private final LoadWatch watch;
+  private final LoadAudit audit;
+
+  /** Null if the load is too short to be drawn over time. */
+  private final @Nullable TimelineRecorder timeline;
+
+  private final List<Round> rounds = new CopyOnWriteArrayList<>();
+  private volatile long startEpochMs;
+  private long sent;
+  private Optional<Throwable> firstError = Optional.empty();
+
+  /** A round that counts. It has receipts only if the load has consumers. */
+  private record Round(LoadResult appends, @Nullable LoadResult receipts) {}
+
+  /** The events of a period, which is counted from the start of a round's measured part. */
+  private record Sample(long fromNs, long untilNs, Timeline.Events events) {}
+
+  /** Prepares a load whose operations each stand for {@code group} appends. */
+  RecordedLoad(Setup setup, int group) {
+    this.setup = setup;
+    this.shape = setup.shape();
+    this.clients = setup.clients();
+    this.watch = new LoadWatch(setup.cluster(), clients.topic(), true);
+    LoadAudit.Extent extent = group > 1 ? LoadAudit.Extent.SAMPLE : LoadAudit.Extent.ALL;
+    this.audit = new LoadAudit(setup.cluster(), clients, setup.cell(), extent, setup.seed());
+    int points = (int) Math.min(Timeline.POINTS_MAX, shape.measured().toSeconds());
+    this.timeline =
+        shape.measured().compareTo(Timeline.DRAWN_FROM) < 0
+            ? null
+            : new TimelineRecorder(setup.cell(), shape, group, points);
+  }
+
+  @Override
+  public LoadWatch watch() {
+    return watch;
+  }
+
+  @Override
+  public WarmUpLoad warmUp() {
+    return WarmUpLoad.openLoop(setup.operation(), arrivals(), setup.deadline());
+  }
+
+  @Override
+  public Histogram sample(Duration length) throws InterruptedException {
+    try (LoadAudit.Round audited = audit.begin()) {
+      Histogram response =
+          new OpenLoop(plan(shape.warmUp(), length), clients::append, LoadClock.system())
+              .run()
+              .response(Outcome.COMMITTED);
+      audit.keep(audited.finish());
+      return response;
+    }
+  }
+
+  @Override
+  public void round() throws TrialException, IOException, InterruptedException {
+    for (int before = rounds.size(); rounds.size() == before; ) {
+      sent += attemptRound().size();
+    }
+  }
+
+  private OperationLog attemptRound() throws TrialException, IOException, InterruptedException {
+    clients.awaitConsumers(setup.deadline());
+    if (rounds.isEmpty()) {
+      watch.beforeFirstRound();
+      startEpochMs = System.currentTimeMillis();
+    }
+    OpenLoopPlan plan = plan(perRound(shape.warmUp()), perRound(shape.measured()));
+    clients.startTiming();
+    boolean isLeadInShort = plan.warmUp().toNanos() < WATCH_AHEAD_NS;
+    EventWatch events = isLeadInShort ? startWatching() : null;
+    try (LoadAudit.Round audited = audit.begin();
+        RunningLoad running = RunningLoad.start(plan, setup.operation())) {
+      int unwatched = 0;
+      if (!isLeadInShort) {
+        parkUntil(running.loop(), plan.warmUp().toNanos() - WATCH_AHEAD_NS);
+        events = startWatching();
+        unwatched = running.loop().operations().size();
+      }
+      List<Sample> samples = events == null ? List.of() : observe(running, plan, events);
+      LoadResult round = running.await();
+      LoadWatch.End end = watch.end();
+      List<String> dropouts = audited.finish();
+      // A round with a failed append is never discarded, whatever caused the failure.
+      boolean counts =
+          round.counts().of(Outcome.COMMITTED) < round.intended() || !audit.repeats(dropouts);
+      if (counts) {
+        watch.count(end, round.operations().size() - unwatched);
+        firstError = firstError.or(running.loop()::firstError);
+        audit.keep(dropouts);
+      }
+      ClusterWarmUp.requireAllNodes(setup.cluster());
+      if (!counts) {
+        audit.awaitReturn(dropouts);
+      }
+      ReceiveTimes received = clients.stopTiming(setup.deadline());
+      if (counts) {
+        keep(round, running.loop(), received, samples);
+      }
+      return round.operations();
+    }
+  }
+
+  private void keep(LoadResult round, OpenLoop loop, ReceiveTimes received, List<Sample> samples) {
+    if (timeline != null) {
+      for (Sample one : samples) {
+        timeline.add(rounds.size(), one.fromNs(), one.untilNs(), one.events());
+      }
+    }
+    rounds.add(
+        new Round(
+            round,
+            clients.layout().consumers() == 0
+                ? null
+                : new LoadResult(round.plan(), loop.timedTo(received::of), round.sender())));
+  }
+
+  private @Nullable EventWatch startWatching() throws IOException {
+    EventWatch events = timeline == null ? null : new EventWatch(setup.cluster(), watch.jvms());
+    watch.start();
+    return events;
+  }
+
+  /** Samples the events until the round has ended. */
+  private static List<Sample> observe(RunningLoad running, OpenLoopPlan plan, EventWatch events)
+      throws IOException, InterruptedException {
+    List<Sample> samples = new ArrayList<>();
+    long measuredNs = plan.measured().toNanos();
+    for (long fromNs = 0; fromNs < measuredNs; fromNs += TimelineRecorder.PERIOD_NS) {
+      long untilNs = fromNs + TimelineRecorder.PERIOD_NS;
+      if (untilNs < measuredNs) {
+        parkUntil(running.loop(), plan.warmUp().toNanos() + untilNs);
+      } else {
+        var unused = running.await();
+      }
+      samples.add(new Sample(fromNs, untilNs, events.next()));
+    }
+    return samples;
+  }
+
+  private static void parkUntil(OpenLoop loop, long elapsedNs) throws InterruptedException {
+    LoadClock clock = LoadClock.system();
+    clock.parkUntil(clock.nowNs() + elapsedNs - loop.elapsedNs());
+  }
+
+  @Override
+  public long sent() {
+    return sent;
+  }
+
+  @Override
+  public boolean hasEnded() {
+    return rounds.stream()
+        .map(round -> round.appends().operations())
+        .allMatch(
+            log ->
+                IntStream.range(0, log.size()).noneMatch(i -> log.outcome(i) == Outcome.TIMED_OUT));
+  }
+
+  @Override
+  public Optional<Throwable> firstError() {
+    return firstError;
+  }
+
+  @Override
+  public LoadFinding.Audit readBack() throws InterruptedException {
+    return audit.readBack();
+  }
+
+  @Override
+  public Optional<LoadFinding> store(Storage storage) throws IOException {
+    List<Round> done = List.copyOf(rounds);
+    return done.isEmpty() ? Optional.empty() : Optional.of(store(done, storage, null));
+  }
+
+  @Override
+  public LoadFinding finish(Storage storage, LoadWatch.Place pauseLogs) throws IOException {
+    return store(rounds, storage, pauseLogs);
+  }
+
+  private LoadFinding store(List<Round> done, Storage storage, LoadWatch.@Nullable Place pauseLogs)
+      throws IOException {
+    Rounds all = new Rounds(done.stream().map(Round::appends).toList());
+    LoadResult load = all.joined(plan(shape.warmUp(), shape.measured()));
+    new LoadFiles(load, startEpochMs).write(storage.files(), storage.name(), List.of());
+    if (timeline != null) {
+      Files.writeString(
+          storage.files().file(storage.name() + Timeline.EXTENSION),
+          RunFiles.writeCompact(timeline.of(load)));
+    }
+    List<LoadResult> receipts =
+        done.stream().flatMap(round -> Optional.ofNullable(round.receipts()).stream()).toList();
+    return LoadFindings.of(
+        all,
+        load,
+        storage,
+        new LoadFindings.Beside(
+            pauseLogs == null ? null : watch.conditions(load.sender(), pauseLogs),
+            pauseLogs == null ? null : watch.cpu(),
+            receipts.isEmpty()
+                ? null
+                : LoadFindings.endToEnd(
+                    new Rounds(receipts),
+                    load.plan(),
+                    storage.slicing(),
+                    storage.keepsSlowest(),
+                    storage.files().file(storage.name() + Layouts.END_TO_END_FILE))));
+  }
+
+  private Duration perRound(Duration whole) {
+    return whole.dividedBy(Loads.rounds(shape));
+  }
+
+  /** Each round has its own seed, so random arrivals differ between rounds. */
+  private Arrivals arrivals() {
+    return Loads.arrivals(shape, setup.seed() + rounds.size());
+  }
+
+  private OpenLoopPlan plan(Duration uncounted, Duration counted) {
+    int inFlightMax = (int) Math.ceil(BEHIND_MAX_S * shape.ratePerSecond());
+    return new OpenLoopPlan(arrivals(), uncounted, counted, inFlightMax, setup.deadline());
+  }
+}

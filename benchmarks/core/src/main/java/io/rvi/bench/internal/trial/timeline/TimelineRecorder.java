@@ -1,0 +1,128 @@
+package io.rvi.bench.internal.trial.timeline;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.samples.IntervalTimes;
+import io.rvi.bench.internal.stored.samples.Timeline;
+import io.rvi.bench.internal.stored.samples.Timeline.Events;
+import io.rvi.bench.internal.stored.samples.Timeline.Latency;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OperationLog;
+import io.rvi.bench.load.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.DoubleToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** Sorts a load's events and latencies into equal intervals of its measured time. Thread-safe. */
+public final class TimelineRecorder {
+  /** How often events are sampled. */
+  public static final long PERIOD_NS = 1_000_000_000L;
+
+  private final Cell cell;
+  private final Shape shape;
+  private final int group;
+  private final long intervalNs;
+  private final List<Events> events;
+
+  /**
+   * Prepares a timeline.
+   *
+   * @param group the number of appends that the shape counts as one operation
+   */
+  public TimelineRecorder(Cell cell, Shape shape, int group, int intervals) {
+    this.cell = cell;
+    this.shape = shape;
+    this.group = group;
+    this.intervalNs = shape.measured().toNanos() / intervals;
+    this.events = new ArrayList<>(Collections.nCopies(intervals, Events.NONE));
+  }
+
+  /**
+   * Adds the events of a period of a round. Its times are counted from the start of the round's
+   * measured part, and whatever lies outside that part counts towards its nearest end.
+   */
+  public synchronized void add(int round, long fromNs, long untilNs, Events seen) {
+    long roundNs = shape.measured().toNanos() / Loads.rounds(shape);
+    long middleNs = (Math.max(0, fromNs) + Math.min(roundNs, untilNs)) / 2;
+    int at = interval(round * roundNs + Math.max(0, Math.min(roundNs - 1, middleNs)));
+    events.set(at, events.get(at).plus(seen));
+  }
+
+  private int interval(long measuredNs) {
+    return (int) Math.min(events.size() - 1, measuredNs / intervalNs);
+  }
+
+  /** Returns the timeline of a long load, whose intervals must be those of this recorder. */
+  public Timeline of(IntervalTimes times, Duration deadline) {
+    return with(
+        times.parts(1).stream()
+            .map(
+                part ->
+                    latency(
+                        part.intended(),
+                        part.committed(),
+                        share ->
+                            part.isAmongFailed(share) ? deadline.toNanos() : part.valueNs(share)))
+            .toList());
+  }
+
+  /** Returns the timeline of a load that has a time for each operation. */
+  public Timeline of(LoadResult load) {
+    OperationLog log = load.operations();
+    long leadInNs = load.plan().warmUp().toNanos();
+    List<Latency> latencies = new ArrayList<>();
+    for (int i = log.size() - (int) load.intended(); i < log.size(); ) {
+      LongStream.Builder committed = LongStream.builder();
+      int first = i;
+      for (; i < log.size() && interval(log.intendedNs(i) - leadInNs) <= latencies.size(); i++) {
+        if (log.outcome(i) == Outcome.COMMITTED) {
+          committed.add(log.responseNs(i));
+        }
+      }
+      latencies.add(latency(i - first, committed.build().toArray(), load.plan().deadline()));
+    }
+    return with(latencies);
+  }
+
+  private static Latency latency(int operations, long[] committedNs, Duration deadline) {
+    Arrays.sort(committedNs);
+    return latency(
+        operations,
+        committedNs.length,
+        share -> {
+          int rank = (int) Math.ceil(share * operations);
+          return rank > committedNs.length ? deadline.toNanos() : committedNs[rank - 1];
+        });
+  }
+
+  private static Latency latency(long operations, long committed, DoubleToLongFunction quantile) {
+    return operations == 0
+        ? new Latency(0, 0, 0, 0, 0)
+        : new Latency(
+            operations,
+            operations - committed,
+            quantile.applyAsLong(0.5),
+            quantile.applyAsLong(0.99),
+            quantile.applyAsLong(1));
+  }
+
+  private synchronized Timeline with(List<Latency> latencies) {
+    return new Timeline(
+        Timeline.VERSION,
+        cell.name(),
+        cell.backend(),
+        shape.ratePerSecond() * group,
+        Loads.delay(shape, cell).isPresent() ? shape.linkDelay() : null,
+        Loads.rounds(shape),
+        intervalNs,
+        IntStream.range(0, latencies.size())
+            .mapToObj(i -> new Timeline.Point(latencies.get(i), events.get(i)))
+            .toList());
+  }
+}

@@ -1,0 +1,31 @@
+package io.rvi.bench.lab.internal.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PageCacheTest {
+  @Test
+  void shouldReadOnlyItsOwnCounters() {
+    assertThat(PageCache.parse(List.of("nr_dirty_threshold 9", "nr_dirty 5", "nr_written 70")))
+        .contains(new PageCache(5, 70));
+    assertThat(PageCache.parse(List.of("nr_dirty 5"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a burst, 100, 950, 900",
+    "steady fsyncs, 1000, 5000, 0",
+    "a deleted file, 100, 0, 0",
+    "more dirty pages, 2000, 10, 0"
+  })
+  void shouldCountOnlyWriteBackThatShrinksTheDirtyPages(
+      String what, long dirty, long written, long pages) {
+    assertThat(new PageCache(dirty, written).burstBytesSince(new PageCache(1_000, 0)))
+        .as(what)
+        .isEqualTo(pages * 4_096);
+  }
+}
