@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills the heap of a small JVM with the logs of three nodes. */
 @Tag("slow")
@@ -29,15 +30,17 @@ final class FullHeapTest {
   private static final int IN_FLIGHT = 32;
   private static final int RECORDS_MAX = 200_000;
 
-  @Test
-  void shouldRefuseAppendsNameTheHeapAndServeReads(@TempDir Path directory) throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
+  void shouldRefuseAppendsNameTheHeapAndServeReads(String collector, @TempDir Path directory)
+      throws Exception {
     Path output = directory.resolve("output");
     Process jvm =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx40m",
                 "-XX:MaxDirectMemorySize=256m",
-                "-XX:+UseSerialGC",
+                collector,
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Djava.io.tmpdir=" + directory,

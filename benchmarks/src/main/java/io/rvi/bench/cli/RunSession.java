@@ -239,6 +239,7 @@ final class RunSession {
               context.terminal(),
               writer,
               runner,
+              journal,
               progress,
               workPlace,
               Resumption.command(planned, writer.directory(), json));

@@ -1,10 +1,10 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.internal.engine.TrialRunner;
+import io.rvi.bench.internal.engine.TrialRunner.Interrupted;
+import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.report.RunJson;
-import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Section;
 import java.io.IOException;
@@ -18,6 +18,7 @@ final class ShutdownHandler {
   private final Terminal terminal;
   private final BundleWriter writer;
   private final TrialRunner runner;
+  private final Journal journal;
   private final RunProgress progress;
   private final WorkDirectory workPlace;
   private final String resumeCommand;
@@ -28,12 +29,14 @@ final class ShutdownHandler {
       Terminal terminal,
       BundleWriter writer,
       TrialRunner runner,
+      Journal journal,
       RunProgress progress,
       WorkDirectory workPlace,
       String resumeCommand) {
     this.terminal = terminal;
     this.writer = writer;
     this.runner = runner;
+    this.journal = journal;
     this.progress = progress;
     this.workPlace = workPlace;
     this.resumeCommand = resumeCommand;
@@ -58,24 +61,30 @@ final class ShutdownHandler {
     progress.silence();
     try {
       terminal.say("");
-      writer.add(Section.RAW, "findings.json", RunJson.write(findings()));
+      Interrupted found = interrupt();
+      writer.add(Section.RAW, "findings.json", RunJson.write(found.findings()));
       writer.abandon("it was interrupted");
       terminal.complain(
           "interrupted; the partial bundle is kept and marked incomplete: " + writer.directory());
-      terminal.say("To continue, run:");
-      terminal.say("  " + resumeCommand);
-    } catch (BundleException | RuntimeException e) {
+      if (found.hasUnfinishedLoss()) {
+        journal.delete();
+        terminal.complain("records were lost; resuming would hide that, so it is not possible");
+      } else {
+        terminal.say("To continue, run:");
+        terminal.say("  " + resumeCommand);
+      }
+    } catch (IOException | RuntimeException e) {
       terminal.complain("interrupted; could not update the partial bundle: " + e.getMessage());
     }
     workPlace.closeOnceEmpty();
   }
 
-  private Findings findings() {
+  private Interrupted interrupt() {
     try {
       return runner.interrupt(terminal::say);
     } catch (IOException e) {
       terminal.complain("could not store the unfinished loads: " + e.getMessage());
-      return runner.findings();
+      return new Interrupted(runner.findings(), false);
     }
   }
 }

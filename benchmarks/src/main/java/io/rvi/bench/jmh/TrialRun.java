@@ -113,7 +113,7 @@ final class TrialRun {
   /** Keeps an interrupted fork's measurements beside its raw files. JMH gets no score from it. */
   private static void keepUnfinished(TrialRunner runner, Path directory) {
     try {
-      Findings findings = runner.interrupt(line -> System.out.printf("%n# %s%n", line));
+      Findings findings = runner.interrupt(line -> System.out.printf("%n# %s%n", line)).findings();
       Files.writeString(directory.resolve(TrialScores.FINDINGS), RunFiles.write(findings));
     } catch (IOException e) {
       System.out.printf("%n# could not store the unfinished loads: %s%n", e.getMessage());

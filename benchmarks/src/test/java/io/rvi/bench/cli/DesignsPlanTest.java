@@ -123,7 +123,6 @@ final class DesignsPlanTest {
   @ParameterizedTest
   @CsvSource({
     "highRatePerSecond=100, highRatePerSecond, must exceed ratePerSecond",
-    "duration=1h, highRatePerSecond, appends per repetition",
     "outageFlush=group, outageFlush, must be first or every"
   })
   void shouldRefuseAValueThatCannotWork(String property, String key, String complaint) {

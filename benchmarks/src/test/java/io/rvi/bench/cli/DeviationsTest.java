@@ -153,7 +153,8 @@ final class DeviationsTest {
   @Test
   @Tag("slow")
   void shouldCarryDeviationsIntoTheBundleItsReportAndItsCitations() throws Exception {
-    Path workload = Files.writeString(temp.resolve("fast.yaml"), "topics: 1\nproducerRate: 50000");
+    Path workload =
+        Files.writeString(temp.resolve("fast.yaml"), "topics: 1\nproducerRate: 2000000");
     String file =
         write(
             """

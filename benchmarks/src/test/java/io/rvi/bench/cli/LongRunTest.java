@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.FlawedBackends;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -72,10 +73,13 @@ final class LongRunTest {
     Bundle bundle =
         run(
             ExitCode.SAFETY,
-            "ratePerSecond=24000 duration=1500ms backend=" + FlawedBackends.StoresNothing.NAME);
+            "ratePerSecond=24000 duration=1500ms partitions=1 backend="
+                + FlawedBackends.StoresNothing.NAME);
 
     assertThat(bundle.reasons())
         .anyMatch(one -> one.contains("PROMISE BROKEN") && one.contains("of load-0"));
+    assertThat(RunFiles.plan(bundle).steps()).noneMatch(Step.FloorStep.class::isInstance);
+    shell.run(ExitCode.FINE, "verify", bundle.directory());
   }
 
   @Test
@@ -85,7 +89,9 @@ final class LongRunTest {
     List<String> rows = bundle.read(CHART + ".csv").lines().skip(1).toList();
     assertThat(rows).hasSize(20);
     assertThat(
-            rows.stream().mapToLong(row -> Long.parseLong(row.split("\",")[1].split(",")[1])).sum())
+            rows.stream()
+                .mapToLong(row -> Long.parseLong(row.split("\",", -1)[1].split(",", -1)[1]))
+                .sum())
         .isEqualTo(load(bundle).counts().total());
     assertThat(bundle.read(CHART + ".svg"))
         .contains("30 appends/s", "Longest JVM pause", "Compilation", "Bursts of write-back");
@@ -103,7 +109,7 @@ final class LongRunTest {
     Path results = temp.resolve("results");
     Map<String, String> byKey = new LinkedHashMap<>();
     Stream.concat(
-            Stream.of((COMMON + keys).split(" ")),
+            Stream.of((COMMON + keys).split(" ", -1)),
             Stream.of("output=" + results, "work=" + temp.resolve("work")))
         .forEach(key -> byKey.put(key.substring(0, key.indexOf('=')), key));
     Stream<String> options = byKey.values().stream().flatMap(key -> Stream.of("-P", key));

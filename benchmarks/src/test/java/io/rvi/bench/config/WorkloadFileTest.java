@@ -99,7 +99,7 @@ final class WorkloadFileTest {
         read(
             "producerRate: %s\nwarmupDurationMinutes: %s\ntestDurationMinutes: %s"
                 .formatted(rate, warmUpMinutes, minutes),
-"experiment=deployment");
+            "experiment=deployment");
 
     assertThat(config.load().ratePerSecond()).isEqualTo(rate);
     assertThat(config.load().warmup()).hasSeconds(warmUpSeconds);
@@ -111,7 +111,12 @@ final class WorkloadFileTest {
 
   @Test
   void shouldNotShortenADurationThatAKeySets() {
-    assertThatThrownBy(() -> read("producerRate: 10000\ntestDurationMinutes: 1", "duration=10min", "experiment=deployment"))
+    assertThatThrownBy(
+            () ->
+                read(
+                    "producerRate: 10000\ntestDurationMinutes: 1",
+                    "duration=10min",
+                    "experiment=deployment"))
         .hasMessageContaining("duration (command line): exceeds 4000000 appends");
   }
 

@@ -16,6 +16,7 @@ import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.config.internal.YamlNode;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
@@ -377,7 +378,8 @@ final class ConfigLayers implements HostKeys.Values {
   /**
    * Applies the workload file, if there is one. It overrides the preset, but not the user's keys.
    */
-  private void loadWorkload(Map<Setting<?>, String> overridden, boolean recordsEveryAppend, Problems problems) {
+  private void loadWorkload(
+      Map<Setting<?>, String> overridden, boolean recordsEveryAppend, Problems problems) {
     String path = value(WorkloadKeys.FILE);
     if (path.equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
       return;
@@ -390,8 +392,7 @@ final class ConfigLayers implements HostKeys.Values {
             : value(WorkloadKeys.PARTITIONS);
     boolean isLimited =
         recordsEveryAppend
- || given.containsKey("faults")
-            || !Experiments.recordingEveryAppend(value(Experiments.KEY)).isEmpty();
+            || Experiments.all().stream().anyMatch(one -> one.recordsEveryAppend() && runs(one));
     try {
       WorkloadFile workload =
           new WorkloadFile(
@@ -412,6 +413,13 @@ final class ConfigLayers implements HostKeys.Values {
     } catch (ConfigException e) {
       e.problems().forEach(problem -> problems.add(at(WorkloadKeys.FILE.key()) + problem));
     }
+  }
+
+  /** Whether an experiment is selected or, if it cannot be, is turned on by one of its keys. */
+  private boolean runs(Experiment one) {
+    return one.isSelectable()
+        ? value(Experiments.KEY).contains(one.name())
+        : one.keys().stream().anyMatch(key -> isUsers(key));
   }
 
   /** The keys, variables and workload fields that do not take effect as written. */

@@ -2,6 +2,7 @@ package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.internal.EffectiveSettings;
+import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
@@ -100,7 +101,8 @@ public record ParitySheet(List<Row> rows) {
                 + "; C1 only in outages, durability, deployment failures and crashes without load"
             : "C1 only";
     rows.add(jvm(config, statements, "heap", config.heapBytes() + "B a node"));
-    rows.add(jvm(config, statements, "collector", "the G1 collector (serial in failure trials)"));
+    String collector = config.value(OneJvm.KEY) ? "the client's collector" : "the G1 collector";
+    rows.add(jvm(config, statements, "collector", collector + " (serial in failure trials)"));
     rows.add(jvm(config, statements, "compiler", compiler));
     if (statements.stream().anyMatch(one -> one.has(Cell.Trait.NO_LINK_FAULTS))) {
       Function<Statement, String> links =

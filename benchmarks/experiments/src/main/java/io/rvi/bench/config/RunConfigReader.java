@@ -125,7 +125,14 @@ public final class RunConfigReader {
     Problems problems = new Problems();
     ConfigLayers layers =
         new ConfigLayers(
-            given, sources, sources.readFile(), weakest, true, Map.of(), GivenValues.ONLY_ONE, problems);
+            given,
+            sources,
+            sources.readFile(),
+            weakest,
+            true,
+            Map.of(),
+            GivenValues.ONLY_ONE,
+            problems);
     layers.share(layers.backends(), problems);
     problems.throwIfAny();
     layers.deviations().forEach(deviations);
@@ -242,7 +249,9 @@ public final class RunConfigReader {
     List<Integer> further = config.value(RunKeys.FLUSH_REPLICAS);
     problems.check(() -> KeyChecks.requireAmongReplicas(config, RunKeys.FLUSH_REPLICAS, further));
     Duration load = config.load().warmup().plus(config.load().duration());
-    Experiments.recordingEveryAppend(config.value(Experiments.KEY)).stream()
+    Experiments.all().stream()
+        .filter(
+            one -> one.recordsEveryAppend() && config.value(Experiments.KEY).contains(one.name()))
         .limit(1)
         .forEach(
             one ->

@@ -1,8 +1,8 @@
 package io.rvi.bench.lab;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Checks the compiler and collector flags of the nodes' JVMs. */

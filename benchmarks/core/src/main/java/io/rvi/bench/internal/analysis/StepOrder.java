@@ -8,7 +8,6 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.SharedClusters;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
-import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.floor.FloorSpec;
@@ -56,9 +55,7 @@ public final class StepOrder {
         order.repetitions.sharesClusters()
             ? order.onSharedClusters(plan.cells())
             : order.onOwnClusters(plan.cells());
-    if (!Layouts.isSingle(plan.shape())) {
-      // The baseline supports only one partition and one producer, so other layouts get no baseline
-      // steps.
+    if (BaselineSpecs.whyNone(plan).isPresent()) {
       steps.removeIf(Step.FloorStep.class::isInstance);
     }
     steps.addAll(Analyses.collect(experiment -> experiment.steps(plan, order)));

@@ -32,13 +32,6 @@ public final class Experiments {
     return ALL.stream().map(part).flatMap(List::stream).toList();
   }
 
-  /** Those of the named experiments that keep data for each append. */
-  public static List<Experiment> recordingEveryAppend(List<String> names) {
-    return ALL.stream()
-        .filter(one -> names.contains(one.name()) && one.recordsEveryAppend())
-        .toList();
-  }
-
   private static Setting<List<String>> key() {
     List<Experiment> offered = ALL.stream().filter(Experiment::isSelectable).toList();
     List<String> names = offered.stream().map(Experiment::name).toList();

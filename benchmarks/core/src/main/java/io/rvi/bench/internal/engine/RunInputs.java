@@ -79,7 +79,8 @@ public final class RunInputs {
     environment.put("rvi", version);
     ObjectNode jvm = environment.putObject("nodeJvm");
     jvm.put("heapMiB", PlannedRun.jvm(config).heapMiB());
-    jvm.put("flags", String.join(" ", PlannedRun.jvm(config).withShortPauses().flags()));
+    jvm.put("flags", String.join(" ", PlannedRun.jvm(config).flags()));
+    jvm.put("flagsForLatency", String.join(" ", PlannedRun.jvm(config).withShortPauses().flags()));
     environment.set("calibration", Json.parse(RunFiles.write(calibration)));
     if (hosts != null) {
       environment.set("hosts", Json.parse(RunFiles.write(hosts)));

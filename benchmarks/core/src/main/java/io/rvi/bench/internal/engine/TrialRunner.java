@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Runs trials one at a time. A failed trial is recorded as a finding, and the others still run. */
 public final class TrialRunner {
@@ -76,17 +77,28 @@ public final class TrialRunner {
   }
 
   /**
+   * What an interrupted run has found.
+   *
+   * @param findings those of the finished trials and of the unfinished loads
+   * @param hasUnfinishedLoss whether an unfinished load lost records
+   */
+  public record Interrupted(Findings findings, boolean hasUnfinishedLoss) {}
+
+  /**
    * Stores what the running trial has measured, for a process that is about to end. Any thread may
    * call this.
    *
    * @param say receives a line for each load that was kept
-   * @return the findings so far, including those of the unfinished loads
    */
-  public Findings interrupt(Consumer<String> say) throws IOException {
+  public Interrupted interrupt(Consumer<String> say) throws IOException {
     FindingsLog all = new FindingsLog();
     all.restore(findings());
+    boolean hasLoss = false;
     for (CellFinding kept : found.keepUnfinished()) {
       all.add(kept);
+      hasLoss |=
+          Stream.of(kept.load(), kept.highRateLoad())
+              .anyMatch(one -> one != null && AuditMarks.hasLoss(one));
       LoadFinding load = Objects.requireNonNull(kept.load());
       say.accept(
           "%s until the interruption: %s appends, p50 %s, p99 %s%s"
@@ -99,7 +111,7 @@ public final class TrialRunner {
       MissedRate.warning(List.of(load)).ifPresent(missed -> say.accept("  " + missed.text()));
       AuditMarks.warnings(load).forEach(warning -> say.accept("  " + warning.text()));
     }
-    return all.snapshot(false);
+    return new Interrupted(all.snapshot(false), hasLoss);
   }
 
   /** Records that no trial of the plan is left. */

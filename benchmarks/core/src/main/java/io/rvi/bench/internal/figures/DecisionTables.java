@@ -15,7 +15,6 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
-import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.internal.stored.plan.Repetitions;
@@ -199,9 +198,9 @@ public final class DecisionTables {
     Figure p50 = figures.percentile(loads, LoadFinding::p50);
     List<FloorFinding> baselines = BaselineSpecs.measured(cell, plan.shape(), findings);
     Figure baseline =
-        Layouts.isSingle(plan.shape())
-            ? figures.median(baselines, DecisionTables::baselineMs, "ms")
-            : Figure.missing("ms", "not measured: the baseline " + Layouts.SINGLE_ONLY);
+        BaselineSpecs.whyNone(plan)
+            .map(why -> Figure.missing("ms", "not measured: the baseline " + why))
+            .orElseGet(() -> figures.median(baselines, DecisionTables::baselineMs, "ms"));
     if (!repetitions.loads(cell)) {
       return notLoaded(baseline);
     }

@@ -13,7 +13,6 @@ import io.rvi.bench.experiment.internal.marks.ConditionMarks;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.internal.stored.plan.Loads;
-import io.rvi.bench.internal.stored.plan.RateGroups;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.math.BigDecimal;
@@ -91,13 +90,13 @@ public final class LoadNotes {
 
   private static List<String> longLoads(Plan plan, Findings findings) {
     List<String> notes = new ArrayList<>();
-    if (plan.shape().measured().compareTo(Loads.SIDE_LOAD_MAX) > 0
-        && !findings.floors().isEmpty()) {
-      notes.add("Each baseline was measured for at most " + seconds(Loads.SIDE_LOAD_MAX) + ".");
+    Duration baseline = Loads.forBaseline(plan.shape()).measured();
+    if (!baseline.equals(plan.shape().measured()) && !findings.floors().isEmpty()) {
+      notes.add("Each baseline was measured for only " + seconds(baseline) + ".");
     }
     for (LoadLevel level : LoadLevel.of(plan)) {
       double rate = level.shape(plan).ratePerSecond();
-      int group = RateGroups.size(rate);
+      int group = Loads.group(level.shape(plan));
       if (level.isLong(plan)) {
         notes.add(
             String.format(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AckedSpans implements AckTracker {
   /** How many spans a round has if no append fails. A loss is located to within one of them. */
-  private static final int SPANS_PER_ROUND = 4_096;
+  private static final int SPANS_PER_ROUND = 32_768;
 
   private static final int SPAN_RECORDS_MIN = 256;
 

@@ -130,8 +130,8 @@ public final class LoadAudit {
   }
 
   /**
-   * Reads the records back. Call it after the last round: a new kind of request deoptimizes the
-   * nodes' network code, which would slow down a later round.
+   * Reads the records back. Unless the rounds are long, call it after the last one: a new kind of
+   * request deoptimizes the nodes' network code, which would slow down the start of a later round.
    */
   public LoadFinding.Audit readBack() throws InterruptedException {
     ReadBack reader = new ReadBack(cluster, clients::stamped, beganNs, PATIENCE);

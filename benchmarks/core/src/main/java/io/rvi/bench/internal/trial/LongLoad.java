@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Loads;
-import io.rvi.bench.internal.stored.plan.RateGroups;
 import io.rvi.bench.internal.stored.samples.IntervalTimes;
 import io.rvi.bench.internal.stored.samples.Timeline;
 import io.rvi.bench.internal.trial.timeline.EventWatch;
@@ -116,12 +115,10 @@ final class LongLoad implements OpenLoad {
   }
 
   private IntervalLoop loop(Duration leadIn, Duration length, int intervals, boolean isReceived) {
-    int group = RateGroups.size(shape.ratePerSecond());
-    Shape groups = Loads.withRate(shape, shape.ratePerSecond() / group);
     return new IntervalLoop(
         new IntervalLoop.Plan(
-            Loads.arrivals(groups, setup.seed() + rounds.size()),
-            group,
+            Loads.groups(shape, setup.seed() + rounds.size()),
+            Loads.group(shape),
             leadIn,
             length,
             intervals,

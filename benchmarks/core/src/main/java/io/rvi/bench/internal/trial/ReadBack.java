@@ -80,34 +80,37 @@ final class ReadBack {
     if (span.reused() > 0) {
       lose(span.reused(), "two records were acknowledged at one of the " + place);
     }
+    long lostBefore = lost;
     long checksum = 0;
+    long served = 0;
     boolean areWhole = true;
     long bytes = Math.max(1, records.apply(0).length);
-    for (long next = span.first(); next < span.end(); ) {
-      if (System.nanoTime() - giveUpNs >= 0) {
-        unread += span.records();
-        return;
-      }
+    long next = span.first();
+    while (next < span.end() && System.nanoTime() - giveUpNs < 0) {
       long from = next;
-      for (LogRecord record :
-          read(log, from, (int) Math.min(READ_BYTES, (span.end() - from) * bytes))) {
+      long left = span.end() - from;
+      for (LogRecord record : read(log, from, (int) Math.min(READ_BYTES, left * bytes))) {
         if (record.offset() == next && next < span.end()) {
           long stamp = ByteBuffer.wrap(Arrays.copyOf(record.payload(), Long.BYTES)).getLong();
           areWhole &= Arrays.equals(record.payload(), records.apply(stamp));
           checksum += AckedSpans.checksum(next++, stamp);
+          served++;
         }
       }
-      boolean isAbsent =
-          next == from && explainAbsence(log, from, start -> span.records(), span.end() - from) > 0;
-      progress(isAbsent || next > from);
-      if (isAbsent) {
-        return;
+      if (next == from) {
+        next += explainAbsence(log, from, start -> Math.min(left, start - from), left);
       }
+      progress(next > from);
     }
-    if (areWhole && checksum == span.checksum()) {
-      intact += span.records();
-    } else {
+    if (!areWhole || (served == span.records() && checksum != span.checksum())) {
       lose(1, "at least one of the " + place + " holds a different record");
+    } else if (served == span.records()) {
+      intact += served;
+    } else if (next < span.end()) {
+      unread += served + span.end() - next;
+    } else if (lost == lostBefore) {
+      // Without its deleted records, the checksum cannot vouch for the rest of the span.
+      expired += served;
     }
   }
 

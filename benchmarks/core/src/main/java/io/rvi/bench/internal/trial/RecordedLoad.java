@@ -120,9 +120,16 @@ final class RecordedLoad implements OpenLoad {
         events = startWatching();
         unwatched = running.loop().operations().size();
       }
-      List<Sample> samples = events == null ? List.of() : observe(running, plan, events);
+      List<Sample> samples = new ArrayList<>();
+      if (events != null) {
+        observe(running.loop(), plan, events, samples);
+      }
       LoadResult round = running.await();
       LoadWatch.End end = watch.end();
+      if (events != null) {
+        long fromNs = samples.size() * TimelineRecorder.PERIOD_NS;
+        samples.add(new Sample(fromNs, plan.measured().toNanos(), events.next()));
+      }
       List<String> dropouts = audited.finish();
       // A round with a failed append is never discarded, whatever caused the failure.
       boolean counts =
@@ -164,21 +171,14 @@ final class RecordedLoad implements OpenLoad {
     return events;
   }
 
-  /** Samples the events until the round has ended. */
-  private static List<Sample> observe(RunningLoad running, OpenLoopPlan plan, EventWatch events)
+  /** Samples the events of all but the round's last period. */
+  private static void observe(OpenLoop loop, OpenLoopPlan plan, EventWatch events, List<Sample> to)
       throws IOException, InterruptedException {
-    List<Sample> samples = new ArrayList<>();
-    long measuredNs = plan.measured().toNanos();
-    for (long fromNs = 0; fromNs < measuredNs; fromNs += TimelineRecorder.PERIOD_NS) {
-      long untilNs = fromNs + TimelineRecorder.PERIOD_NS;
-      if (untilNs < measuredNs) {
-        parkUntil(running.loop(), plan.warmUp().toNanos() + untilNs);
-      } else {
-        var unused = running.await();
-      }
-      samples.add(new Sample(fromNs, untilNs, events.next()));
+    long periodNs = TimelineRecorder.PERIOD_NS;
+    for (long untilNs = periodNs; untilNs < plan.measured().toNanos(); untilNs += periodNs) {
+      parkUntil(loop, plan.warmUp().toNanos() + untilNs);
+      to.add(new Sample(untilNs - periodNs, untilNs, events.next()));
     }
-    return samples;
   }
 
   private static void parkUntil(OpenLoop loop, long elapsedNs) throws InterruptedException {

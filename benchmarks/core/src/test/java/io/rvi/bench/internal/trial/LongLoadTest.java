@@ -2,6 +2,7 @@ package io.rvi.bench.internal.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
@@ -17,7 +18,6 @@ import io.rvi.bench.internal.stored.samples.IntervalTimes;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
-import io.rvi.api.Flush;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -38,7 +38,8 @@ public enum MissedRate {
     double allowed = 1 - LoadResult.SATURATED_BELOW;
     long serviceNs = Objects.requireNonNullElse(load.p99().serviceNs(), load.serviceP50Ns());
     boolean isBehind =
-        load.latenessP99Ns() > Math.min(BEHIND_NS, Math.max(allowed * turnNs / 2, serviceNs));
+        load.latenessP99Ns()
+            > Math.min((double) BEHIND_NS, Math.max(allowed * turnNs / 2, (double) serviceNs));
     if (!isBehind) {
       return CLUSTER;
     }

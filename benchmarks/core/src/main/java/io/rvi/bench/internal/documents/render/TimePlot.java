@@ -1,9 +1,6 @@
 package io.rvi.bench.internal.documents.render;
 
-import io.rvi.bench.experiment.JvmPauses;
 import io.rvi.bench.internal.stored.csv.Csv;
-import io.rvi.bench.internal.stored.samples.Timeline;
-import io.rvi.bench.internal.stored.samples.Timeline.Latency;
 import io.rvi.bench.result.CitedFigure;
 import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
@@ -11,8 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,55 +22,58 @@ public final class TimePlot extends Plot {
   private static final int ROW_HEIGHT = 30;
   private static final int BAR_HEIGHT = 13;
   private static final int TICK_WIDTH = 34;
-  private static final double NS_PER_MS = 1e6;
-  private static final double MIB = 1 << 20;
 
   /** The longest load whose axis counts seconds instead of minutes. */
   private static final double SECONDS_MAX = 300;
 
   private static final List<Trace> TRACES =
       List.of(
-          new Trace("slowest", Latency::maxNs, 1, 0.4),
-          new Trace("p99", Latency::p99Ns, 1, 1),
-          new Trace("median", Latency::p50Ns, 2.5, 1));
+          new Trace("slowest", Interval::slowestMs, 1, 0.4),
+          new Trace("p99", Interval::p99Ms, 1, 1),
+          new Trace("median", Interval::medianMs, 2.5, 1));
 
   private static final List<Event> EVENTS =
       List.of(
-          new Event("Longest JVM pause", "longestPauseMs", "ms", 10, TimePlot::longestPauseMs),
-          new Event(
-              "Compilation",
-              "compilationMs",
-              "ms",
-              100,
-              point -> (double) point.events().compiledMs()),
-          new Event("Bursts of write-back", "writtenBackMiB", "MiB", 32, TimePlot::writtenBackMib));
+          new Event("Longest JVM pause", "longestPauseMs", "ms", 10, Interval::longestPauseMs),
+          new Event("Compilation", "compilationMs", "ms", 100, Interval::compilationMs),
+          new Event("Bursts of write-back", "writtenBackMiB", "MiB", 32, Interval::writtenBackMib));
 
   private final List<Load> loads;
 
-  /** A load and the title of its panel. */
-  public record Load(String title, Timeline timeline) {}
+  /** One panel. Its intervals are each {@code intervalS} seconds long. */
+  public record Load(String title, String series, double intervalS, List<Interval> intervals) {}
+
+  /** The values of one interval. Its write-back is null if it could not be observed. */
+  public record Interval(
+      long operations,
+      long failed,
+      double medianMs,
+      double p99Ms,
+      double slowestMs,
+      double longestPauseMs,
+      double compilationMs,
+      @Nullable Double writtenBackMib) {}
 
   private record Row(Load load, int index) {
-    Timeline.Point point() {
-      return load.timeline().points().get(index);
+    Interval interval() {
+      return load.intervals().get(index);
     }
   }
 
-  private record Trace(String name, ToLongFunction<Latency> ns, double width, double opacity) {}
+  private record Trace(String name, ToDoubleFunction<Interval> ms, double width, double opacity) {}
+
+  private interface Amount {
+    @Nullable Double of(Interval interval);
+  }
 
   /**
-   * A kind of event. Its amount is null if it could not be observed.
+   * A kind of event.
    *
    * @param fullFrom the least amount that fills a bar, so that trifles stay small
    */
-  private record Event(
-      String name,
-      String column,
-      String unit,
-      double fullFrom,
-      Function<Timeline.Point, @Nullable Double> amount) {
-    Stream<Double> amounts(Timeline timeline) {
-      return timeline.points().stream().flatMap(point -> Stream.ofNullable(amount.apply(point)));
+  private record Event(String name, String column, String unit, double fullFrom, Amount amount) {
+    Stream<Double> amounts(Load load) {
+      return load.intervals().stream().flatMap(one -> Stream.ofNullable(amount.of(one)));
     }
   }
 
@@ -82,16 +81,6 @@ public final class TimePlot extends Plot {
   public TimePlot(List<String> series, List<Load> loads) {
     super(series);
     this.loads = List.copyOf(loads);
-  }
-
-  private static Double longestPauseMs(Timeline.Point point) {
-    return point.events().pauses().stream().mapToLong(JvmPauses::longestNs).max().orElse(0)
-        / NS_PER_MS;
-  }
-
-  private static @Nullable Double writtenBackMib(Timeline.Point point) {
-    Long bytes = point.events().writtenBackBytes();
-    return bytes == null ? null : (Double) (bytes / MIB);
   }
 
   /** Returns no figures, because an interval's values have no ids. */
@@ -105,20 +94,19 @@ public final class TimePlot extends Plot {
     Csv<Row> csv =
         new Csv<Row>()
             .column("load", row -> row.load().title())
-            .column("fromS", row -> row.index() * (row.load().timeline().intervalNs() / 1e9))
-            .column("operations", row -> row.point().latency().operations())
-            .column("failed", row -> row.point().latency().failed());
+            .column("fromS", row -> row.index() * row.load().intervalS())
+            .column("operations", row -> row.interval().operations())
+            .column("failed", row -> row.interval().failed());
     for (Trace trace : TRACES) {
-      csv.column(
-          trace.name() + "Ms", row -> trace.ns().applyAsLong(row.point().latency()) / NS_PER_MS);
+      csv.column(trace.name() + "Ms", row -> trace.ms().applyAsDouble(row.interval()));
     }
-    EVENTS.forEach(event -> csv.column(event.column(), row -> event.amount().apply(row.point())));
+    for (Event event : EVENTS) {
+      csv.column(event.column(), row -> event.amount().of(row.interval()));
+    }
     return csv.text(
         loads.stream()
             .flatMap(
-                load ->
-                    IntStream.range(0, load.timeline().points().size())
-                        .mapToObj(index -> new Row(load, index)))
+                load -> IntStream.range(0, load.intervals().size()).mapToObj(i -> new Row(load, i)))
             .toList());
   }
 
@@ -127,14 +115,12 @@ public final class TimePlot extends Plot {
     Scale up =
         Scale.log(
             loads.stream()
-                .flatMap(load -> load.timeline().points().stream())
-                .flatMap(point -> Stream.of(point.latency().p50Ns(), point.latency().maxNs()))
-                .map(ns -> ns / NS_PER_MS)
+                .flatMap(load -> load.intervals().stream())
+                .flatMap(one -> Stream.of(one.medianMs(), one.slowestMs()))
                 .toList());
     double seconds =
         loads.stream()
-            .map(Load::timeline)
-            .mapToDouble(one -> one.points().size() * (one.intervalNs() / 1e9))
+            .mapToDouble(one -> one.intervals().size() * one.intervalS())
             .max()
             .orElseThrow();
     double unitS = seconds > SECONDS_MAX ? 60 : 1;
@@ -147,10 +133,10 @@ public final class TimePlot extends Plot {
       Rectangle2D box =
           new Rectangle2D.Double(
               left, canvas.grow(PANEL_HEIGHT + 26) + 4.0, canvas.width - left - 22, PANEL_HEIGHT);
-      double step = box.getWidth() * load.timeline().intervalNs() / 1e9 / unitS / across.high();
+      double step = box.getWidth() * load.intervalS() / unitS / across.high();
       axes(canvas, box, across, up, unitS == 1 ? " s" : " min");
-      TRACES.forEach(trace -> trace(canvas, load.timeline(), trace, box, step, up));
-      EVENTS.forEach(event -> bars(canvas, load.timeline(), event, left, step));
+      TRACES.forEach(trace -> trace(canvas, load, trace, box, step, up));
+      EVENTS.forEach(event -> bars(canvas, load, event, left, step));
     }
     canvas.grow(8);
   }
@@ -192,26 +178,23 @@ public final class TimePlot extends Plot {
   }
 
   private static void trace(
-      Canvas canvas, Timeline timeline, Trace trace, Rectangle2D box, double step, Scale up) {
+      Canvas canvas, Load load, Trace trace, Rectangle2D box, double step, Scale up) {
     List<Point2D> line = new ArrayList<>();
-    for (int i = 0; i < timeline.points().size(); i++) {
-      Latency latency = timeline.points().get(i).latency();
-      if (latency.operations() > 0) {
-        double height = up.at(trace.ns().applyAsLong(latency) / NS_PER_MS) * box.getHeight();
+    for (int i = 0; i < load.intervals().size(); i++) {
+      Interval interval = load.intervals().get(i);
+      if (interval.operations() > 0) {
+        double height = up.at(trace.ms().applyAsDouble(interval)) * box.getHeight();
         line.add(new Point2D.Double(box.getMinX() + (i + 0.5) * step, box.getMaxY() - height));
       }
     }
-    canvas.series(timeline.backend()).trace(line, trace.width(), trace.opacity());
+    canvas.series(load.series()).trace(line, trace.width(), trace.opacity());
   }
 
-  private void bars(Canvas canvas, Timeline timeline, Event event, double left, double step) {
-    double full =
-        loads.stream()
-            .flatMap(load -> event.amounts(load.timeline()))
-            .reduce(event.fullFrom(), Math::max);
+  private void bars(Canvas canvas, Load load, Event event, double left, double step) {
+    double full = loads.stream().flatMap(event::amounts).reduce(event.fullFrom(), Math::max);
     String most =
         event
-            .amounts(timeline)
+            .amounts(load)
             .max(Double::compare)
             .map(one -> String.format(Locale.ROOT, ": at most %.0f %s", one, event.unit()))
             .orElse(": not observed");
@@ -219,11 +202,10 @@ public final class TimePlot extends Plot {
     double base = top + ROW_HEIGHT - 1;
     Shapes shapes = canvas.shapes("soft");
     shapes.text(Font.SMALL, left, top + 8, "start", event.name() + most);
-    canvas.shapes("line").rule(left, base, left + step * timeline.points().size(), base);
+    canvas.shapes("line").rule(left, base, left + step * load.intervals().size(), base);
     List<Rectangle2D> bars = new ArrayList<>();
-    for (int i = 0; i < timeline.points().size(); i++) {
-      double amount =
-          Objects.requireNonNullElse(event.amount().apply(timeline.points().get(i)), 0.0);
+    for (int i = 0; i < load.intervals().size(); i++) {
+      double amount = Objects.requireNonNullElse(event.amount().of(load.intervals().get(i)), 0.0);
       double height = BAR_HEIGHT * amount / full;
       if (height >= 0.5) {
         bars.add(

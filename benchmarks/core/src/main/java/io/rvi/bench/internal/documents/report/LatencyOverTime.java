@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.documents.report;
 
+import io.rvi.bench.experiment.JvmPauses;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
@@ -12,22 +13,29 @@ import java.util.Optional;
 
 /** The chart of a run's timelines. */
 final class LatencyOverTime {
+  private static final double NS_PER_MS = 1e6;
+  private static final double MIB = 1 << 20;
+
   private LatencyOverTime() {}
 
   static Optional<Block.Answer> of(ReportData data) {
     List<TimePlot.Load> loads =
         data.timelines().stream()
             .filter(one -> one.points().stream().anyMatch(at -> at.latency().operations() > 0))
-            .map(one -> new TimePlot.Load(title(data, one), one))
+            .map(
+                one ->
+                    new TimePlot.Load(
+                        title(data, one),
+                        one.backend(),
+                        one.intervalNs() / 1e9,
+                        one.points().stream().map(LatencyOverTime::interval).toList()))
             .toList();
     if (loads.isEmpty()) {
       return Optional.empty();
     }
-    boolean hasTurns = loads.stream().anyMatch(one -> one.timeline().turns() > 1);
+    boolean hasTurns = data.timelines().stream().anyMatch(one -> one.turns() > 1);
     boolean hasFailures =
-        loads.stream()
-            .flatMap(one -> one.timeline().points().stream())
-            .anyMatch(point -> point.latency().failed() > 0);
+        loads.stream().flatMap(one -> one.intervals().stream()).anyMatch(one -> one.failed() > 0);
     String method =
         "Each panel is the first repetition of a load."
             + (hasTurns ? " The loads took turns, and the axis leaves out the breaks." : "")
@@ -41,6 +49,21 @@ final class LatencyOverTime {
                     Sentence.of("How does latency vary over time?"),
                     new TimePlot(data.backends(), loads),
                     method)));
+  }
+
+  private static TimePlot.Interval interval(Timeline.Point point) {
+    Timeline.Latency latency = point.latency();
+    Timeline.Events events = point.events();
+    Long writtenBack = events.writtenBackBytes();
+    return new TimePlot.Interval(
+        latency.operations(),
+        latency.failed(),
+        latency.p50Ns() / NS_PER_MS,
+        latency.p99Ns() / NS_PER_MS,
+        latency.maxNs() / NS_PER_MS,
+        events.pauses().stream().mapToLong(JvmPauses::longestNs).max().orElse(0) / NS_PER_MS,
+        (double) events.compiledMs(),
+        writtenBack == null ? null : (Double) (writtenBack / MIB));
   }
 
   private static String title(ReportData data, Timeline load) {

@@ -37,7 +37,7 @@ record TableConditions(ReportData data, Summary summary) {
     String shared =
         ConditionsText.join(
             text.ofRun(),
-            oneJvm(text),
+            oneJvm(text).isEmpty() ? collector() : oneJvm(text),
             text.simulatedCrashes(),
             isOnOneHost() && summary.shows(Topic.DEPLOYMENT_LATENCY) ? "simulated zones" : "",
             text.detection() + (summary.shows(Topic.DETECTION) ? " except where stated" : ""),
@@ -65,6 +65,13 @@ record TableConditions(ReportData data, Summary summary) {
       return "all nodes in one JVM";
     }
     return text.oneJvm().isEmpty() || !hasLoads() ? "" : "loads with " + text.oneJvm();
+  }
+
+  private String collector() {
+    boolean hasJvms = data.cells().stream().anyMatch(cell -> !cell.has(Cell.Trait.NATIVE));
+    return data.rules().shortensPauses() && hasJvms && hasLoads()
+        ? "loads with the G1 collector"
+        : "";
   }
 
   private boolean hasLoads() {

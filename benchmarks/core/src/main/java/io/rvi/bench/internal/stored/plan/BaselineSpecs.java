@@ -4,6 +4,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.SlowLevel;
@@ -34,6 +35,16 @@ public final class BaselineSpecs {
   public static final String OWN_JITTER = "this ratio follows from this setup's own jitter";
 
   private BaselineSpecs() {}
+
+  /** Returns why a plan's loads have no baseline, as the end of a sentence, or empty if they do. */
+  public static Optional<String> whyNone(Plan plan) {
+    if (!Layouts.isSingle(plan.shape())) {
+      return Optional.of(Layouts.SINGLE_ONLY);
+    }
+    return Rules.of(plan).takesLongLoads() && plan.shape().ratePerSecond() > Loads.RECORDED_RATE_MAX
+        ? Optional.of("sends at most " + Loads.RECORDED_RATE_MAX + " appends a second")
+        : Optional.empty();
+  }
 
   /** The baseline of a cell. */
   public static FloorSpec under(Cell cell) {

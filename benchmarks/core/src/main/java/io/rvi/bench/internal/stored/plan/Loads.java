@@ -28,8 +28,16 @@ public final class Loads {
   /** The highest rate for which a load keeps single times or a history. */
   public static final int RECORDED_RATE_MAX = 20_000;
 
-  /** The longest that a baseline, or another load that only serves as a reference, is measured. */
+  /**
+   * How long a baseline, or another load that only serves as a reference, is usually measured at
+   * most.
+   */
   public static final Duration SIDE_LOAD_MAX = Duration.ofMinutes(1);
+
+  /** The appends that give a p99 even if they arrive at random, and the time that they may take. */
+  private static final double P99_APPENDS = 3_200;
+
+  private static final Duration P99_TIME_MAX = Duration.ofMinutes(7);
 
   /** The measured time is divided by this to get {@link #ownTime}. */
   private static final int OWN_PART = 6;
@@ -74,12 +82,20 @@ public final class Loads {
     return with(shape, shape.ratePerSecond(), length, shape.rounds());
   }
 
-  /** Returns the shape with its lead-in and its measured part capped, for a baseline. */
+  /**
+   * Returns the shape with its lead-in and its measured part capped, for a baseline. At a low rate,
+   * the cap is raised if a few minutes give a p99.
+   */
   public static Shape forBaseline(Shape shape) {
+    Duration forP99 = Duration.ofSeconds((long) Math.ceil(P99_APPENDS / shape.ratePerSecond()));
+    Duration cap =
+        forP99.compareTo(P99_TIME_MAX) > 0
+            ? SIDE_LOAD_MAX
+            : Collections.max(List.of(SIDE_LOAD_MAX, forP99));
     return new Shape(
         shape.ratePerSecond(),
         Collections.min(List.of(shape.warmUp(), SIDE_LOAD_MAX.dividedBy(4))),
-        Collections.min(List.of(shape.measured(), SIDE_LOAD_MAX)),
+        Collections.min(List.of(shape.measured(), cap)),
         shape.saturation(),
         shape.resumeMax(),
         shape.lossRecords(),
@@ -176,6 +192,23 @@ public final class Loads {
       case POISSON -> new Arrivals.Poisson(shape.ratePerSecond(), seed);
       case BURSTS -> new Arrivals.Bursts(shape.ratePerSecond(), BURST);
     };
+  }
+
+  /**
+   * Returns the number of appends of a long load that are due together. A group also serves as a
+   * burst, so it is never smaller than one.
+   */
+  public static int group(Shape shape) {
+    int size = RateGroups.size(shape.ratePerSecond());
+    return workload(shape).rhythm() == Workload.Rhythm.BURSTS ? Math.max(BURST, size) : size;
+  }
+
+  /** Returns when the {@linkplain #group groups} of a long load are due. */
+  public static Arrivals groups(Shape shape, long seed) {
+    double perSecond = shape.ratePerSecond() / group(shape);
+    return workload(shape).rhythm() == Workload.Rhythm.POISSON
+        ? new Arrivals.Poisson(perSecond, seed)
+        : new Arrivals.Constant(perSecond);
   }
 
   /** Returns the load findings of a cell, one for each repetition that ran a load. */

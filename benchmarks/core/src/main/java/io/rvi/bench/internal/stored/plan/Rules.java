@@ -262,6 +262,11 @@ public record Rules(int version) {
     return version >= 17;
   }
 
+  /** Whether node processes run with G1 where latency is measured. */
+  public boolean shortensPauses() {
+    return version >= 17;
+  }
+
   /**
    * Whether disk-loss and power-loss trials determine if and when the surviving replicas serve
    * requests again.

@@ -68,6 +68,11 @@ public final class FaultsExperiment implements Experiment {
   }
 
   @Override
+  public boolean recordsEveryAppend() {
+    return true;
+  }
+
+  @Override
   public void check(RunConfig config) {
     if (!config.faults().entries().isEmpty()) {
       KeyChecks.limitAppends(config, name(), FAULTS, config.faultLoad());

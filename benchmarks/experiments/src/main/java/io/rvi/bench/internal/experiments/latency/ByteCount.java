@@ -36,23 +36,29 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
   /**
    * Takes a snapshot.
    *
-   * @return null if the high watermark cannot be read, which can happen after an overload
+   * @return null if the high watermark cannot be read, which can happen after an overload, or if
+   *     retention has begun to delete, which would be mistaken for less growth
    */
   static @Nullable ByteCount of(Cluster cluster, TopicClients clients)
       throws IOException, InterruptedException {
     long records = 0;
+    long stored = 0;
     try {
       for (ReplicatedLog log : clients.partitions()) {
         records +=
             BoundedWait.result(
                 log.highWatermark(Consistency.COMMITTED), PATIENCE, "asking for the log's end");
       }
+      for (NodeId node : cluster.nodes()) {
+        stored += bytesUnder(NodeHosts.of(cluster, node), cluster.dataDir(node));
+      }
+      for (ReplicatedLog log : clients.partitions()) {
+        if (BoundedWait.result(log.startOffset(), PATIENCE, "asking for the log's start") > 0) {
+          return null;
+        }
+      }
     } catch (TrialException e) {
       return null;
-    }
-    long stored = 0;
-    for (NodeId node : cluster.nodes()) {
-      stored += bytesUnder(NodeHosts.of(cluster, node), cluster.dataDir(node));
     }
     return new ByteCount(
         records,

@@ -84,7 +84,10 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   private List<NodeId> placement = List.of();
   private @Nullable ClusterWarmUp warmUp;
   private final List<Cluster> clusters = new ArrayList<>();
+
+  /** The actions that withdraw the topics from what an interruption stores. */
   private final List<Runnable> unfinished = new ArrayList<>();
+
   private final List<Injected> delayed = new ArrayList<>();
   private final Map<LoadLevel, WarmUpCurve> latencyCurves = new EnumMap<>(LoadLevel.class);
   private @Nullable WarmUpCurve throughputCurve;
@@ -508,7 +511,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
       for (CellTopic topic : topics) {
         for (LoadLevel level : LoadLevel.of(plan)) {
           Load which = new Load(topic.cell(), level);
-          if (level.isLong(plan) && !loads.containsKey(which)) {
+          // While the process ends, a shutdown hook writes these files.
+          if (level.isLong(plan) && !loads.containsKey(which) && !ProcessEnd.hasBegun()) {
             keepUnfinished(topic, level).ifPresent(load -> loads.put(which, load));
           }
         }
@@ -524,6 +528,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
    */
   @Override
   public void record(FindingsLog found, @Nullable String failure) {
+    // The shutdown hook may not have run yet, and still needs these.
     if (!ProcessEnd.hasBegun()) {
       unfinished.forEach(Runnable::run);
     }

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.SharedClusters;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.internal.stored.plan.Loads;
@@ -97,9 +98,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
    */
   private List<SlicedBaseline> baselines(long seed) {
     List<SlicedBaseline> baselines =
-        Pairing.applies(plan)
-                && Layouts.isSingle(plan.shape())
-                && plan.shape().ratePerSecond() <= Loads.RECORDED_RATE_MAX
+        Pairing.applies(plan) && BaselineSpecs.whyNone(plan).isEmpty()
             ? BaselineTarget.under(step.cells(), baselineShape(), seed)
             : List.of();
     if (Pairing.hasOnlyMedians(plan)) {

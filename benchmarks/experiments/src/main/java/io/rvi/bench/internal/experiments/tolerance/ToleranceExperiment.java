@@ -158,8 +158,8 @@ public final class ToleranceExperiment implements Experiment {
     RunConfig config = draft.config();
     if (config.load().crashes() && config.load().ratePerSecond() > Loads.RECORDED_RATE_MAX) {
       draft.note(
-          "crash trials record every append, and so send only %d a second; experiment=latency skips them"
-              .formatted(Loads.RECORDED_RATE_MAX));
+          "crash trials run at ratePerSecond too, on cold JVMs, and fail if they cannot keep up;"
+              + " experiment=latency leaves them out");
     }
     for (Grid.Point point : draft.points()) {
       if (config.load().crashes() && isLeftToTheory(config, point)) {
@@ -293,12 +293,10 @@ public final class ToleranceExperiment implements Experiment {
 
   /**
    * Returns the append rate of crash trials. A rate that was chosen for warm nodes in one JVM is
-   * capped, because it would overload cold processes or many concurrent clusters. Any other is
-   * capped at what a history can record.
+   * capped, because it would overload cold processes or many concurrent clusters.
    */
   private static double crashRate(double ratePerSecond, boolean isForOneJvm) {
-    return Math.min(
-        ratePerSecond, isForOneJvm ? PREVIEW_RATE_PER_SECOND_MAX : Loads.RECORDED_RATE_MAX);
+    return isForOneJvm ? Math.min(ratePerSecond, PREVIEW_RATE_PER_SECOND_MAX) : ratePerSecond;
   }
 
   private static double crash(Shape shape, Cell cell, int writesResume) {

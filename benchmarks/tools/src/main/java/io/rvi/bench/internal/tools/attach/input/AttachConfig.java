@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.tools.attach.input;
 
-import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
@@ -17,6 +16,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
