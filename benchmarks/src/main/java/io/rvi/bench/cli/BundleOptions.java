@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -40,10 +41,21 @@ final class BundleOptions {
   private final Map<Path, Bundle> intact = new HashMap<>();
 
   private @Nullable Catalog catalog;
+  private Consumer<String> standIns;
 
   BundleOptions(Context context) {
     this.home = UserPaths.home(context.environment());
     this.terminal = context.terminal();
+    this.standIns = warning -> context.terminal().say("warning: " + warning);
+  }
+
+  /**
+   * Redirects the warning that a published bundle stands in for the user's own. Output for people
+   * must begin with it, so that it is pasted along. By default it goes to standard error, which
+   * keeps output for programs parseable.
+   */
+  void warnOfStandIns(Consumer<String> to) {
+    standIns = to;
   }
 
   Path root() {
@@ -78,7 +90,7 @@ final class BundleOptions {
 
   /** Finds a bundle without checking its files. */
   Bundle find(String name) throws BundleException, NoSuchBundleException {
-    return catalog().find(bundleName(name));
+    return catalog().find(bundleName(name), standIns);
   }
 
   /**

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -61,6 +62,10 @@ final class CiteCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
     Citation.Style chosen = style();
+    Set<String> standIns = new LinkedHashSet<>();
+    if (!json && chosen == Citation.Style.TEXT) {
+      options.warnOfStandIns(standIns::add);
+    }
     // Resolve all ids first, so that a wrong id ends the command before it prints anything.
     List<Cited> all = new ArrayList<>();
     Set<Path> verified = new HashSet<>();
@@ -71,6 +76,7 @@ final class CiteCommand implements Callable<Integer> {
       }
       all.add(new Cited(found, text(found, chosen)));
     }
+    standIns.forEach(warning -> context.terminal().print(warning + "\n"));
     context.terminal().out().print(json ? asJson(all) : joined(all, chosen));
     return ExitCode.FINE;
   }

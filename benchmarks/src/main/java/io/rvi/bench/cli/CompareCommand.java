@@ -62,6 +62,9 @@ final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
+    if (!json) {
+      options.warnOfStandIns(context.terminal()::print);
+    }
     Compared compared = compare(usable(first), usable(second));
     Terminal terminal = context.terminal();
     if (json) {

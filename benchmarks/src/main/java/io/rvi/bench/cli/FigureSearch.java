@@ -78,8 +78,8 @@ final class FigureSearch {
   /**
    * Searches the bundles that are complete, and neither INVALID nor superseded. If several bundles
    * share a name, only the one that the name resolves to is searched, unless a search word is the
-   * id or {@code rvi:<hex>} key of another one. The word {@code latest} selects only the user's
-   * newest bundle instead. Figures of single trials are left out.
+   * id or {@code rvi:<hex>} key of another one. The word {@code latest} selects only the bundle of
+   * that name instead. Figures of single trials are left out.
    */
   List<Match> in(BundleOptions options) throws BundleException, NoSuchBundleException {
     List<Match> matches = new ArrayList<>();

@@ -83,6 +83,9 @@ final class ReviewCommand implements Callable<Integer> {
   public Integer call() throws IOException, NoSuchBundleException {
     // Validate the options first, because reading the bundles takes seconds.
     requirements.read(Requirements.USUAL);
+    if (!json) {
+      options.warnOfStandIns(terminal::print);
+    }
     Review review = StoredReview.of(names.isEmpty() ? current() : named());
     if (review.isEmpty()) {
       throw new CliException(

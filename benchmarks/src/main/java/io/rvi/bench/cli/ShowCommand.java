@@ -74,6 +74,9 @@ final class ShowCommand implements Callable<Integer> {
     if (names.isEmpty()) {
       return list();
     }
+    if (!json) {
+      options.warnOfStandIns(context.terminal()::print);
+    }
     if (names.size() > 1) {
       return search("no figure of a current bundle matches all of these words; try fewer");
     }

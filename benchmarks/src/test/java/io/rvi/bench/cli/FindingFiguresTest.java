@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests names, ids and searches in a directory of three published bundles, one of which is
@@ -81,17 +83,35 @@ final class FindingFiguresTest {
     assertThat(rvi(0, "compare", "standard", "three-zones")).contains(standard.id(), zones.id());
     assertThat(rvi(0, "export", "standard", "--format", "csv")).contains("append.response.p99,4,");
     rvi(2, "cite", "zones");
-    assertThat(shell.errors()).endsWith("known names: standard, three-zones\n");
+    assertThat(shell.errors()).endsWith("known names: standard, three-zones, latest\n");
   }
 
   @Test
   void shouldNotPassOffAPublishedRunAsTheUsersLatest() {
-    assertThat(rvi(2, "cite", "latest")).isEmpty();
-    assertThat(shell.errors())
-        .contains(
-            "latest means your newest run, and you have none",
-            "rvi run --preset brief",
-            "standard");
+    String warning =
+        "This is the published bundle " + standard.id() + ", not yours: you have no run.";
+
+    assertThat(rvi(0, "cite", "latest")).startsWith(warning + "\n").contains(key(standard));
+    assertThat(rvi(0, "show", "latest")).startsWith(warning + "\n" + standard.id());
+    assertThat(Json.parse(rvi(0, "cite", "latest", "--json")).at("/bundle/id").asString())
+        .isEqualTo(standard.id());
+    assertThat(shell.errors()).startsWith("warning: " + warning);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LatencyByReplicas", "FailuresTolerated"})
+  void shouldFindTheNewestPublishedRunOfABenchmark(String benchmark) throws Exception {
+    List<String> warnings = new ArrayList<>();
+
+    Bundle found =
+        new Catalog(elsewhere, Path.of("../results"), note -> {}).find(benchmark, warnings::add);
+
+    assertThat(found.read("config/jmh.json")).contains("." + benchmark + ".trial");
+    assertThat(found.supersededBy()).isEmpty();
+    assertThat(warnings)
+        .containsExactly(
+            "This is the published bundle %s, not yours: you have no run of %s."
+                .formatted(found.id(), benchmark));
   }
 
   @Test
@@ -114,9 +134,9 @@ final class FindingFiguresTest {
     assertThat(catalog.current())
         .extracting(Catalog.Entry::name)
         .containsExactly("brief", "standard", "three-zones");
-    assertThat(catalog.find(key(old)).id()).isEqualTo(old.id());
-    assertThat(catalog.find(zones.id()).id()).isEqualTo(zones.id());
-    assertThat(catalog.find("latest").id()).isEqualTo(own.id());
+    assertThat(catalog.find(key(old), notes::add).id()).isEqualTo(old.id());
+    assertThat(catalog.find(zones.id(), notes::add).id()).isEqualTo(zones.id());
+    assertThat(catalog.find("latest", notes::add).id()).isEqualTo(own.id());
     assertThat(new Catalog(shelf, shelf, notes::add).directories()).hasSize(4);
     assertThat(notes).isEmpty();
   }

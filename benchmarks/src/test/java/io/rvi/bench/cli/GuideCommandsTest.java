@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.DocumentedCommand;
 import io.rvi.bench.docs.Page;
-import io.rvi.bench.internal.stored.Catalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,16 +81,6 @@ final class GuideCommandsTest {
   @ParameterizedTest
   @MethodSource("otherCommands")
   void shouldRunAQuickCommand(DocumentedCommand command) {
-    if (command.options().contains(Catalog.LATEST)) {
-      // The guide assumes that the reader has just made a run. Use a published bundle in place of
-      // that run.
-      List<String> arguments =
-          command.arguments().stream()
-              .map(word -> word.equals(Catalog.LATEST) ? "ratis" : word)
-              .toList();
-      assertThat(new Shell(command.environment()).run(0, arguments.toArray())).isNotBlank();
-      return;
-    }
     assertThat(run(command)).as("%s", command.arguments()).isNotBlank();
   }
 

@@ -30,10 +30,11 @@ import tools.jackson.databind.JsonNode;
  * accept for them.
  */
 public final class Catalog {
-  /** The name for the user's newest bundle. It never refers to a published bundle. */
+  /** The name for the user's newest bundle, or else for the newest published one. */
   public static final String LATEST = "latest";
 
   private static final String SETTINGS = "config/resolved.json";
+  private static final String JMH_PLAN = "config/jmh.json";
   private static final Pattern FILE_ORIGIN = Pattern.compile("file (\\w[\\w-]*)\\.\\w+\\b.*");
 
   private static final Comparator<Entry> NEWEST_FIRST =
@@ -169,10 +170,13 @@ public final class Catalog {
 
   /**
    * Finds a bundle as {@link BundleShelf#find} does, but also searches the published bundles, and
-   * also accepts a short name or {@link #LATEST}. If several bundles have the same name, returns
-   * the preferred one.
+   * also accepts a short name, a JMH benchmark's name or {@link #LATEST}. If several bundles have
+   * the same short name, returns the preferred one.
+   *
+   * @param standIns receives a warning if a published bundle stands in for a run of the user's
    */
-  public Bundle find(String name) throws BundleException, NoSuchBundleException {
+  public Bundle find(String name, Consumer<String> standIns)
+      throws BundleException, NoSuchBundleException {
     try {
       return new BundleShelf(own).find(name);
     } catch (NoSuchBundleException e) {
@@ -181,10 +185,11 @@ public final class Catalog {
       if (!new BundleShelf(Path.of(name)).directories().isEmpty()) {
         throw e;
       }
-      if (name.equals(LATEST)) {
-        return latest();
+      Optional<Entry> found =
+          name.equals(LATEST) ? newest(entries(), "run", standIns) : named(name);
+      if (found.isEmpty()) {
+        found = newest(runsOf(name), "run of " + name, standIns);
       }
-      Optional<Entry> found = named(name);
       if (found.isEmpty()) {
         throw new NoSuchBundleException(e.getMessage() + knownNames());
       }
@@ -192,15 +197,34 @@ public final class Catalog {
     }
   }
 
-  private Bundle latest() throws BundleException, NoSuchBundleException {
-    Optional<Entry> newest = entries().stream().filter(one -> !one.isPublished()).min(NEWEST_FIRST);
-    if (newest.isEmpty()) {
-      throw new NoSuchBundleException(
-          (LATEST + " means your newest run, and you have none in " + own)
-              + "; make one with \"rvi run --preset brief\", or name a published run"
-              + knownNames());
+  /** Returns the user's newest bundle among these, or else the newest current published one. */
+  private static Optional<Entry> newest(
+      List<Entry> among, String wanted, Consumer<String> standIns) {
+    Optional<Entry> newest =
+        among.stream()
+            .filter(one -> !one.isPublished() || one.isCurrent())
+            .min(Comparator.comparing(Entry::isPublished).thenComparing(NEWEST_FIRST));
+    if (newest.isPresent() && newest.get().isPublished()) {
+      standIns.accept(
+          "This is the published bundle %s, not yours: you have no %s."
+              .formatted(newest.get().bundle().id(), wanted));
     }
-    return newest.get().bundle();
+    return newest;
+  }
+
+  /** Returns the bundles in which JMH ran the benchmark whose class has this simple name. */
+  private List<Entry> runsOf(String benchmark) throws BundleException {
+    List<Entry> runs = new ArrayList<>();
+    for (Entry entry : entries()) {
+      if (entry.bundle().has(JMH_PLAN)
+          && Json.parse(entry.bundle().checkingReads().read(JMH_PLAN))
+              .findValuesAsString("benchmark")
+              .stream()
+              .anyMatch(method -> method.matches(".*\\." + Pattern.quote(benchmark) + "\\.\\w+"))) {
+        runs.add(entry);
+      }
+    }
+    return runs;
   }
 
   private Optional<Entry> named(String name) throws BundleException {
@@ -236,7 +260,6 @@ public final class Catalog {
 
   private String knownNames() throws BundleException {
     List<String> names = current().stream().map(Entry::name).distinct().sorted().toList();
-    String latest = entries().stream().allMatch(Entry::isPublished) ? "" : ", " + LATEST;
-    return names.isEmpty() ? "" : "; known names: " + String.join(", ", names) + latest;
+    return names.isEmpty() ? "" : "; known names: " + String.join(", ", names) + ", " + LATEST;
   }
 }
