@@ -130,6 +130,19 @@ public interface LogBackend {
     return Map.of();
   }
 
+  /**
+   * Translates a value for a key that is {@linkplain Setting#passThrough passed through} to the
+   * backend's product. This lets a key without a backend prefix reach the product too.
+   *
+   * @param text the value, in rvi's notation (such as {@code 64MiB}) or in the product's
+   * @return the value in the product's notation, which {@link #derivedSettings} must still check;
+   *     empty if the product has no such key
+   * @throws SettingException if the product's keys cannot be looked up
+   */
+  default Optional<String> nativeValue(String key, String text) {
+    return Optional.empty();
+  }
+
   /** The external services that a cluster of this backend needs. */
   Set<Service> services();
 

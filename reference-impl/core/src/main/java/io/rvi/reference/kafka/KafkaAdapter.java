@@ -30,6 +30,14 @@ public interface KafkaAdapter {
    */
   void check(String key, String value);
 
+  /**
+   * Whether Kafka defines a key, which is written as for {@link #check}. An adapter need not
+   * implement it.
+   */
+  default boolean defines(String key) {
+    return false;
+  }
+
   /** See {@link io.rvi.spi.LogBackend#readOffline}. An adapter need not implement it. */
   default OfflineLog readOffline(Path dataDir, String topic, int partition) throws IOException {
     throw new RequestFailedException(

@@ -140,6 +140,17 @@ public final class KafkaBackend implements ServerBackend, Attachable {
   }
 
   @Override
+  public Optional<String> nativeValue(String key, String text) {
+    try {
+      return withAdapter(adapter -> adapter.defines(key))
+          ? Optional.of(NativeKeys.inKafkasUnits(key, text))
+          : Optional.empty();
+    } catch (StartException e) {
+      throw new SettingException(key, "cannot be checked: " + e.getMessage());
+    }
+  }
+
+  @Override
   public Installation install(Settings settings) throws StartException {
     return new Installation(PRODUCT, BackendJars.of(NAME).jars());
   }

@@ -3,12 +3,15 @@ package io.rvi.reference.kafka;
 import io.rvi.api.Flush;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
+import io.rvi.spi.internal.RetentionLimits;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Decides which of the user's native keys change Kafka's configuration, and which must not. A
@@ -134,6 +137,33 @@ final class NativeKeys {
           "a compacted topic refuses records without a key, and rvi's have none; remove the key");
     }
     return changes;
+  }
+
+  /**
+   * Converts a size or a duration with its unit to the bare number that Kafka reads. Any other text
+   * is returned unchanged, for Kafka to judge.
+   */
+  static String inKafkasUnits(String key, String text) {
+    if (!text.matches(".*\\p{L}")) {
+      return text;
+    }
+    long amount;
+    try {
+      if (key.matches(".*\\b(bytes|size|memory)\\b.*")) {
+        amount = SettingType.LARGE_BYTES.parse(text);
+      } else if (key.endsWith(".ms")
+          && SettingType.DURATION.parse(text).toNanosPart() % 1_000_000 == 0) {
+        amount = TimeUnit.MILLISECONDS.convert(SettingType.DURATION.parse(text));
+      } else {
+        return text;
+      }
+    } catch (IllegalArgumentException noQuantity) {
+      return text;
+    }
+    // In rvi, a retention of 0B or 0ms keeps everything. In Kafka, 0 would keep nothing.
+    boolean isRetention =
+        key.equals(RetentionLimits.BYTES.key()) || key.equals(RetentionLimits.AGE.key());
+    return isRetention && amount == 0 ? "-1" : Long.toString(amount);
   }
 
   private static String standard(Map.Entry<String, String> entry) {

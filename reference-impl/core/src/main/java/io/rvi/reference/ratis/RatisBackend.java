@@ -118,6 +118,11 @@ public final class RatisBackend implements ServerBackend {
   }
 
   @Override
+  public Optional<String> nativeValue(String key, String text) {
+    return RatisKeys.inRatisUnits(key, text);
+  }
+
+  @Override
   public Map<ParityItem, String> effective(Settings settings) {
     requireSmallEntries(settings);
     int window = settings.get(CommonSettings.REPLICATION_WINDOW);

@@ -6,6 +6,7 @@ import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
 import java.lang.reflect.Field;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -51,11 +52,26 @@ final class RatisKeys {
     return given;
   }
 
-  private static void check(String key, String value) {
+  /**
+   * Returns a value as Ratis reads it, or empty if Ratis's servers have no such key. Of rvi's
+   * units, Ratis lacks only the binary ones, such as MiB.
+   */
+  static Optional<String> inRatisUnits(String key, String text) {
+    return Optional.ofNullable(types().get(key))
+        .map(
+            type ->
+                type == SizeInBytes.class ? text.replaceFirst("(?i)(?<=[kmgt])iB$", "B") : text);
+  }
+
+  private static Map<String, Class<?>> types() {
     Map<String, Class<?>> types = new TreeMap<>();
     collect(RaftServerConfigKeys.class, types);
     collect(GrpcConfigKeys.class, types);
-    Class<?> type = types.get(key);
+    return types;
+  }
+
+  private static void check(String key, String value) {
+    Class<?> type = types().get(key);
     if (type == null) {
       throw new SettingException(
           key, "is not a key of Ratis's servers; see RaftServerConfigKeys and GrpcConfigKeys");

@@ -49,10 +49,24 @@ public final class Adapter implements KafkaAdapter {
   }
 
   @Override
+  public boolean defines(String key) {
+    return definitions(key).configKeys().containsKey(name(key));
+  }
+
+  private static String name(String key) {
+    return KafkaSettings.isProducerKey(key) ? key.substring(KafkaSettings.PRODUCER.length()) : key;
+  }
+
+  private static ConfigDef definitions(String key) {
+    return KafkaSettings.isProducerKey(key)
+        ? ProducerConfig.configDef()
+        : AbstractKafkaConfig.CONFIG_DEF;
+  }
+
+  @Override
   public void check(String key, String value) {
-    boolean isProducer = KafkaSettings.isProducerKey(key);
-    String name = isProducer ? key.substring(KafkaSettings.PRODUCER.length()) : key;
-    ConfigDef known = isProducer ? ProducerConfig.configDef() : AbstractKafkaConfig.CONFIG_DEF;
+    String name = name(key);
+    ConfigDef known = definitions(key);
     ConfigDef.ConfigKey definition = known.configKeys().get(name);
     if (definition == null) {
       String ofBroker = brokerKeysByTopicKey().get(key);
