@@ -40,24 +40,36 @@ final class ArgumentHints {
         .map(word -> Settings.suggestion(word, command.subcommands().keySet()));
   }
 
+  /** Whether a bare word is a preset, a file or a setting, each of which needs its option. */
+  static boolean isConfiguration(String word) {
+    return preset(word).isPresent() || isFile(word) || word.contains("=");
+  }
+
+  private static Optional<String> preset(String word) {
+    return Stream.of(Preset.values())
+        .map(Preset::label)
+        .filter(label -> label.equalsIgnoreCase(word.replaceFirst("^--", "")))
+        .findFirst()
+        .map(label -> "--preset " + label);
+  }
+
+  private static boolean isFile(String word) {
+    return !word.startsWith("-") && word.matches("(?i)[^=]*\\.(ya?ml|json)");
+  }
+
   private static Optional<String> configuration(CommandSpec command, List<String> unmatched) {
     if (unmatched.isEmpty()) {
       return Optional.empty();
     }
     String first = unmatched.get(0);
-    Optional<String> preset =
-        Stream.of(Preset.values())
-            .map(Preset::label)
-            .filter(label -> label.equalsIgnoreCase(first.replaceFirst("^--", "")))
-            .findFirst()
-            .map(label -> "--preset " + label);
+    Optional<String> preset = preset(first);
     if (command.parent() == null) {
       return preset.map("rvi run "::concat);
     }
     if (command.findOption("-P") == null) {
       return Optional.empty();
     }
-    if (!first.startsWith("-") && first.matches("(?i)[^=]*\\.(ya?ml|json)")) {
+    if (isFile(first)) {
       return Optional.of("-c " + first);
     }
     Optional<String> next =

@@ -1,6 +1,7 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
@@ -14,6 +15,7 @@ import io.rvi.bench.lab.Topology;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -65,10 +67,7 @@ final class Citability {
       // it uses the same load as the published figures.
       keys.add("preset=standard");
       keys.addAll(experiments(run, given));
-      String counts =
-          config.grid().replicas().stream().map(String::valueOf).collect(Collectors.joining(","));
-      keys.addAll(given.contains("replicas") ? List.of() : List.of("replicas=" + counts));
-      keys.addAll(given.contains("flush") ? List.of() : List.of("flush=none"));
+      keys.addAll(grid(config.grid(), given));
     } else if (config.repetitions() < needed) {
       keys.add("repetitions=" + needed);
     }
@@ -84,6 +83,25 @@ final class Citability {
     return keys;
   }
 
+  /** Returns the settings with which another preset measures the same replicas and fsync. */
+  private static List<String> grid(Grid grid, List<String> given) {
+    Map<String, String> keys = new LinkedHashMap<>();
+    keys.put("replicas", joined(grid.replicas()));
+    List<Integer> further = grid.furtherFlushReplicas();
+    keys.put("flush", joined(further.isEmpty() ? List.of(grid.mainFlush()) : grid.flushes()));
+    if (grid.flushes().size() > 1 && !further.isEmpty() && !further.equals(grid.replicas())) {
+      keys.put("flushReplicas", joined(further));
+    }
+    keys.keySet().removeAll(given);
+    return keys.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue()).toList();
+  }
+
+  private static String joined(List<?> values) {
+    return values.stream()
+        .map(value -> value.toString().toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining(","));
+  }
+
   /**
    * Returns the settings that restrict the {@code standard} preset to the same timing measurements
    * as the given run, which uses a faster preset.
@@ -96,7 +114,8 @@ final class Citability {
     Map<String, String> keys = new LinkedHashMap<>();
     keys.put("outageEvents", "none,leader-kill,follower-kill");
     keys.put("minInSync", "as-set");
-    if (given.contains("flush") && config.grid().flushes().size() > 1) {
+    if (run.plan().cells().stream()
+        .anyMatch(cell -> cell.crashes() && cell.flush() != config.grid().mainFlush())) {
       keys.put("outageFlush", "every");
     }
     keys.keySet().removeAll(given);

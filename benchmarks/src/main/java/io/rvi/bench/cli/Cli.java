@@ -26,6 +26,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** Builds the command line and dispatches to the commands. */
 final class Cli {
   private static final String JMH = "jmh";
+  private static final String PLAN = "plan";
   private static final String VERBOSE = "--verbose";
 
   private final Context context;
@@ -56,6 +57,15 @@ final class Cli {
     try {
       if (first.equals(JMH)) {
         return withExamples(JMH, rest, new JmhLauncher(context).run(rest));
+      }
+      if (first.equals(PLAN) && PlanCommand.namesBenchmark(rest) && !asksForHelp(rest)) {
+        // The word jmh is optional here. As a pattern, it would select every benchmark.
+        return new JmhLauncher(context)
+            .plan(
+                rest.stream()
+                    .filter(word -> !word.equals(VERBOSE))
+                    .dropWhile(JMH::equals)
+                    .toList());
       }
       BackendCommand backendCommand = backendCommands.get(first);
       if (backendCommand != null) {
@@ -93,7 +103,7 @@ final class Cli {
     commands.put("run", () -> new RunCommand(context));
     commands.put("review", () -> new ReviewCommand(context));
     commands.put("attach", () -> new AttachCommand(context));
-    commands.put("plan", () -> new PlanCommand(context));
+    commands.put(PLAN, () -> new PlanCommand(context));
     commands.put("sensitivity", () -> new SensitivityCommand(context));
     commands.put("predict", () -> new PredictCommand(context));
     commands.put("config", () -> new ConfigCommand(context));
@@ -156,7 +166,7 @@ final class Cli {
   private static String commandGroups(CommandLine.Help help) {
     Map<String, CommandLine.Help> rest = new LinkedHashMap<>(help.subcommands());
     return group(help, rest, "Main commands", List.of("run", JMH, "review", "cite"))
-        + group(help, rest, "Before a run", List.of("plan", "config", "doctor"))
+        + group(help, rest, "Before a run", List.of(PLAN, "config", "doctor"))
         + group(
             help,
             rest,

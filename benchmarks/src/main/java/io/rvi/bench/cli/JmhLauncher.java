@@ -31,11 +31,22 @@ public final class JmhLauncher {
   }
 
   int run(List<String> options) {
+    return launch(options, false);
+  }
+
+  int plan(List<String> options) {
+    return launch(options, true);
+  }
+
+  private int launch(List<String> options, boolean onlyPlans) {
     Terminal terminal = context.terminal();
     try {
       int columns = terminal.isInteractive() ? terminal.columns() : 0;
-      return new JmhCommand(terminal.out(), terminal.err(), columns, ShellCommand.of(List.of()))
-          .runWithBundle(options, context.environment(), VersionProvider.version());
+      JmhCommand command =
+          new JmhCommand(terminal.out(), terminal.err(), columns, ShellCommand.of(List.of()));
+      return onlyPlans
+          ? command.plan(options, context.environment(), VersionProvider.version())
+          : command.runWithBundle(options, context.environment(), VersionProvider.version());
     } catch (BundleException e) {
       return new ErrorReporter(terminal).report(e, false);
     } catch (IOException e) {

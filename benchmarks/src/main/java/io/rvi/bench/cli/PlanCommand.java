@@ -31,7 +31,11 @@ import picocli.CommandLine.ParentCommand;
  * Shows the steps of a run in order, and the results that theory predicts, without running
  * anything.
  */
-@Command(description = "Print how long a run takes, what can be cited, and its steps.")
+@Command(
+    description = {
+      "Print how long a run takes, what can be cited, and its steps.",
+      "To plan a JMH benchmark instead, name it, and give the options of \"rvi jmh\"."
+    })
 final class PlanCommand implements Callable<Integer> {
   @Mixin private ConfigOptions options = new ConfigOptions();
 
@@ -44,6 +48,21 @@ final class PlanCommand implements Callable<Integer> {
 
   PlanCommand(Context context) {
     this.context = context;
+  }
+
+  /**
+   * Whether the arguments name a JMH benchmark. A run takes no bare word, so any word that is not
+   * an option's value is a benchmark, unless it is a preset, file or key that lacks its option.
+   */
+  static boolean namesBenchmark(List<String> arguments) {
+    boolean isValue = false;
+    for (String word : arguments) {
+      if (!isValue && !word.startsWith("-")) {
+        return !ArgumentHints.isConfiguration(word);
+      }
+      isValue = !isValue && word.matches("-[a-zA-Z]+|--(?!json$|verbose$)[\\w.-]+");
+    }
+    return false;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
@@ -11,13 +13,20 @@ import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /** Estimates how long a JMH command takes on an idle two-core machine. */
@@ -74,6 +83,31 @@ final class ExpectedTime {
       }
     }
     return Duration.ofSeconds(Math.round(seconds));
+  }
+
+  /**
+   * Estimates a command line that rvi is about to suggest. The result is empty if the command would
+   * be refused, or if its configuration comes from a pipe, which cannot be read a second time.
+   */
+  static Optional<Duration> ofSuggestion(List<String> arguments, Map<String, String> environment)
+      throws IOException {
+    List<String> forJmh = new ArrayList<>(arguments);
+    Path file = JmhOptions.removeFile(forJmh);
+    if (file != null && Files.exists(file) && !Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    try {
+      JmhOptions options = new JmhOptions(forJmh);
+      options.configure(
+          file == null ? null : UserPaths.expand(file, UserPaths.home(environment)),
+          environment,
+          true);
+      Selection selection = new Selection(options);
+      Preflight.prepare(options, selection);
+      return Optional.of(of(options, selection));
+    } catch (CommandLineOptionException | ConfigException refused) {
+      return Optional.empty();
+    }
   }
 
   /**

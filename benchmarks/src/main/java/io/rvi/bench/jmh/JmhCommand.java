@@ -106,7 +106,7 @@ public final class JmhCommand {
    * @throws ConfigException if the configuration file or an environment variable is invalid
    */
   public int run(List<String> arguments, Map<String, String> environment) throws IOException {
-    return dispatch(arguments, environment, null);
+    return dispatch(arguments, environment, null, false);
   }
 
   /**
@@ -117,14 +117,26 @@ public final class JmhCommand {
    */
   public int runWithBundle(List<String> arguments, Map<String, String> environment, String version)
       throws IOException {
-    return dispatch(arguments, environment, version);
+    return dispatch(arguments, environment, version, false);
+  }
+
+  /**
+   * Checks the arguments as {@link #runWithBundle} does, but only prints how long that command
+   * takes and what can be cited of it.
+   */
+  public int plan(List<String> arguments, Map<String, String> environment, String version)
+      throws IOException {
+    return dispatch(arguments, environment, version, true);
   }
 
   /**
    * Runs the command and returns its exit code. If {@code version} is null, no bundle is written.
    */
   private int dispatch(
-      List<String> arguments, Map<String, String> environment, @Nullable String version)
+      List<String> arguments,
+      Map<String, String> environment,
+      @Nullable String version,
+      boolean onlyPlans)
       throws IOException {
     if (arguments.contains("--help")) {
       out.print(USAGE + HELP + EXIT_CODES);
@@ -153,7 +165,7 @@ public final class JmhCommand {
       out.println("Unlike JMH itself, rvi runs only OpenLoopLatency if you name no benchmark.");
       return ExitCode.FINE;
     }
-    return start(options, forJmh, new Request(arguments, file, environment, version));
+    return start(options, forJmh, new Request(arguments, file, environment, version, onlyPlans));
   }
 
   /** The command as the user typed it. {@code version} is null if the command writes no bundle. */
@@ -161,7 +173,8 @@ public final class JmhCommand {
       List<String> arguments,
       @Nullable Path file,
       Map<String, String> environment,
-      @Nullable String version) {}
+      @Nullable String version,
+      boolean onlyPlans) {}
 
   private int start(JmhOptions options, List<String> forJmh, Request request) throws IOException {
     boolean lists =
@@ -212,6 +225,13 @@ public final class JmhCommand {
       new Runner(options).listWithParams(options);
       return ExitCode.FINE;
     }
+    if (request.onlyPlans) {
+      Habits.warnings(options, selection).forEach(warning -> err.println("warning: " + warning));
+      new JmhPreview(options, selection)
+          .lines(program(request), request.arguments, request.environment)
+          .forEach(out::println);
+      return ExitCode.FINE;
+    }
     JmhPaths.check(options, selection, request.version != null, Path.of(""));
     ForkJvm jvm = options.getJvm().hasValue() ? ForkJvm.of(options.getJvm().get()) : null;
     JmhPaths.checkLock();
@@ -228,7 +248,7 @@ public final class JmhCommand {
   }
 
   private void announce(JmhOptions options, Duration expected, Request request) throws IOException {
-    String program = "  " + launcher + (request.version == null ? " " : " jmh ");
+    String program = program(request);
     if (options.runsDefaultBenchmark()) {
       err.println(
           "No benchmark is named, so OpenLoopLatency runs. To compare replica counts, use:");
@@ -241,6 +261,10 @@ public final class JmhCommand {
       err.println("For a first look in " + JmhProgress.about(quicker.get().expected()) + ", use:");
       err.println(program + quoted(quicker.get().arguments()));
     }
+  }
+
+  private String program(Request request) {
+    return "  " + launcher + (request.version == null ? " " : " jmh ");
   }
 
   private static String quoted(List<String> words) {

@@ -103,6 +103,11 @@ final class DocumentedUsageTest {
           .containsAll(command.options().stream().filter(word -> word.startsWith("--")).toList());
       return;
     }
+    if (command.name().equals("plan") && PlanCommand.namesBenchmark(command.options())) {
+      List<String> words = Stream.concat(Stream.of("plan"), command.options().stream()).toList();
+      assertThat(cli.run(words)).as("%s", output).isZero();
+      return;
+    }
     root.parseArgs(
         Stream.concat(Stream.of(command.name()), command.options().stream())
             .toArray(String[]::new));

@@ -143,6 +143,30 @@ final class OwnQuestionTest {
         .contains("can be cited if it ends as VALID");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "isr,raft",
+        "kafka",
+        "ratis",
+        "raft,ratis",
+        "etcd,zookeeper",
+        "mysql",
+        "isr,raft,kafka,ratis,etcd,mysql"
+      })
+  void shouldSuggestACommandWithTheSameCellsForAnyBackends(String backends) {
+    String preview = new Shell().run(0, "plan", "-Pbackend=" + backends);
+    String command =
+        preview.lines().filter(line -> line.contains(" run --preset ")).findFirst().orElseThrow();
+    String[] keys =
+        command.replaceFirst(".*--preset ", "preset=").replace("'", "").split(" -P ", -1);
+
+    assertThat(planned(keys).cells())
+        .map(Cell::name)
+        .hasSameElementsAs(
+            planned("backend=" + backends).cells().stream().map(Cell::name).toList());
+  }
+
   @Test
   void shouldSuggestACommandThatAlsoTimesTheStallsOfTheSameDesigns() {
     String preview = plan("--preset brief -P replicas=3,5").out();
