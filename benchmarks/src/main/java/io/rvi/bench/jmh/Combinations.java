@@ -7,7 +7,6 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.spi.SettingType;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,10 @@ import java.util.function.UnaryOperator;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
 
-/** Computes all combinations of the selected benchmarks' parameters, as JMH will. */
+/**
+ * Crosses the selected benchmarks' parameters as JMH does, and leaves out the cells that must be
+ * {@linkplain Skip skipped}.
+ */
 final class Combinations {
 
   private Combinations() {}
@@ -47,7 +49,59 @@ final class Combinations {
     return List.copyOf(changed);
   }
 
+  /** Returns the combinations of which at least one cell can be measured. */
   static List<Combination> of(JmhOptions options, BenchmarkListEntry entry) {
+    return asked(options, entry).stream()
+        .map(
+            one ->
+                new Combination(
+                    one.benchmark(),
+                    one.params(),
+                    one.cells().stream()
+                        .filter(cell -> Skip.of(one.name(), one.params(), cell).isEmpty())
+                        .toList(),
+                    one.forks()))
+        .filter(one -> !one.cells().isEmpty())
+        .toList();
+  }
+
+  /** Returns the distinct reasons for which cells are left out. */
+  static List<Skip> skips(JmhOptions options, Selection selection) {
+    return selection.entries().stream()
+        .flatMap(entry -> asked(options, entry).stream())
+        .flatMap(
+            one ->
+                one.cells().stream()
+                    .flatMap(cell -> Skip.of(one.name(), one.params(), cell).stream()))
+        .distinct()
+        .toList();
+  }
+
+  /** Whether JMH must be kept from starting some combinations, because they have no cell. */
+  static boolean skipsForks(JmhOptions options, Selection selection) {
+    return selection.entries().stream()
+        .anyMatch(entry -> of(options, entry).size() < asked(options, entry).size());
+  }
+
+  /** Counts the cells that were asked for, without listing them. */
+  static double count(JmhOptions options, Selection selection) {
+    double total = 0;
+    for (BenchmarkListEntry entry : selection.entries()) {
+      double cells = 1;
+      for (Map.Entry<String, String[]> parameter : entry.getParams().orElse(Map.of()).entrySet()) {
+        String name = parameter.getKey();
+        boolean isJoined = JmhOptions.LISTS.containsKey(name) || name.equals(Combination.FLUSH);
+        cells *=
+            options.getParameter(name).orElse(List.of(parameter.getValue())).stream()
+                .mapToInt(value -> isJoined ? LatencyByReplicas.split(value).size() : 1)
+                .sum();
+      }
+      total += cells;
+    }
+    return total;
+  }
+
+  private static List<Combination> asked(JmhOptions options, BenchmarkListEntry entry) {
     List<Map<String, String>> all = List.of(Map.of());
     for (Map.Entry<String, String[]> parameter :
         new TreeMap<>(entry.getParams().orElse(Map.of())).entrySet()) {
@@ -65,7 +119,7 @@ final class Combinations {
         Math.max(
             1, options.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)));
     return all.stream()
-        .map(params -> new Combination(entry.getUsername(), params, cells(params), forks))
+        .map(params -> new Combination(entry.getUsername(), params, askedCells(params), forks))
         .toList();
   }
 
@@ -75,8 +129,20 @@ final class Combinations {
     return more;
   }
 
-  /** Returns the cells that one fork measures. */
+  /** Returns the cells that one fork of {@link LatencyByReplicas} measures. */
   static List<Cell> cells(Map<String, String> params) {
+    String benchmark = LatencyByReplicas.class.getSimpleName();
+    List<Cell> asked = askedCells(params);
+    List<Cell> cells =
+        asked.stream().filter(cell -> Skip.of(benchmark, params, cell).isEmpty()).toList();
+    if (cells.isEmpty()) {
+      throw new IllegalArgumentException(
+          Skip.errors(Skip.of(benchmark, params, asked.get(0)).stream().toList()).get(0));
+    }
+    return cells;
+  }
+
+  private static List<Cell> askedCells(Map<String, String> params) {
     UnaryOperator<String> value = name -> Objects.requireNonNull(params.get(name), name);
     boolean isPaired = params.containsKey(Combination.BACKENDS);
     List<Integer> counts =
@@ -97,27 +163,11 @@ final class Combinations {
                   SettingType.oneOf(Flush.class).parse(flush),
                   Integer.parseInt(value.apply("recordBytes")),
                   SettingType.oneOf(Topology.class).parse(value.apply("topology")),
-                  fitted(settings, count, Collections.max(counts)),
+                  settings,
                   false));
         }
       }
     }
     return cells;
-  }
-
-  /**
-   * Adapts the settings to one of a fork's replica counts. As in Kafka, min ISR is capped at the
-   * replica count, so that a comparison of replica counts can start at one replica. If min ISR
-   * exceeds even the largest count, it is left unchanged and is rejected later.
-   */
-  static Map<String, String> fitted(Map<String, String> settings, int count, int largestCount) {
-    Map<String, String> fitted = new TreeMap<>(settings);
-    fitted.computeIfPresent(
-        Cell.MIN_IN_SYNC,
-        (key, text) -> {
-          int wanted = SettingType.INT.parse(text);
-          return count < wanted && wanted <= largestCount ? Integer.toString(count) : text;
-        });
-    return fitted;
   }
 }

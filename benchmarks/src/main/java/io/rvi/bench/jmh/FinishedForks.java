@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -27,13 +27,17 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   private final PrintStream stream;
   private final OutputFormat format;
   private final JmhProgress progress;
-  private final Map<BenchmarkParams, List<BenchmarkResult>> finished = new TreeMap<>();
+
+  /** Not sorted, because JMH's order cannot tell the parameters of separate runs apart. */
+  private final Map<BenchmarkParams, List<BenchmarkResult>> finished = new LinkedHashMap<>();
+
   private final List<IterationResult> iterations = new ArrayList<>();
 
   /** The number of forks that the running benchmark has started, including warm-up forks. */
   private int begun;
 
   private volatile boolean isStopped;
+  private volatile boolean joinsRuns;
 
   /**
    * Creates the collector, which takes ownership of the log stream and the progress display. Call
@@ -58,6 +62,11 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
     return finished.entrySet().stream()
         .map(one -> new RunResult(one.getKey(), List.copyOf(one.getValue())))
         .toList();
+  }
+
+  /** While this is on, the end of a run neither prints JMH's table nor closes the log. */
+  void joinRuns(boolean isOn) {
+    joinsRuns = isOn;
   }
 
   @Override
@@ -127,7 +136,9 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
 
   @Override
   public void endRun(Collection<RunResult> results) {
-    format.endRun(results);
+    if (!joinsRuns) {
+      format.endRun(results);
+    }
   }
 
   @Override
@@ -160,7 +171,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
     format.flush();
     // Close only on the runner thread. JMH also calls this method whenever a fork ends, from the
     // thread that serves that fork's connection.
-    if (Thread.currentThread().equals(runner)) {
+    if (Thread.currentThread().equals(runner) && !joinsRuns) {
       stream.close();
       progress.close();
     }

@@ -94,6 +94,11 @@ final class JmhBundle {
         version);
   }
 
+  /** Returns the warnings that the bundle's table includes. */
+  List<String> tableWarnings() {
+    return planned.deviations().ofTable();
+  }
+
   Path directory() {
     return writer.directory();
   }

@@ -67,6 +67,7 @@ final class JmhOptions extends CommandLineOptions {
 
   private final TreeMap<String, List<String>> configured = new TreeMap<>();
   private final TreeSet<String> explicitNames = new TreeSet<>();
+  private final ArrayList<String> tableWarnings = new ArrayList<>();
   private final boolean runsDefaultBenchmark;
   private String home = "";
   private String output = "";
@@ -259,6 +260,20 @@ final class JmhOptions extends CommandLineOptions {
       List<String> before = configured.getOrDefault(name, List.of());
       configured.put(name, before.isEmpty() ? typed : SettingsParameter.cross(before, typed));
     }
+  }
+
+  /** Replaces a parameter's values by some of them. */
+  void narrow(String name, List<String> values) {
+    configured.put(name, values);
+  }
+
+  /** Records that the command measures less than was asked for, or with unequal settings. */
+  void warnInTable(String warning) {
+    tableWarnings.add(warning);
+  }
+
+  List<String> tableWarnings() {
+    return tableWarnings;
   }
 
   /** Returns the configured settings that do not take effect as written. */

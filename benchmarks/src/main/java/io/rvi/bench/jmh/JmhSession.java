@@ -209,7 +209,13 @@ final class JmhSession {
       if (lab != null) {
         shareClasses(lab);
       }
-      return new Runner(options, forks).run();
+      if (!Combinations.skipsForks(options, selection)) {
+        return new Runner(options, forks).run();
+      }
+      Collection<RunResult> results = SeparateRuns.run(options, combinations, forks);
+      // Each run has replaced the result file with its own results.
+      var unused = writeResultFile(results);
+      return results;
     } catch (IndexOutOfBoundsException e) {
       if (options.forks() || options.shouldFailOnError().get()) {
         throw e;
@@ -231,6 +237,7 @@ final class JmhSession {
       show(summary(results, verdict.failure().isEmpty()));
     } else {
       var unused = bundle.store(results, losses);
+      warnings.removeAll(bundle.tableWarnings());
       verdict = bundle.close(report -> show(report.summary(terminal.columns())), err::println);
     }
     // Without a bundle there is no report to refer to, so print every problem.
@@ -319,7 +326,7 @@ final class JmhSession {
    * Writes the result file that {@code -rf} or {@code -rff} requests, as JMH does at the end of a
    * command.
    */
-  private Optional<String> writeResultFile(List<RunResult> results) {
+  private Optional<String> writeResultFile(Collection<RunResult> results) {
     if (!options.getResult().hasValue() && !options.getResultFormat().hasValue()) {
       return Optional.empty();
     }

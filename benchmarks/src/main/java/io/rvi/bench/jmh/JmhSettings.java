@@ -24,7 +24,6 @@ import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
-import io.rvi.spi.SettingType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +51,7 @@ final class JmhSettings {
   private final GivenOptions given;
   private final JmhPlan asked;
   private final List<Combination> combinations;
+  private final List<String> warnings;
   private final Map<String, List<String>> values = new TreeMap<>();
 
   /**
@@ -65,6 +65,7 @@ final class JmhSettings {
     this.options = options;
     given = new GivenOptions(options, jvm);
     combinations = Combinations.of(options, selection);
+    warnings = Preflight.ofTable(options, selection);
     asked =
         new JmhPlan(
             JmhPlan.VERSION,
@@ -84,31 +85,11 @@ final class JmhSettings {
               .filter(one -> settings.equals(one.params().get(SettingsParameter.NAME)))
               .flatMap(one -> one.cells().stream())
               .toList();
-      read(withGivenMinInSync(cells, settings), refusals).ifPresent(configs::add);
+      read(cells, refusals).ifPresent(configs::add);
     }
     if (configs.isEmpty()) {
       throw refusals.get(0);
     }
-  }
-
-  /**
-   * Returns the cells whose min ISR has the value that the user gave. Replica counts for which min
-   * ISR was {@linkplain Combinations#fitted lowered} are left out.
-   */
-  private static List<Cell> withGivenMinInSync(List<Cell> cells, String settings) {
-    int largestLowered =
-        cells.stream()
-            .filter(
-                cell ->
-                    Optional.ofNullable(
-                            ClusterParams.settingsOf(cell.backend(), settings)
-                                .get(Cell.MIN_IN_SYNC))
-                        .filter(text -> SettingType.INT.parse(text) > cell.minInSync())
-                        .isPresent())
-            .mapToInt(Cell::replicas)
-            .max()
-            .orElse(0);
-    return cells.stream().filter(cell -> cell.replicas() > largestLowered).toList();
   }
 
   private static List<String> union(List<String> some, List<String> more) {
@@ -116,22 +97,19 @@ final class JmhSettings {
   }
 
   /**
-   * Returns the run configuration for the given cells, or empty if none of them can start. With
-   * {@code -foe false}, the settings may need more replicas than the smallest clusters have. The
-   * forks of those clusters will fail, so the clusters are left out.
+   * Returns the run configuration for the given cells. With {@code -foe false}, their settings may
+   * be invalid. Their forks will then fail, and the result is empty.
    */
   private Optional<RunConfig> read(List<Cell> cells, List<ConfigException> refusals) {
-    for (int least : cells.stream().map(Cell::replicas).distinct().sorted().toList()) {
-      try {
-        return Optional.of(read(cells.stream().filter(cell -> cell.replicas() >= least).toList()));
-      } catch (ConfigException e) {
-        if (options.shouldFailOnError().get()) {
-          throw e;
-        }
-        refusals.add(e);
+    try {
+      return Optional.of(read(cells));
+    } catch (ConfigException e) {
+      if (options.shouldFailOnError().get()) {
+        throw e;
       }
+      refusals.add(e);
+      return Optional.empty();
     }
-    return Optional.empty();
   }
 
   private RunConfig read(List<Cell> cells) {
@@ -216,7 +194,7 @@ final class JmhSettings {
             .withDifferences(differences);
     Map<String, String> files =
         Map.of(JmhPlan.FILE, RunFiles.write(asked), RunFiles.COMMAND, command() + "\n");
-    return new PlannedRun(config, plan, List.of(), files, Set.of(), Set.of());
+    return new PlannedRun(config, plan, List.of(), files, Set.of(), warnings, Set.of());
   }
 
   private static Stream<Plan.Extra> forks(Cell cell, int count) {

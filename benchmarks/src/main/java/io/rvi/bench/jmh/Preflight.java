@@ -1,29 +1,23 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.api.Consistency;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.HostRoles;
 import io.rvi.bench.internal.engine.UnequalSettings;
 import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.experiments.outage.OutageAnalysis;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
-import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.ServerBackend;
@@ -33,7 +27,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -65,16 +59,14 @@ final class Preflight {
     preflight.normalize();
     preflight.checkFlushLists();
     preflight.problems.throwIfAny();
+    KeyChecks.limitCells(Combinations.count(options, selection));
+    preflight.checkHostCount();
     preflight.warnings.addAll(OptionChecks.check(options, selection, preflight.problems));
     preflight.checkClusters();
-    preflight.checkHostCount();
     preflight.checkWorkload();
     preflight.problems.throwIfAny();
-    preflight.warnings.addAll(
-        UnequalSettings.notes(
-            Combinations.of(options, selection).stream()
-                .flatMap(one -> one.cells().stream())
-                .toList()));
+    preflight.requireCells();
+    preflight.warnings.addAll(ofTable(options, selection));
     HeapCheck.warning(options, selection).ifPresent(preflight.warnings::add);
     if (options.ignoresJvmOptions()) {
       preflight.warnings.add("-jvm and -jvmArgs have no effect with -f 0, which runs in this JVM");
@@ -86,6 +78,26 @@ final class Preflight {
           "-jvmArgs reaches only the client; node processes keep their own heap and collector");
     }
     return preflight.warnings.stream().distinct().toList();
+  }
+
+  /** Returns the warnings that the table repeats: what it leaves out, or compares unequally. */
+  static List<String> ofTable(JmhOptions options, Selection selection) {
+    List<Cell> cells =
+        Combinations.of(options, selection).stream().flatMap(one -> one.cells().stream()).toList();
+    return Stream.of(
+            options.tableWarnings(),
+            Combinations.skips(options, selection).stream().map(Skip::warning).toList(),
+            UnequalSettings.notes(cells))
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+
+  private void requireCells() {
+    if (Combinations.of(options, selection).isEmpty()) {
+      Skip.errors(Combinations.skips(options, selection)).forEach(problems::add);
+      problems.throwIfAny();
+    }
   }
 
   private Collection<String> values(String name) {
@@ -107,7 +119,8 @@ final class Preflight {
         });
     options.rewrite(
         SettingsParameter.NAME,
-        new SettingsParameter(values("backend"), problems, warnings)::normalize);
+        new SettingsParameter(values("backend"), problems, warnings, options::warnInTable)
+            ::normalize);
   }
 
   /** Whether every selected benchmark measures several clusters in each fork. */
@@ -126,58 +139,36 @@ final class Preflight {
   }
 
   private void checkClusters() {
-    List<String> flushes =
+    List<Flush> flushes =
         values(Combination.FLUSH).stream()
             .flatMap(text -> LatencyByReplicas.split(text).stream())
-            .distinct()
+            .map(CommonSettings.FLUSH::parse)
             .toList();
     for (String name : values("backend")) {
-      LogBackend backend = Lab.backend(name);
-      BackendSupport support = new BackendSupport(backend);
-      checkSupport(support);
+      BackendSupport support = BackendSupport.of(name);
+      if (largest("lossRecords") > 0) {
+        support
+            .lacksOfflineReading()
+            .ifPresent(why -> options.warnInTable(name + " skips disk losses: " + why));
+      }
       for (String text : values(SettingsParameter.NAME)) {
-        Map<String, String> given = ClusterParams.settingsOf(name, text);
-        for (String flush : flushes) {
-          given.put(CommonSettings.FLUSH.key(), flush);
-          Optional<String> lacking = support.lacks(CommonSettings.FLUSH.parse(flush));
-          refuse(name, "-p flush=" + flush, lacking);
-          if (lacking.isEmpty()) {
-            checkCluster(backend, given);
-          }
+        Settings settings =
+            Settings.resolve(support.backend().settings(), ClusterParams.settingsOf(name, text));
+        for (Flush flush : support.among(flushes)) {
+          checkSettings(support.backend(), settings.with(CommonSettings.FLUSH, flush));
         }
       }
     }
   }
 
-  private void checkSupport(BackendSupport support) {
-    String name = support.backend().name();
-    for (String topology : values("topology")) {
-      refuse(
-          name,
-          "-p topology=" + topology,
-          support.lacks(SettingType.oneOf(Topology.class).parse(topology)));
+  private void checkSettings(LogBackend backend, Settings settings) {
+    for (String count : values("replicas")) {
+      try {
+        KeyChecks.checkSettings(backend, settings, Integer.parseInt(count));
+      } catch (SettingException e) {
+        impossible(e.key() + ": " + e.complaint());
+      }
     }
-    selection
-        .experiments()
-        .forEach(
-            (benchmark, experiment) ->
-                refuse(
-                    name,
-                    benchmark,
-                    support.lacksExperiment(experiment).map(why -> why + "; exclude it with -e")));
-    if (values("consistency").contains(Consistency.LINEARIZABLE.name())
-        && !support.backend().capabilities().contains(Capability.LINEARIZABLE_READS)) {
-      impossible(name + " has no linearizable reads; use -p consistency=COMMITTED");
-    }
-    if (largest("lossRecords") > 0) {
-      support
-          .lacksOfflineReading()
-          .ifPresent(why -> warnings.add(name + " skips disk losses: " + why));
-    }
-  }
-
-  private void refuse(String backend, String what, Optional<String> reason) {
-    reason.ifPresent(why -> impossible(backend + " cannot run " + what + ": " + why));
   }
 
   /**
@@ -203,6 +194,7 @@ final class Preflight {
       try {
         List<HostSpec> listed = HostSpec.read(Path.of(file));
         int hosts = listed.size();
+        skipCountsAbove(hosts);
         int used =
             HostRoles.used(
                 values("backend"), largest("replicas"), selection.experiments().values());
@@ -221,6 +213,16 @@ final class Preflight {
     }
   }
 
+  private void skipCountsAbove(int hosts) {
+    List<String> fitting =
+        values("replicas").stream().filter(count -> Integer.parseInt(count) <= hosts).toList();
+    if (!fitting.isEmpty() && largest("replicas") > hosts) {
+      options.narrow("replicas", fitting);
+      options.warnInTable(
+          "the replica counts above " + hosts + " are left out: each replica needs a host");
+    }
+  }
+
   /** Locates or downloads each backend's server program before the first fork starts. */
   static void install(JmhOptions options) throws StartException {
     for (String name : options.getParameter("backend").orElse(List.of())) {
@@ -234,58 +236,11 @@ final class Preflight {
     }
   }
 
-  private void checkCluster(LogBackend backend, Map<String, String> given) {
-    for (String count : values("replicas")) {
-      int replicas = Integer.parseInt(count);
-      Map<String, String> fitted =
-          isPaired() ? Combinations.fitted(given, replicas, largest("replicas")) : given;
-      if (!fitted.equals(given)) {
-        warnings.add(
-            "%s cannot reach %s with replicas=%d, so that count runs at min ISR %d"
-                .formatted(backend.name(), Cell.MIN_IN_SYNC, replicas, replicas));
-      }
-      Settings settings = Settings.resolve(backend.settings(), fitted);
-      checkEvents(backend.name(), replicas);
-      try {
-        KeyChecks.checkCluster(backend, settings, replicas, largest("recordBytes"));
-      } catch (SettingException e) {
-        impossible(e.key() + ": " + e.complaint());
-      }
-    }
-  }
-
-  private void checkEvents(String backend, int replicas) {
-    for (String event : values("event")) {
-      for (String name : values("topology")) {
-        Topology topology = SettingType.oneOf(Topology.class).parse(name);
-        Cell cell =
-            new Cell(
-                backend, replicas, Flush.NONE, Cell.RECORD_BYTES_MIN, topology, Map.of(), false);
-        if (!OutageAnalysis.appliesTo(OutageEvent.valueOf(event), cell)) {
-          String cluster = "backend=" + backend + ", replicas=" + replicas + ", topology=" + name;
-          impossible("-p event: " + event + " cannot happen with " + cluster + "; change one");
-        }
-      }
-    }
-  }
-
   private void checkWorkload() {
-    boolean isSpread = false;
     for (Setting<Integer> key : WorkloadKeys.LAYOUT) {
       if (largest(key.key()) > key.parse(key.defaultText())) {
-        isSpread = true;
         warnUnused(key.key());
       }
-    }
-    int consumers = largest("consumers");
-    int partitions = values("partitions").stream().mapToInt(Integer::parseInt).min().orElse(1);
-    if (defaults.containsKey("consumers") && consumers > partitions) {
-      impossible("consumers: " + WorkloadKeys.tooManyConsumers(consumers, partitions));
-    }
-    if (isSpread && values("operation").stream().anyMatch(kind -> !kind.equals("append"))) {
-      impossible(
-          "-p operation: partitions, producers and consumers apply only to append; with"
-              + " consumers, it also reports when records become visible");
     }
   }
 
@@ -301,8 +256,8 @@ final class Preflight {
   }
 
   /**
-   * Reports a combination that cannot run. With {@code -foe false} the report is a warning instead
-   * of an error, because the user wants the remaining combinations to run.
+   * Reports a combination whose forks would fail. With {@code -foe false} the report is a warning
+   * instead of an error, because the user wants the remaining combinations to run.
    */
   private void impossible(String combination) {
     if (options.shouldFailOnError().get()) {

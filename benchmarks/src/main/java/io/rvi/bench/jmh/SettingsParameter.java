@@ -1,6 +1,8 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.config.internal.KeyNames;
+import io.rvi.bench.config.internal.SharedKeys;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
@@ -11,7 +13,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Converts {@code -p settings} from the syntax that {@code rvi run} accepts to the canonical form
@@ -20,13 +24,24 @@ import java.util.TreeMap;
 final class SettingsParameter {
   static final String NAME = "settings";
 
+  /** The flush classes in which a product must accept a value. Every product has one of them. */
+  private static final List<Flush> FLUSHES = List.of(Flush.NONE, Flush.GROUP);
+
   private final Map<String, KeyNames> names = new TreeMap<>();
   private final KeyNames all = new KeyNames().add("", CommonSettings.all());
+  private final KeyNames plain = new KeyNames();
   private final Collection<String> selected;
   private final Problems problems;
   private final List<String> warnings;
+  private final Consumer<String> unequal;
+  private final SharedKeys shared;
 
-  SettingsParameter(Collection<String> selected, Problems problems, List<String> warnings) {
+  /** Creates a converter. {@code unequal} is warned of each key that misses a selected backend. */
+  SettingsParameter(
+      Collection<String> selected,
+      Problems problems,
+      List<String> warnings,
+      Consumer<String> unequal) {
     for (LogBackend backend : Lab.backends()) {
       names.put(backend.name(), KeyNames.of(backend));
       all.add(backend.name() + ".", backend.settings());
@@ -34,6 +49,9 @@ final class SettingsParameter {
     this.selected = selected;
     this.problems = problems;
     this.warnings = warnings;
+    this.unequal = unequal;
+    this.shared = new SharedKeys(Lab.backends(), selected);
+    plain.add("", shared.declared());
   }
 
   /**
@@ -77,14 +95,35 @@ final class SettingsParameter {
     return String.join(ClusterParams.SETTING_END, settings);
   }
 
+  private static String entry(String backend, KeyNames.Match match, String text) {
+    String key = match.setting().key();
+    return key + "=" + SharedKeys.withUnits(Lab.backend(backend), key, match.normalize(text));
+  }
+
+  /** Adds the backends that get a key without a prefix only because their product has it. */
+  private void share(String key, String text, Map<String, String> byBackend) {
+    Optional<KeyNames.Match> found = plain.find(key);
+    if (found.isEmpty() && byBackend.isEmpty()) {
+      found = shared.ofProducts(key).map(setting -> new KeyNames.Match(key, setting, ""));
+    }
+    if (found.isPresent()) {
+      String name = found.get().key();
+      SharedKeys.Reach reach =
+          shared.reach(name, found.get().normalize(text), List.of(), FLUSHES, any -> Map.of());
+      reach.texts().forEach((backend, value) -> byBackend.putIfAbsent(backend, name + "=" + value));
+      reach.warning().ifPresent(unequal);
+    }
+  }
+
   private List<String> normalize(String typed, String text) {
     String key = typed.replace(':', '.');
     Map<String, String> byBackend = new TreeMap<>();
     names.forEach(
         (backend, own) ->
-            own.find(key)
-                .map(match -> match.setting().key() + "=" + match.normalize(text))
-                .ifPresent(setting -> byBackend.put(backend, setting)));
+            own.find(key).ifPresent(match -> byBackend.put(backend, entry(backend, match, text))));
+    if (key.equals(typed)) {
+      share(key, text, byBackend);
+    }
     if (byBackend.isEmpty()) {
       throw new SettingException(key, all.complaint(key, "\"rvi config\" lists the keys"));
     }
@@ -97,7 +136,10 @@ final class SettingsParameter {
     }
     // A key that is passed through to a backend is not one of that backend's declared settings.
     // Such a key is recognized only if it keeps the backend prefix.
-    boolean isListed = names.values().stream().noneMatch(own -> own.passesThrough(key));
+    boolean isListed =
+        byBackend.keySet().stream()
+            .map(names::get)
+            .allMatch(own -> own != null && own.find(key).isPresent() && !own.passesThrough(key));
     return distinct.size() == 1
             && byBackend.keySet().containsAll(selected)
             && key.equals(typed)

@@ -178,6 +178,24 @@ final class JmhBundleTest {
   }
 
   @Test
+  void shouldMeasureOnlyThePossibleCombinationsAndSaySoInTheTable() throws IOException {
+    Path result = temp.resolve("result.json");
+    Typed run =
+        jmh(APPENDS + " -p backend=memory -p recordBytes=64,2MiB,128 -rf json -rff " + result);
+    Bundle bundle = bundle(run);
+
+    assertThat(List.of(bundle.read("raw/jmh.json"), Files.readString(result)))
+        .allSatisfy(
+            json ->
+                assertThat(Json.parse(json).findValuesAsString("recordBytes"))
+                    .containsExactly("64", "128"));
+    assertThat(List.of(run.out(), succeed("cite", bundle.directory().toString())))
+        .allSatisfy(
+            table -> assertThat(table).containsOnlyOnce("memory skips recordBytes=2097152"));
+    assertThat(succeed("verify", bundle.directory().toString())).contains(bundle.id());
+  }
+
+  @Test
   void shouldLeaveNoBundleIfNothingWasMeasured() throws IOException {
     Typed run = jmh(APPENDS + " -p backend=memory -prof nonsense");
 

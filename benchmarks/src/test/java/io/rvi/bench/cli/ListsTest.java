@@ -69,7 +69,7 @@ final class ListsTest {
       delimiter = '|',
       textBlock =
           """
-          recordBytes=100B,2MiB              | exceed record.bytes.max
+          recordBytes=2MiB,3MiB              | exceed record.bytes.max
           recordBytes=1KiB,1024              | contains a duplicate value
           recordBytes=100B,8B                | must be 32B to 16MiB
           recordBytes=65,536                 | could be one size or several

@@ -39,7 +39,8 @@ final class NativeKeysTest {
     "kafka.message.max.bytes, 100, no record fits",
     "kafka.producer.max.request.size, 1024, raise it to at least 1113",
     "kafka.producer.buffer.memory, 1000, no record fits",
-    "num.io.threads, 4, no such key"
+    "num.io.threads, many, Not a number",
+    "num.io.thread, 4, no such key"
   })
   void shouldNameTheKeyAndTheRemedy(String key, String value, String remedy) {
     shell.run(ExitCode.CONFIGURATION, "plan", "-P", "backend=kafka", "-P", key + "=" + value);

@@ -89,17 +89,19 @@ final class ReferencePlanTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "experiment=latency | linkDelay=1ms | etcd cannot run latency with linkDelay",
-        "experiment=outage | outageEvents=leader-isolated | etcd cannot run leader-isolated",
+        "experiment=latency | linkDelay=1ms | etcd skips latency with linkDelay",
+        "experiment=outage | outageEvents=leader-isolated | etcd skips leader-isolated",
         "experiment=outage | outageEvents=zookeeper-quorum-lost | etcd skips zookeeper-quorum-lost",
-        "experiment=slow | slowPause=0ms | etcd cannot run delayed and cut links",
-        "experiment=deployment | seed=1 | etcd cannot run deployment",
+        "experiment=slow | slowPause=0ms | etcd skips delayed and cut links",
+        "experiment=deployment | seed=1 | etcd skips deployment",
       })
-  void shouldRefuseANamedBackendThatLacksLinksOrZooKeeper(
+  void shouldLeaveOutANamedBackendThatLacksLinksOrZooKeeper(
       String experiment, String property, String reason) {
-    plan(ExitCode.CONFIGURATION, "backend=isr,etcd", "replicas=3", experiment, property);
+    assertThat(plan(ExitCode.FINE, "backend=isr,etcd", "replicas=3", experiment, property))
+        .contains("isr-n3")
+        .doesNotContain("etcd-n3");
 
-    assertThat(shell.errors()).contains(reason, "remove etcd").hasLineCount(1);
+    assertThat(shell.errors()).contains(reason, "etcd is left out");
   }
 
   @ParameterizedTest
@@ -323,14 +325,15 @@ final class ReferencePlanTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "AppendLatency -p backend=kafka -p flush=group | kafka cannot run -p flush=group",
+        "AppendLatency -p backend=kafka -p flush=group | kafka cannot run flush=group",
         "AppendLatency -p backend=etcd -p topology=embedded | use topology=processes",
         "Failover -p backend=etcd -p event=LEADER_ISOLATED | LEADER_ISOLATED cannot happen",
         "Failover -p backend=mysql -p event=LEADER_STOP | LEADER_STOP cannot happen",
-        "ReadLatency -p backend=kafka | use -p consistency=COMMITTED",
+        "ReadLatency -p backend=kafka -p consistency=LINEARIZABLE | use -p consistency=COMMITTED",
       })
   void shouldRefuseTheSameUnderJmh(String arguments, String complaint) throws IOException {
-    assertThat(jmh(ExitCode.USAGE, arguments.split(" "))).contains(complaint);
+    // With -lp, no cluster starts even if the command is wrongly accepted.
+    assertThat(jmh(ExitCode.USAGE, (arguments + " -lp").split(" "))).contains(complaint);
   }
 
   private static String jmh(int exitCode, String... arguments) throws IOException {

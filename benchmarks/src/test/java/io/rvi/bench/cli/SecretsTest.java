@@ -39,7 +39,8 @@ final class SecretsTest {
           kafka: /  sasl: /   jaas.config: M required user_a="hunter2";       | remove the key
           kafka.ssl.key.password: hunter2                                     | remove the key
           kafka.ssl.key.password: a;hunter2                                   | remove the key
-          sasl.jaas.config: M required password="hunter2";                    | no such key
+          sasl.jaas.config: M required password="hunter2";                    | remove the key
+          sasl.jaas.confg: M required password="hunter2";                     | no such key
           ssl.key.password=hunter2                                            | write key: value
           ssl.key.password=hunter2: b                                         | no such key
           sasl.jaas.config=M required user_a="x" user_b="hunter2: b"          | no such key

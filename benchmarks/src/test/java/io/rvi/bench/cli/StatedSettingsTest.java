@@ -218,6 +218,7 @@ final class StatedSettingsTest {
             run.rules(),
             run.declarations(),
             cells,
+            List.of(),
             List.of());
     return new FirstScreen(List.of(), data).quotation("");
   }

@@ -71,13 +71,16 @@ final class SwappedBackendTest {
 
   @ParameterizedTest
   @CsvSource({
-    "flush=group, kafka cannot run flush=group, use flush none or each",
-    "topology=embedded, kafka cannot run topology=embedded, use topology=processes"
+    "flush=group, kafka skips flush=group, use flush none or each",
+    "topology=embedded, kafka skips topology=embedded, use topology=processes"
   })
-  void shouldRefuseANamedBackendThatCannotRun(String property, String reason, String remedy) {
-    assertThatThrownBy(() -> plan(property))
-        .isInstanceOf(ConfigException.class)
-        .hasMessageContainingAll(reason, remedy, "remove kafka");
+  void shouldLeaveOutANamedBackendThatCannotRun(String property, String reason, String remedy) {
+    PlannedRun run = plan(property);
+
+    assertThat(cells(run)).isNotEmpty().noneMatch(cell -> cell.startsWith("kafka"));
+    assertThat(run.deviations().ofTable())
+        .contains("kafka is left out, because it can run no part of this plan")
+        .anyMatch(line -> line.startsWith(reason) && line.contains(remedy));
   }
 
   @ParameterizedTest
@@ -86,10 +89,10 @@ final class SwappedBackendTest {
       value = {
         "kafka.min.insync.replicas=1 | differ in min.insync.replicas (isr 2, kafka 1)",
         "isr.min.insync.replicas=2,3 | differ in min.insync.replicas (isr 2 and 3, kafka 2)",
-        "log.retention.bytes=1GiB    | log.retention.bytes does not apply to kafka"
+        "storage.stall.max=2s | kafka cannot follow storage.stall.max=2s"
       })
   void shouldSayInWhatTheBackendsDiffer(String property, String note) {
-    assertThat(plan(property).notes()).anyMatch(one -> one.contains(note));
+    assertThat(plan(property).deviations().ofTable()).anyMatch(one -> one.contains(note));
   }
 
   @ParameterizedTest
@@ -123,8 +126,8 @@ final class SwappedBackendTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"2,4 | 4 exceeds replicas 3", "2,2 | duplicate", "2,0 | must be 1 to", "2, | whole"})
-  void shouldRefuseAListWithAnImpossibleValue(String list, String complaint) {
+      value = {"2,2 | duplicate", "2,0 | must be 1 to", "2, | whole"})
+  void shouldRefuseAListWithAnInvalidValue(String list, String complaint) {
     assertThatThrownBy(() -> plan("min.insync.replicas=" + list))
         .isInstanceOf(ConfigException.class)
         .hasMessageContainingAll("min.insync.replicas", complaint);

@@ -123,8 +123,7 @@ final class OutsideBackendTest {
     // The last variation is invalid, so that no cluster starts even if the expected rejection does
     // not happen.
     assertThat(rvi.run(3, command + " --vary experiment=rate --vary replicas=0"))
-        .containsSubsequence(
-            "experiment=rate: ", "declared cannot run rate: its client is throttled");
+        .contains("experiment=rate: one backend skips this experiment");
     assertThat(rvi.run(3, command + " --vary backendPath=lib/outside.jar --vary replicas=0"))
         .contains("cannot vary in one process");
     assertThat(temp.resolve("results")).doesNotExist();

@@ -22,8 +22,9 @@ final class DocumentedJmhTest {
   private static final List<String> FROM_ONE_REPLICA =
       List.of("replicas=1,2,3,4,5", "settings=min.insync.replicas=2");
 
-  private static final String LOWERED =
-      "isr cannot reach min.insync.replicas with replicas=1, so that count runs at min ISR 1";
+  private static final String SKIPPED =
+      "isr skips replicas=1: min.insync.replicas: 2 exceeds replicas 1, so no append could be"
+          + " acknowledged; lower it or raise replicas";
 
   static Stream<DocumentedCommand> commands() throws IOException {
     return DocumentedCommand.all().stream().filter(command -> command.name().equals("jmh"));
@@ -40,6 +41,6 @@ final class DocumentedJmhTest {
     assertThat(options.configure(file, command.environment(), true)).as("%s", command).isEmpty();
     assertThat(Preflight.prepare(options, new Selection(options)))
         .as("%s", command)
-        .isEqualTo(arguments.containsAll(FROM_ONE_REPLICA) ? List.of(LOWERED) : List.of());
+        .isEqualTo(arguments.containsAll(FROM_ONE_REPLICA) ? List.of(SKIPPED) : List.of());
   }
 }

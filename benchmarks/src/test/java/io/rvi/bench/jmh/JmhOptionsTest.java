@@ -96,7 +96,8 @@ final class JmhOptionsTest {
   @ParameterizedTest
   @CsvSource({
     "kafka.num.io.thread=4, num.io.thread, did you mean num.io.threads?",
-    "num.io.threads=4, num.io.threads, no such key",
+    "num.io.thread=4, num.io.thread, no such key",
+    "num.io.threads=many, num.io.threads, Not a number",
     "kafka.log.dirs=data, log.dirs, remove the key",
     "kafka:producer.acks=1, producer.acks, remove the key"
   })
@@ -271,8 +272,8 @@ final class JmhOptionsTest {
   }
 
   @Test
-  void shouldOnlyWarnOfAnImpossibleClusterIfFailuresAreTolerated() throws Exception {
-    options("isr.min.insync.replicas: 2", Map.of(), "-foe false -p replicas=1,3");
+  void shouldOnlyWarnOfAnImpossibleClusterInASweep() throws Exception {
+    options("isr.min.insync.replicas: 2", Map.of(), "-p replicas=1,3");
 
     assertThat(warnings).singleElement().asString().contains("2 exceeds replicas 1");
   }
@@ -306,7 +307,9 @@ final class JmhOptionsTest {
     options("partitions: 4", Map.of(), "AppendLatency ReadLatency");
 
     assertThat(warnings).containsExactly("partitions: not used by ReadLatency");
-    assertThatThrownBy(() -> options("consumers: 2", Map.of(), "-p partitions=1,4"))
+    options("consumers: 2", Map.of(), "-p partitions=1,4");
+    assertThat(warnings).anyMatch(one -> one.startsWith("OpenLoopLatency skips consumers=2"));
+    assertThatThrownBy(() -> options("consumers: 2", Map.of(), "-p partitions=1"))
         .hasMessageContaining("2 exceeds partitions, 1");
     assertThatThrownBy(() -> options("", Map.of(), "-p partitions=4 -p operation=read"))
         .hasMessageContaining("apply only to append");

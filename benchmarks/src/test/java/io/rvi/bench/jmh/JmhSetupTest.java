@@ -29,6 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openjdk.jmh.runner.BenchmarkList;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.format.OutputFormat;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Checks what a JMH command determines before its first fork. */
 final class JmhSetupTest {
@@ -111,7 +117,7 @@ final class JmhSetupTest {
   }
 
   @Test
-  void shouldLowerMinInSyncForTheSmallerCountsOfAForkAndSaySo() throws Exception {
+  void shouldSkipTheCountsOfAForkThatCannotReachMinInSync() throws Exception {
     JmhOptions options =
         new JmhOptions(
             List.of(
@@ -120,19 +126,41 @@ final class JmhSetupTest {
     assertThat(options.configure(null, Map.of(), true)).isEmpty();
 
     assertThat(Preflight.prepare(options, new Selection(options)))
-        .containsExactly(
-            "isr cannot reach min.insync.replicas with replicas=1, so that count runs at min ISR 1");
+        .singleElement()
+        .asString()
+        .startsWith("isr skips replicas=1: min.insync.replicas: 2 exceeds replicas 1");
     assertThat(combinations(options).get(0).cells())
         .filteredOn(cell -> cell.backend().equals("isr"))
         .map(Cell::name)
-        .containsExactly("isr-n3-m2-none-1024", "isr-n1-none-1024", "isr-n2-m2-none-1024");
+        .containsExactly("isr-n3-m2-none-1024", "isr-n2-m2-none-1024");
     assertThat(new JmhSettings(options, new Selection(options), null).parity().differences())
         .isEmpty();
   }
 
   @Test
+  void shouldNarrowJmhToEachPossibleCombination() throws Exception {
+    JmhOptions options =
+        options("FailuresTolerated Failover -p replicas=2,3 -p settings=min.insync.replicas=3");
+    Combination one = combinations(options).get(0);
+
+    Options narrowed = SeparateRuns.narrowed(options, one);
+
+    assertThat(Combinations.skipsForks(options, new Selection(options))).isTrue();
+    assertThat(narrowed.getParameter("backend").get()).containsExactly("isr");
+    assertThat(narrowed.getParameter("replicas").get()).containsExactly("3");
+    assertThat(narrowed.getProfilers()).hasSameSizeAs(options.getProfilers());
+    OutputFormat silent = OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT);
+    assertThat(
+            BenchmarkList.defaultList()
+                .find(silent, narrowed.getIncludes(), narrowed.getExcludes()))
+        .map(BenchmarkListEntry::getUsername)
+        .containsExactly(one.benchmark());
+  }
+
+  @Test
   void shouldCheckSettingsAgainstThePairedDefaults() {
-    assertThatThrownBy(() -> options("LatencyByReplicas -p settings=min.insync.replicas=4"))
+    assertThatThrownBy(
+            () -> options("LatencyByReplicas -p backend=isr -p settings=min.insync.replicas=4"))
         .hasMessageContaining("4 exceeds replicas 3");
   }
 

@@ -43,6 +43,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -83,6 +84,7 @@ final class ConfigLayers implements HostKeys.Values {
   private final Map<String, Sourced> given = new LinkedHashMap<>();
   private final List<Deviation> deviations = new ArrayList<>();
   private final List<Deviation> lostShortcuts = new ArrayList<>();
+  private final List<Setting<?>> shared = new ArrayList<>();
   private final List<LogBackend> available;
   private final String home;
 
@@ -92,15 +94,17 @@ final class ConfigLayers implements HostKeys.Values {
    *
    * @param overridden the keys that JMH options override, each mapped to its option. A workload
    *     file must not set these keys
+   * @param chosen the backends that a JMH option selects; empty if the sources select them
    */
   ConfigLayers(
       Collection<LogBackend> builtIn,
       ConfigSources sources,
       @Nullable ConfigFile file,
       Map<Setting<?>, String> overridden,
+      Collection<String> chosen,
       GivenValues.ListRemedy listRemedy,
       Problems problems) {
-    this(builtIn, sources, file, List.of(), false, overridden, listRemedy, problems);
+    this(builtIn, sources, file, List.of(), false, overridden, chosen, listRemedy, problems);
   }
 
   /**
@@ -117,6 +121,7 @@ final class ConfigLayers implements HostKeys.Values {
       List<Input> weakest,
       boolean recordsEveryAppend,
       Map<Setting<?>, String> overridden,
+      Collection<String> chosen,
       GivenValues.ListRemedy listRemedy,
       Problems problems) {
     home = UserPaths.home(sources.environment());
@@ -130,8 +135,9 @@ final class ConfigLayers implements HostKeys.Values {
     }
     loadBackends(inputs, problems);
     available = List.copyOf(BackendPath.addTo(builtIn));
-    names.add("", accepted(SharedKeys.of(available)));
-    addKeys(available, selected(inputs));
+    Collection<String> selected = chosen.isEmpty() ? selected(inputs) : chosen;
+    addKeys(available, selected);
+    addSharedKeys(new SharedKeys(available, selected), inputs);
     // Ignore a backend's block if all of its keys are commented out.
     inputs.removeIf(
         input ->
@@ -142,14 +148,7 @@ final class ConfigLayers implements HostKeys.Values {
     given.putAll(values.values());
     given.replaceAll((key, value) -> new Sourced(withHome(key, value.text()), value.origin()));
     deviations.addAll(values.overridden());
-    for (String key : given.keySet()) {
-      if (!names.all().containsKey(key)) {
-        // The backend does not declare this key, but accepts it as a pass-through key. Register it,
-        // so that it is listed like a declared key.
-        String prefix = key.substring(0, key.indexOf('.') + 1);
-        names.addYielding(prefix, List.of(names.find(key).orElseThrow().setting()));
-      }
-    }
+    given.keySet().forEach(this::register);
     Preset preset = value(RunKeys.PRESET);
     Map<String, String> presets =
         presetTexts(preset, overridden.isEmpty(), BackendPath.addTo(builtIn));
@@ -161,9 +160,6 @@ final class ConfigLayers implements HostKeys.Values {
       // The user's warm-up length wins over the preset's automatic warm-up.
       given.remove(RunKeys.WARMUP_MAX.key());
     }
-    BackendPath.addTo(builtIn).stream()
-        .filter(backend -> value(RunKeys.BACKEND).contains(backend.name()))
-        .forEach(this::noteSuperseded);
   }
 
   /**
@@ -172,40 +168,83 @@ final class ConfigLayers implements HostKeys.Values {
    * lower precedence.
    */
   void share(Collection<String> selected, Problems problems) {
-    for (Setting<?> shared : SharedKeys.of(available)) {
-      Sourced value = given.remove(shared.key());
-      if (value == null) {
-        continue;
-      }
-      List<LogBackend> takers =
-          available.stream()
-              .filter(backend -> selected.contains(backend.name()))
-              .filter(backend -> SharedKeys.declared(backend, shared.key()).isPresent())
-              .toList();
-      takers.forEach(backend -> share(backend, shared.key(), value, problems));
-      if (takers.isEmpty() && value.origin().isUsers()) {
-        deviations.add(
-            Deviation.unused(shared.key(), value.origin(), "no selected backend has this setting"));
-      }
+    // Remove them all first, because a key such as zookeeper.tick looks like a backend's own.
+    Map<Setting<?>, Sourced> plain = new LinkedHashMap<>();
+    for (Setting<?> setting : shared) {
+      Optional.ofNullable(given.remove(setting.key())).ifPresent(one -> plain.put(setting, one));
     }
+    List<LogBackend> compared =
+        available.stream().filter(backend -> selected.contains(backend.name())).toList();
+    compared.forEach(this::convertUnits);
+    plain.forEach((setting, value) -> share(setting, value, selected, problems));
+    compared.forEach(this::noteSuperseded);
   }
 
-  private void share(LogBackend backend, String sharedKey, Sourced value, Problems problems) {
-    String key = backend.name() + "." + sharedKey;
-    Sourced own = given.get(key);
-    if (own != null && own.origin().kind().compareTo(value.origin().kind()) >= 0) {
-      return;
+  private void share(
+      Setting<?> setting, Sourced value, Collection<String> selected, Problems problems) {
+    List<String> settled =
+        selected.stream()
+            .filter(
+                backend ->
+                    spellings(backend, setting).stream()
+                        .anyMatch(own -> origin(own).kind().compareTo(value.origin().kind()) >= 0))
+            .toList();
+    SharedKeys.Reach reach =
+        new SharedKeys(available, selected)
+            .reach(setting.key(), value.text(), settled, value(RunKeys.FLUSH), this::textsOf);
+    reach
+        .texts()
+        .forEach(
+            (backend, text) ->
+                assign(backend, setting, new Sourced(text, value.origin()), problems));
+    if (settled.isEmpty() && reach.texts().isEmpty() && reach.warning().isEmpty()) {
+      deviations.add(
+          Deviation.unused(setting.key(), value.origin(), "no selected backend has this setting"));
     }
-    Setting<?> setting =
-        MinInSyncSweep.accepted(SharedKeys.declared(backend, sharedKey).orElseThrow());
+    reach
+        .warning()
+        .map(why -> new Deviation(setting.key(), value.origin(), Deviations.Kind.UNEQUAL, why))
+        .ifPresent(deviations::add);
+  }
+
+  /**
+   * Returns the keys with which a setting was given to one backend. A backend that passes its keys
+   * through may have it under another name, such as {@code kafka.log.retention.hours}.
+   */
+  private List<String> spellings(String backend, Setting<?> setting) {
+    KeyNames only = new KeyNames().add("", List.of(setting));
+    return keysOf(backend).stream()
+        .filter(own -> only.find(own.substring(backend.length() + 1)).isPresent())
+        .toList();
+  }
+
+  private void assign(String backend, Setting<?> setting, Sourced value, Problems problems) {
+    String key = backend + "." + setting.key();
+    String text;
     try {
-      given.put(key, new Sourced(setting.normalize(value.text()), value.origin()));
+      text = withHome(key, names.find(key).orElseThrow().normalize(value.text()));
     } catch (SettingException e) {
       problems.add(key, value.origin(), e.complaint());
+      return;
     }
-    if (own != null && own.origin().isUsers() && !own.text().equals(value.text())) {
-      String reason = "overridden by " + value.origin().withoutDirectory();
-      deviations.add(new Deviation(key, own.origin(), Deviations.Kind.OVERRIDDEN, reason));
+    for (String weaker : spellings(backend, setting)) {
+      Sourced own = Objects.requireNonNull(given.remove(weaker));
+      if (own.origin().isUsers() && !own.text().equals(text)) {
+        String reason = "overridden by " + value.origin().withoutDirectory();
+        deviations.add(new Deviation(weaker, own.origin(), Deviations.Kind.OVERRIDDEN, reason));
+      }
+    }
+    given.put(key, new Sourced(text, value.origin()));
+    register(key);
+  }
+
+  private void convertUnits(LogBackend backend) {
+    for (String key : keysOf(backend.name())) {
+      String own = key.substring(backend.name().length() + 1);
+      given.computeIfPresent(
+          key,
+          (same, value) ->
+              new Sourced(SharedKeys.withUnits(backend, own, value.text()), value.origin()));
     }
   }
 
@@ -319,14 +358,14 @@ final class ConfigLayers implements HostKeys.Values {
     return FIRST_LOOK_KEYS.containsAll(given.keySet());
   }
 
-  /** The highest min ISR that the user set for one of these backends, or 0. */
+  /** The lowest min ISR that the user set for one of these backends, or 0. */
   int usersMinInSync(List<String> selected) {
     return selected.stream()
         .map(backend -> given.get(backend + "." + Cell.MIN_IN_SYNC))
         .filter(own -> own != null && own.origin().isUsers())
         .flatMap(own -> MinInSyncSweep.values(own.text()).stream())
         .mapToInt(Integer::intValue)
-        .max()
+        .min()
         .orElse(0);
   }
 
@@ -348,7 +387,7 @@ final class ConfigLayers implements HostKeys.Values {
    * lower priority unless it is selected, so that it cannot make another backend's key ambiguous
    * when that key is written without its prefix.
    */
-  private void addKeys(Collection<LogBackend> all, List<String> selected) {
+  private void addKeys(Collection<LogBackend> all, Collection<String> selected) {
     List<LogBackend> yielding = new ArrayList<>();
     for (LogBackend backend : all) {
       backends.add(backend.name());
@@ -359,6 +398,31 @@ final class ConfigLayers implements HostKeys.Values {
       }
     }
     yielding.forEach(one -> names.addYielding(one.name() + ".", accepted(one.settings())));
+  }
+
+  /** Registers the backends' keys without their prefix, unless that name is taken. */
+  private void addSharedKeys(SharedKeys keys, List<Input> inputs) {
+    accepted(keys.declared()).forEach(this::addSharedKey);
+    for (Input input : inputs) {
+      if (names.find(input.key()).isEmpty()) {
+        keys.ofProducts(input.key()).ifPresent(this::addSharedKey);
+      }
+    }
+  }
+
+  private void addSharedKey(Setting<?> setting) {
+    if (!names.hasFullKey(setting.key())) {
+      names.add("", List.of(setting));
+      shared.add(setting);
+    }
+  }
+
+  /** Registers a key that a backend passes through, so that it is listed like a declared key. */
+  private void register(String key) {
+    if (!names.all().containsKey(key)) {
+      String prefix = key.substring(0, key.indexOf('.') + 1);
+      names.addYielding(prefix, List.of(names.find(key).orElseThrow().setting()));
+    }
   }
 
   /**
@@ -579,7 +643,7 @@ final class ConfigLayers implements HostKeys.Values {
         .forEach(
             (key, setting) -> {
               if (key.equals(setting.key())
-                  ? !SharedKeys.contains(key)
+                  ? !shared.contains(setting)
                   : isShown(key, setting, selected)) {
                 Sourced sourced = sourced(key, setting);
                 assignments.add(

@@ -132,7 +132,8 @@ public record ParitySheet(List<Row> rows) {
 
   private static boolean runs(RunConfig config, BackendSupport support) {
     return support.lacks(config.topology()).isEmpty()
-        && !support.among(config.grid().flushes()).isEmpty();
+        && !support.among(config.grid().flushes()).isEmpty()
+        && !EffectiveSettings.nodeCounts(config, support.backend()).isEmpty();
   }
 
   /**
@@ -240,7 +241,7 @@ public record ParitySheet(List<Row> rows) {
     Map<ParityItem, Set<String>> texts = new TreeMap<>();
     // Skip single-node clusters, which have no failure to detect, unless the run has no other
     // cluster size.
-    List<Integer> all = EffectiveSettings.nodeCounts(config);
+    List<Integer> all = EffectiveSettings.nodeCounts(config, backend);
     List<Integer> counts = all.stream().filter(nodes -> nodes > 1 || all.size() == 1).toList();
     for (Flush flush : new BackendSupport(backend).among(config.grid().flushes())) {
       Settings settings = given.with(CommonSettings.FLUSH, flush);

@@ -96,9 +96,10 @@ public final class JmhParameters {
             overridden.put(key, "-p " + parameter);
           }
         });
+    List<String> chosen = explicit.apply("backend").stream().map(SettingType.NAME::parse).toList();
     this.layers =
         new ConfigLayers(
-            backends, sources, sources.readFile(), overridden, ListAdvice::of, problems);
+            backends, sources, sources.readFile(), overridden, chosen, ListAdvice::of, problems);
     if (explicit.apply("backend").isEmpty()) {
       layers.checkBackends(problems);
     }

@@ -1,9 +1,11 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.config.internal.EffectiveSettings;
 import io.rvi.bench.config.internal.GivenValues;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.Misfit;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
@@ -68,7 +70,7 @@ public final class RunConfigReader {
   public RunConfig read(ConfigSources sources, @Nullable ConfigFile file, Consumer<String> notes) {
     Problems problems = new Problems();
     ConfigLayers layers =
-        new ConfigLayers(given, sources, file, Map.of(), ListAdvice::of, problems);
+        new ConfigLayers(given, sources, file, Map.of(), List.of(), ListAdvice::of, problems);
     layers.checkBackends(problems);
     layers.share(layers.value(RunKeys.BACKEND), problems);
     FaultSchedule faults = ReleasedFields.faults(layers, problems);
@@ -77,6 +79,9 @@ public final class RunConfigReader {
     List<Deviation> deviations = new ArrayList<>(layers.deviations());
     int hosts = hosts(layers, deviations);
     Grid grid = grid(layers, hosts, deviations);
+    KeyChecks.limitCells(
+        grid.points().stream().mapToDouble(point -> layers.sweepOf(point.backend()).size()).sum()
+            * layers.value(RunKeys.RECORD_BYTES).size());
     if (!layers.isUsers(Experiments.KEY)) {
       ReleasedFields.followGrid(layers, grid.replicas());
     }
@@ -129,8 +134,7 @@ public final class RunConfigReader {
             sources,
             sources.readFile(),
             weakest,
-            true,
-            Map.of(),
+true, Map.of(), List.of(),
             GivenValues.ONLY_ONE,
             problems);
     layers.share(layers.backends(), problems);
@@ -187,11 +191,14 @@ public final class RunConfigReader {
    */
   private Grid grid(ConfigLayers layers, int hosts, List<Deviation> deviations) {
     List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();
-    int minInSync = layers.usersMinInSync(layers.value(RunKeys.BACKEND));
+    // Of the user's own counts, the plan skips only the cells that cannot reach their min ISR.
+    boolean isUsers = layers.isUsers(RunKeys.REPLICAS);
+    int minInSync = isUsers ? 0 : layers.usersMinInSync(layers.value(RunKeys.BACKEND));
     List<Integer> fitting = replicas.stream().filter(n -> n >= minInSync && n <= hosts).toList();
-    if (!layers.isUsers(RunKeys.REPLICAS) && !fitting.isEmpty() && !fitting.equals(replicas)) {
+    if (!fitting.isEmpty() && !fitting.equals(replicas)) {
       String key = RunKeys.REPLICAS.key();
-      StringJoiner reason = new StringJoiner("; those ", "the preset's replica counts ", "");
+      StringJoiner reason =
+          new StringJoiner("; those ", (isUsers ? "the" : "the preset's") + " replica counts ", "");
       if (Collections.min(replicas) < minInSync) {
         reason.add("below " + minInSync + " are left out: they cannot reach your min ISR");
       }
@@ -260,18 +267,22 @@ public final class RunConfigReader {
     problems.check(() -> WorkloadKeys.layout(config));
     problems.check(() -> checkFsyncDelay(config));
     Experiments.all().forEach(experiment -> problems.check(() -> experiment.check(config)));
+    boolean hasCell =
+        selected(config.grid()).stream()
+            .anyMatch(one -> misfit(config, one, config.settingsOf(one.name())).isEmpty());
     for (LogBackend backend : selected(config.grid())) {
       String name = backend.name();
       try {
         for (Map<String, String> texts : layers.sweepOf(name)) {
-          checkClusters(config, backend, Settings.resolve(backend.settings(), texts));
+          checkClusters(config, backend, Settings.resolve(backend.settings(), texts), hasCell);
         }
       } catch (SettingException e) {
         String own = name + "." + e.key();
         boolean shared = layers.origin(e.key()).isUsers() && !layers.origin(own).isUsers();
         boolean ofRun = e.key().equals(RunKeys.RECORD_BYTES.key());
         String key = shared || ofRun ? e.key() : own;
-        String cause = layers.origin(key).isUsers() ? "" : cause(layers, config, backend, e.key());
+        String cause =
+            layers.origin(key).isUsers() ? "" : cause(layers, config, backend, e.key(), hasCell);
         problems.add(cause + layers.at(key) + e.complaint());
       }
     }
@@ -293,16 +304,28 @@ public final class RunConfigReader {
     }
   }
 
-  private static void checkClusters(RunConfig config, LogBackend backend, Settings settings) {
+  /**
+   * Throws if the settings contradict each other. A misfit is an error only if the run has no cell,
+   * because the plan otherwise skips it.
+   */
+  private static void checkClusters(
+      RunConfig config, LogBackend backend, Settings settings, boolean hasCell) {
+    Optional<Misfit> misfit = hasCell ? Optional.empty() : misfit(config, backend, settings);
+    if (misfit.isPresent()) {
+      throw new SettingException(misfit.get().key(), misfit.get().complaint());
+    }
     for (Grid.Point point : config.grid().points()) {
       if (new BackendSupport(backend).lacks(point.flush()).isEmpty()) {
-        KeyChecks.checkCluster(
-            backend,
-            settings.with(CommonSettings.FLUSH, point.flush()),
-            point.replicas(),
-            Collections.max(config.recordSizes()));
+        KeyChecks.checkSettings(
+            backend, settings.with(CommonSettings.FLUSH, point.flush()), point.replicas());
       }
     }
+  }
+
+  /** Returns why not even the smallest record fits the largest cluster, or empty if it does. */
+  private static Optional<Misfit> misfit(RunConfig config, LogBackend backend, Settings settings) {
+    int replicas = Collections.max(EffectiveSettings.nodeCounts(config));
+    return Misfit.of(backend, settings, replicas, config.load().recordBytes());
   }
 
   /**
@@ -311,14 +334,14 @@ public final class RunConfigReader {
    * removing it makes the default acceptable.
    */
   private static String cause(
-      ConfigLayers layers, RunConfig config, LogBackend backend, String refused) {
+      ConfigLayers layers, RunConfig config, LogBackend backend, String refused, boolean hasCell) {
     Map<String, String> given = config.settingsOf(backend.name()).given();
     for (String other : new TreeSet<>(given.keySet())) {
       String own = backend.name() + "." + other;
       String typed = layers.origin(own).isUsers() ? own : other;
       Map<String, String> rest = new TreeMap<>(given);
       rest.remove(other);
-      if (layers.origin(typed).isUsers() && !refuses(config, backend, rest, refused)) {
+      if (layers.origin(typed).isUsers() && !refuses(config, backend, rest, refused, hasCell)) {
         return layers.at(typed) + "conflicts with ";
       }
     }
@@ -326,9 +349,13 @@ public final class RunConfigReader {
   }
 
   private static boolean refuses(
-      RunConfig config, LogBackend backend, Map<String, String> given, String key) {
+      RunConfig config,
+      LogBackend backend,
+      Map<String, String> given,
+      String key,
+      boolean hasCell) {
     try {
-      checkClusters(config, backend, Settings.resolve(backend.settings(), given));
+      checkClusters(config, backend, Settings.resolve(backend.settings(), given), hasCell);
       return false;
     } catch (SettingException e) {
       return e.key().equals(key);

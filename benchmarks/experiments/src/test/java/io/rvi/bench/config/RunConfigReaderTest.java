@@ -239,7 +239,6 @@ final class RunConfigReaderTest {
           flushReplicas=4            | flushReplicas      | must be among replicas
           topology=cloud             | topology           | embedded, processes, hosts
           preset=fast                | preset             | smoke, quick
-          isr.min.insync.replicas=6  | min.insync.replicas| exceeds replicas 1
           isr.min.insync=2           | isr.min.insync     | did you mean isr.min.insync.replicas?
           raft.min.insync.replicas=1 | raft.min.insync    | did you mean isr.min.insync.replicas?
           isr.flush=each             | isr.flush          | no such key

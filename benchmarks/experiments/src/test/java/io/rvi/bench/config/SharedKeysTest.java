@@ -68,7 +68,11 @@ final class SharedKeysTest {
             name -> name.equals("backend") ? List.of("isr", "memory") : List.of());
 
     assertThat(parameters.values().get("settings")).containsExactly("isr:" + BYTES + "=1GiB");
-    assertThat(parameters.warnings()).noneMatch(warning -> warning.contains(BYTES));
+    assertThat(parameters.warnings())
+        .filteredOn(warning -> warning.contains(BYTES))
+        .singleElement()
+        .asString()
+        .startsWith(BYTES + " does not reach memory");
   }
 
   private RunConfig read(String yaml, String... properties) throws IOException {

@@ -84,6 +84,7 @@ final class Samples {
         new Rules(Plan.RULES),
         Map.of(),
         List.of(),
+        List.of(),
         List.of());
   }
 
@@ -101,7 +102,8 @@ final class Samples {
         data.rules(),
         declarations,
         data.cells(),
-        data.notes());
+        data.notes(),
+        data.warnings());
   }
 
   static String file(ReportData data, String path) {

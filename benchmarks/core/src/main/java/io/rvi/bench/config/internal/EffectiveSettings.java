@@ -52,6 +52,12 @@ public final class EffectiveSettings {
         : Secrets.inMessage(derived.getOrDefault(given.key(), given.text()));
   }
 
+  /** The sizes that the run's clusters of one backend can have, ascending. */
+  public static List<Integer> nodeCounts(RunConfig config, LogBackend backend) {
+    int least = Misfit.minInSync(backend, config.settingsOf(backend.name()));
+    return nodeCounts(config).stream().filter(nodes -> nodes >= least).toList();
+  }
+
   /** The sizes that the run's clusters can have, ascending. */
   public static List<Integer> nodeCounts(RunConfig config) {
     ExperimentChoice chosen = config.experiments();
@@ -82,7 +88,7 @@ public final class EffectiveSettings {
     Map<String, List<Value>> values = new HashMap<>();
     for (Flush flush : new BackendSupport(backend).among(flushes)) {
       Settings settings = config.settingsOf(backend.name()).with(CommonSettings.FLUSH, flush);
-      for (int nodes : nodeCounts(config)) {
+      for (int nodes : nodeCounts(config, backend)) {
         Map<String, String> derived = backend.derivedSettings(settings, nodes);
         if (config.ownsZooKeeper()) {
           checkTick(backend, settings, derived);

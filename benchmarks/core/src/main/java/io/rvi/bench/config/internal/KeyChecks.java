@@ -4,10 +4,8 @@ import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunKeys;
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.ClusterSpec;
-import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
@@ -17,6 +15,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -24,6 +23,12 @@ import java.util.stream.Collectors;
 public final class KeyChecks {
   /** The maximum number of appends in a load that records data for each append. */
   public static final int APPENDS_MAX = Loads.RECORDED_APPENDS_MAX;
+
+  /**
+   * The maximum number of cells in a sweep. It admits six backends at every replica count, flush
+   * class and min ISR. So many cells already take days to measure.
+   */
+  private static final int CELLS_MAX = 2_000;
 
   private KeyChecks() {}
 
@@ -104,41 +109,24 @@ public final class KeyChecks {
   }
 
   /**
-   * Throws a {@link SettingException} if a cluster with these settings could not start or could not
-   * commit a record.
+   * Throws a {@link SettingException} if a backend's settings contradict each other. Too few
+   * replicas are no contradiction, but a {@link Misfit}.
    */
-  public static void checkCluster(
-      LogBackend backend, Settings settings, int replicas, int recordBytes) {
-    int bytesMax = settings.get(CommonSettings.RECORD_BYTES_MAX);
-    if (recordBytes > bytesMax) {
-      throw new SettingException(
-          "recordBytes",
-          recordBytes
-              + " bytes exceed record.bytes.max, "
-              + bytesMax
-              + " bytes; raise record.bytes.max or lower recordBytes");
+  public static void checkSettings(LogBackend backend, Settings settings, int replicas) {
+    backend.derivedSettings(settings, Math.max(replicas, Misfit.minInSync(backend, settings)));
+  }
+
+  /** Rejects a sweep of more than {@code CELLS_MAX} cells. Call this before listing them. */
+  public static void limitCells(double cells) {
+    if (cells > CELLS_MAX) {
+      throw new ConfigException(
+          String.format(
+              Locale.ROOT,
+              "the lists of values multiply to %,.0f cells, but at most %,d can be measured;"
+                  + " shorten a list, such as recordBytes or replicas",
+              cells,
+              CELLS_MAX));
     }
-    int pendingMax = settings.get(CommonSettings.PENDING_BYTES);
-    if (recordBytes > pendingMax) {
-      throw new SettingException(
-          CommonSettings.PENDING_BYTES.key(),
-          "no record fits in " + pendingMax + " bytes; raise it or lower recordBytes");
-    }
-    backend.checkRecordSize(settings, recordBytes);
-    for (Setting<?> setting : backend.settings()) {
-      if (setting.key().equals(Cell.MIN_IN_SYNC)
-          && settings.get(setting) instanceof Number least
-          && least.intValue() > replicas) {
-        throw new SettingException(
-            setting.key(),
-            least
-                + " exceeds replicas "
-                + replicas
-                + ": no append could ever be acknowledged; lower it or drop that replica count");
-      }
-    }
-    // This call is only a check: it throws if the backend's settings contradict each other.
-    backend.derivedSettings(settings, replicas);
   }
 
   /** The events that a key names, in the order of {@code events}. */

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 /**
  * Finds the setting that a user's key refers to. Letter case and separators do not matter, and the
  * backend prefix may be left out. The key of a duration may end in a unit, as Kafka's keys do. An
- * ambiguous spelling matches no setting. A key that is passed through to a backend must have the
- * backend prefix and be spelled exactly.
+ * ambiguous spelling matches no setting. A key that is passed through to a backend is found only
+ * with the backend prefix and in its exact spelling.
  */
 public final class KeyNames {
   /** What the name of an environment variable starts with. */
@@ -130,6 +130,11 @@ public final class KeyNames {
     if (!yields || !byShortName.containsKey(fold(name))) {
       byShortName.computeIfAbsent(fold(name), any -> new ArrayList<>()).add(match);
     }
+  }
+
+  /** Whether a key, in any spelling, is the full key of a setting. */
+  public boolean hasFullKey(String key) {
+    return byFullName.containsKey(fold(key));
   }
 
   /** Every setting by its full key, in the order added. */

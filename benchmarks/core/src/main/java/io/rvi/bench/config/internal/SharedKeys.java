@@ -1,41 +1,191 @@
 package io.rvi.bench.config.internal;
 
-import io.rvi.bench.check.RetentionPolicy;
+import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * The keys that only some backends support, and that mean the same on each of them. Setting such a
- * key without a backend prefix sets it for every selected backend that supports it.
+ * Decides which backends get a key that has no backend prefix. Such a key is meant for all compared
+ * backends. It reaches those that declare it, and those whose product, such as Kafka, has a key of
+ * that name. The keys that every backend has are {@link CommonSettings} instead.
  */
 public final class SharedKeys {
-  private static final List<String> KEYS =
-      List.of(Cell.MIN_IN_SYNC, RetentionPolicy.BYTES_KEY, RetentionPolicy.AGE_KEY);
-
-  private SharedKeys() {}
+  private final List<LogBackend> available;
+  private final List<LogBackend> compared;
 
   /**
-   * Returns one setting for each shared key that some backend has. The setting is used to look up
-   * the key and to parse its value.
+   * The effect of one key.
+   *
+   * @param texts the value for each backend that takes it, in that backend's notation
+   * @param warning names the compared backends that cannot follow, and the spelling that works
    */
-  public static List<Setting<?>> of(Collection<LogBackend> backends) {
-    return KEYS.stream()
-        .<Setting<?>>flatMap(
-            key -> backends.stream().flatMap(backend -> declared(backend, key).stream()).limit(1))
-        .toList();
+  public record Reach(Map<String, String> texts, Optional<String> warning) {}
+
+  /** Creates the lookup for a run of the {@code selected} backends. */
+  public SharedKeys(Collection<LogBackend> available, Collection<String> selected) {
+    this.available =
+        available.stream()
+            .sorted(Comparator.comparing(backend -> !selected.contains(backend.name())))
+            .toList();
+    this.compared = available.stream().filter(one -> selected.contains(one.name())).toList();
   }
 
-  /** Whether this is a shared key without a backend prefix. */
-  public static boolean contains(String key) {
-    return KEYS.contains(key);
+  /**
+   * Returns one setting for each key that backends declare, to look the key up and parse its value.
+   * A selected backend's declaration is preferred. A free text that several backends declare, such
+   * as the path of their server, cannot suit them all and is left out.
+   */
+  public List<Setting<?>> declared() {
+    Map<String, List<Setting<?>>> byName = new LinkedHashMap<>();
+    available.stream()
+        .flatMap(backend -> backend.settings().stream())
+        .filter(setting -> !setting.isPassThrough())
+        .forEach(
+            setting ->
+                byName
+                    .computeIfAbsent(KeyNames.fold(setting.key()), any -> new ArrayList<>())
+                    .add(setting));
+    CommonSettings.all().forEach(common -> byName.remove(KeyNames.fold(common.key())));
+    return byName.values().stream()
+        .filter(same -> same.size() == 1 || !same.get(0).type().equals(SettingType.TEXT))
+        .filter(same -> same.stream().allMatch(one -> one.key().equals(same.get(0).key())))
+        .<Setting<?>>map(same -> same.get(0))
+        .toList();
   }
 
   /** Returns the setting that a backend declares for a key, or empty if it declares none. */
   public static Optional<Setting<?>> declared(LogBackend backend, String key) {
     return backend.settings().stream().filter(setting -> setting.key().equals(key)).findFirst();
+  }
+
+  /**
+   * Returns a setting for a key that no backend declares, if a compared backend's product has it. A
+   * key that an rvi key replaces is left to the error that names the replacement.
+   */
+  public Optional<Setting<?>> ofProducts(String key) {
+    if (KeyHints.synonyms(key).findAny().isPresent()) {
+      return Optional.empty();
+    }
+    return compared.stream()
+        .filter(backend -> nativeValue(backend, key, "").isPresent())
+        .flatMap(backend -> passing(backend, key).stream())
+        .findFirst();
+  }
+
+  /**
+   * Returns a value in the notation of a backend's product. The result is empty if the product has
+   * no such key, or if it is not installed.
+   */
+  public static Optional<String> nativeValue(LogBackend backend, String key, String text) {
+    try {
+      return passing(backend, key).flatMap(any -> backend.nativeValue(key, text));
+    } catch (SettingException notInstalled) {
+      return Optional.empty();
+    }
+  }
+
+  /** Lets a key with a backend prefix take rvi's units too, although it is passed through. */
+  public static String withUnits(LogBackend backend, String key, String text) {
+    return declared(backend, key).isEmpty() && text.matches("[\\d._]+ *\\p{L}+")
+        ? nativeValue(backend, key, text).orElse(text)
+        : text;
+  }
+
+  private static Optional<Setting<?>> passing(LogBackend backend, String key) {
+    return backend.settings().stream().flatMap(one -> one.passing(key).stream()).findFirst();
+  }
+
+  /**
+   * Gives a value to the compared backends. A backend that declares the key gets the text as it is,
+   * and the caller must check it.
+   *
+   * @param settled the backends that have their own value, and need neither this one nor a warning
+   * @param others a backend's other settings, which its product must accept along with this one
+   */
+  public Reach reach(
+      String key,
+      String text,
+      Collection<String> settled,
+      Collection<Flush> flushes,
+      Function<String, Map<String, String>> others) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    List<String> lacking = new ArrayList<>();
+    List<String> missed = new ArrayList<>();
+    for (LogBackend backend : compared) {
+      String name = backend.name();
+      if (settled.contains(name)) {
+        continue;
+      }
+      try {
+        Optional<String> value =
+            declared(backend, key).isPresent()
+                ? Optional.of(text)
+                : passed(backend, key, text, flushes, others.apply(name));
+        value.ifPresent(own -> texts.put(name, own));
+        // Min ISR is part of a design's name, so a table shows which backends have it.
+        if (value.isEmpty() && !key.equals(Cell.MIN_IN_SYNC)) {
+          lacking.add(name);
+        }
+      } catch (SettingException e) {
+        missed.add(name + " (" + e.complaint() + ")");
+      }
+    }
+    // A key that no backend takes leaves the backends equal. A key such as raft.transport already
+    // says whom it is meant for.
+    boolean namesBackend = texts.keySet().stream().anyMatch(name -> key.startsWith(name + "."));
+    if (!lacking.isEmpty() && !texts.isEmpty() && !namesBackend) {
+      missed.add(String.join(" or ", lacking) + " (no such key)");
+    }
+    return new Reach(texts, warning(key, texts.keySet(), missed));
+  }
+
+  private Optional<String> passed(
+      LogBackend backend,
+      String key,
+      String text,
+      Collection<Flush> flushes,
+      Map<String, String> others) {
+    Optional<String> value = passing(backend, key).flatMap(any -> backend.nativeValue(key, text));
+    // A value that suits one of rvi's backends must not fail the run because a product rejects it.
+    // The value of a key that only products have is checked later, and is then an error.
+    if (value.isPresent() && available.stream().anyMatch(one -> declared(one, key).isPresent())) {
+      Map<String, String> all = new TreeMap<>(others);
+      all.put(key, value.get());
+      Settings settings = Settings.resolve(backend.settings(), all);
+      for (Flush flush : new BackendSupport(backend).among(flushes)) {
+        KeyChecks.checkSettings(
+            backend, settings.with(CommonSettings.FLUSH, flush), ClusterSpec.NODES_MAX);
+      }
+    }
+    return value;
+  }
+
+  private static Optional<String> warning(
+      String key, Collection<String> reached, List<String> missed) {
+    if (missed.isEmpty()) {
+      return Optional.empty();
+    }
+    String spelling =
+        reached.stream().map(name -> name + "." + key).collect(Collectors.joining(" and "));
+    return Optional.of(
+        (key + " does not reach " + String.join(" or ", missed))
+            + (reached.isEmpty() ? "" : "; if you intend that, write " + spelling));
   }
 }

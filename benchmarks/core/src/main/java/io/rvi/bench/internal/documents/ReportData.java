@@ -48,6 +48,7 @@ import tools.jackson.databind.JsonNode;
  * @param declarations what each backend declared of itself
  * @param cells the cells of all experiments, with one cell per name
  * @param notes what the run did not honour or left out, and why
+ * @param warnings the notes that belong beside the main table
  * @param timelines the first repetition of each load that is drawn over time
  */
 public record ReportData(
@@ -64,6 +65,7 @@ public record ReportData(
     Map<String, Cell.Declaration> declarations,
     List<Cell> cells,
     List<String> notes,
+    List<String> warnings,
     List<Timeline> timelines) {
   /** The name of the condition that says how crashes were simulated, if no process was killed. */
   static final String SIMULATED_CRASHES = "simulated crashes";
@@ -85,7 +87,8 @@ public record ReportData(
       Rules rules,
       Map<String, Cell.Declaration> declarations,
       List<Cell> cells,
-      List<String> notes) {
+      List<String> notes,
+      List<String> warnings) {
     this(
         table,
         book,
@@ -100,6 +103,7 @@ public record ReportData(
         declarations,
         cells,
         notes,
+        warnings,
         List.of());
   }
 
@@ -134,6 +138,7 @@ public record ReportData(
         Groups.by(CellFilter.cells(planned).toList(), Cell::name).stream()
             .map(same -> same.get(0))
             .toList(),
+        List.of(),
         List.of());
   }
 
@@ -168,7 +173,8 @@ public record ReportData(
     return with(
         book,
         new Conditions(conditions.standing(), facts, conditions.command(), conditions.processors()),
-        root.path("notes").valueStream().map(JsonNode::asString).toList());
+        root.path("notes").valueStream().map(JsonNode::asString).toList(),
+        warnings);
   }
 
   /**
@@ -176,27 +182,29 @@ public record ReportData(
    * Deviations#PATH}.
    */
   public ReportData withDeviations(String text) {
-    List<String> lines = new ArrayList<>(RunFiles.read(text, Deviations.class).lines());
+    Deviations deviations = RunFiles.read(text, Deviations.class);
+    List<String> lines = new ArrayList<>(deviations.lines());
     lines.addAll(notes);
-    return with(book, conditions, lines);
+    return with(book, conditions, lines, deviations.ofTable());
   }
 
   /** Returns a copy with the descriptions from {@link ExperimentReport#variants}. */
   public ReportData withVariants(Map<FigureId, String> words) {
-    return with(book.withVariants(words), conditions, notes);
+    return with(book.withVariants(words), conditions, notes, warnings);
   }
 
   /** Returns a copy with these timelines. */
   public ReportData withTimelines(List<Timeline> drawn) {
-    return with(book, conditions, notes, drawn);
-  }
-
-  private ReportData with(FigureIndex figures, Conditions stated, List<String> lines) {
-    return with(figures, stated, lines, timelines);
+    return with(book, conditions, notes, warnings, drawn);
   }
 
   private ReportData with(
-      FigureIndex figures, Conditions stated, List<String> lines, List<Timeline> drawn) {
+      FigureIndex figures, Conditions stated, List<String> lines, List<String> ofTable) {
+    return with(figures, stated, lines, ofTable, timelines);
+  }
+
+  private ReportData with(
+      FigureIndex figures, Conditions stated, List<String> lines, List<String> ofTable, List<Timeline> drawn) {
     return new ReportData(
         table,
         figures,
@@ -211,6 +219,7 @@ public record ReportData(
         declarations,
         cells,
         lines,
+        ofTable,
         drawn);
   }
 

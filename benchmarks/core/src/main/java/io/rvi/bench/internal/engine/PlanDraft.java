@@ -7,6 +7,7 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.MinInSyncSweep;
+import io.rvi.bench.config.internal.Misfit;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadScope;
@@ -21,7 +22,9 @@ import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
+import io.rvi.spi.LogBackend;
 import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,6 +52,7 @@ public final class PlanDraft {
   private final Map<String, String> files = new TreeMap<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final Map<String, Set<String>> skipped = new HashMap<>();
+  private final Set<String> misfits = new LinkedHashSet<>();
   private final Set<String> needVolumes = new LinkedHashSet<>();
   private Plan.Trials trials = new Plan.Trials(null, null, null, null);
   private @Nullable Function<List<Cell>, Optional<LoadScope>> scope;
@@ -103,7 +107,20 @@ public final class PlanDraft {
   private boolean supports(Grid.Point point) {
     String flush = "flush=" + CommonSettings.FLUSH.type().writer().apply(point.flush());
     return supports(point.backend())
-        && !skips(point.backend(), flush, support -> support.lacks(point.flush()));
+        && !skips(point.backend(), flush, support -> support.lacks(point.flush()))
+        && fits(cell(point, Map.of()));
+  }
+
+  /** Whether a cell could commit a record; if not, the user is told why. */
+  private boolean fits(Cell cell) {
+    LogBackend backend = Lab.backend(cell.backend());
+    Settings settings = Settings.resolve(backend.settings(), cell.settings());
+    Optional<String> skip =
+        Misfit.of(backend, settings, cell.replicas(), cell.recordBytes())
+            .map(misfit -> cell.backend() + " skips " + misfit.work() + ": " + misfit.reason());
+    skip.ifPresent(this::note);
+    skip.ifPresent(misfits::add);
+    return skip.isEmpty();
   }
 
   /** Whether a backend has a reason to skip some work; if so, the user is told. */
@@ -111,8 +128,9 @@ public final class PlanDraft {
       String backend, String work, Function<BackendSupport, Optional<String>> reason) {
     Optional<String> why = reason.apply(BackendSupport.of(backend));
     if (why.isPresent()) {
-      note(backend + " skips " + work + ": " + why.get());
-      skipped.computeIfAbsent(backend, any -> new LinkedHashSet<>()).add(work + ": " + why.get());
+      String text = backend + " skips " + work + ": " + why.get();
+      note(text);
+      skipped.computeIfAbsent(backend, any -> new LinkedHashSet<>()).add(text);
     }
     return why.isPresent();
   }
@@ -174,10 +192,11 @@ public final class PlanDraft {
             .toList());
   }
 
-  /** Returns a copy of the cells for each of the run's record sizes, smallest size first. */
+  /** Returns a copy of the cells for each record size that fits them, smallest size first. */
   public List<Cell> atEverySize(List<Cell> cells) {
     return config.recordSizes().stream()
         .flatMap(bytes -> cells.stream().map(cell -> withRecordBytes(cell, bytes)))
+        .filter(this::fits)
         .toList();
   }
 
@@ -227,6 +246,7 @@ public final class PlanDraft {
   private List<Cell> atMinInSync(Grid.Point point, Collection<Integer> values) {
     return values.stream()
         .map(one -> cell(point, Map.of(Cell.MIN_IN_SYNC, one.toString())))
+        .filter(this::fits)
         .toList();
   }
 
@@ -368,36 +388,37 @@ public final class PlanDraft {
         Stream.concat(grid().stream(), ordered.stream().flatMap(one -> one.cells().stream()))
             .distinct()
             .toList();
-    requireNamedBackends(cells);
     noteUnswept(ordered);
-    notes.addAll(UnequalSettings.notes(cells));
+    List<String> warnings = new ArrayList<>(leftOut(cells));
+    warnings.addAll(UnequalSettings.notes(cells));
+    notes.addAll(warnings);
     return new PlannedRun(
         config,
         plan.withPredictions(Analyses.predictions(plan)),
         ordered,
         files,
         notes,
+        warnings,
         needVolumes);
   }
 
   /**
-   * Rejects the plan if a backend that the user named has no cell. If only a preset named the
-   * backend, it may be left out with a note.
+   * Returns what the user asked for and will not find in the table. What a preset's backend skips
+   * was not asked for, and matters only if nothing remains of that backend.
    */
-  private void requireNamedBackends(List<Cell> cells) {
-    if (cells.isEmpty() || !config.origin(RunKeys.BACKEND).isUsers()) {
-      return;
-    }
+  private List<String> leftOut(List<Cell> cells) {
+    List<String> lines = new ArrayList<>(misfits);
     for (String backend : config.grid().backends()) {
-      if (cells.stream().noneMatch(cell -> cell.backend().equals(backend))) {
-        String why =
-            skipped.containsKey(backend)
-                ? String.join("; nor ", skipped.get(backend))
-                : "any part of this plan: " + String.join("; ", notes);
-        throw config.refusal(
-            RunKeys.BACKEND, backend + " cannot run " + why + "; or else remove " + backend);
+      boolean isAbsent =
+          !cells.isEmpty() && cells.stream().noneMatch(cell -> cell.backend().equals(backend));
+      if (isAbsent) {
+        lines.add(backend + " is left out, because it can run no part of this plan");
+      }
+      if (isAbsent || config.origin(RunKeys.BACKEND).isUsers()) {
+        lines.addAll(skipped.getOrDefault(backend, Set.of()));
       }
     }
+    return lines;
   }
 
   /**

@@ -37,6 +37,7 @@ import java.util.TreeMap;
  * @param trials the trials, in the order in which they run
  * @param files the contents of files for the bundle's {@code config/}, by file name
  * @param notes what the plan leaves out, and why
+ * @param warnings the notes that the run's table repeats
  * @param needVolumes the experiments that need loop devices
  */
 public record PlannedRun(
@@ -45,6 +46,7 @@ public record PlannedRun(
     List<Trial> trials,
     Map<String, String> files,
     Set<String> notes,
+    List<String> warnings,
     Set<String> needVolumes) {
   private static final int JMH_REPLICAS = 3;
 
@@ -127,7 +129,9 @@ public record PlannedRun(
                           cell.backend() + " with " + phrase)));
     }
     return new Deviations(
-        config.deviations().stream().map(Deviation::stored).toList(), List.copyOf(changes));
+        config.deviations().stream().map(Deviation::stored).toList(),
+        List.copyOf(changes),
+        warnings);
   }
 
   /**

@@ -30,6 +30,9 @@ public record Deviation(String key, Origin origin, Kind kind, String reason) {
     for (Deviation one : all) {
       if (one.kind == Kind.UNUSED) {
         shared.computeIfAbsent(one.reason, any -> new ArrayList<>()).add(one.key);
+      } else if (one.kind == Kind.UNEQUAL) {
+        // A table repeats this reason by itself, so it already names the key.
+        notes.add(one.reason);
       } else {
         notes.add(Problems.at(one.key, one.origin) + one.reason);
       }

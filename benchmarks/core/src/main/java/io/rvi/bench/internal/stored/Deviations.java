@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -11,9 +12,15 @@ import java.util.stream.Stream;
  * The contents of {@code config/deviations.json}. The file lists where a run differs from what the
  * user asked for, or from what the names of its cells imply. A run without such differences has no
  * such file.
+ *
+ * @param warnings the plan's warnings about work that it left out, and about settings in which the
+ *     backends differ; none in version 1
  */
 public record Deviations(
-    int version, List<Unhonoured> settings, List<ChangedGuarantee> durability) {
+    int version,
+    List<Unhonoured> settings,
+    List<ChangedGuarantee> durability,
+    List<String> warnings) {
   /** The file's name in {@code config/}. */
   public static final String NAME = "deviations.json";
 
@@ -21,7 +28,7 @@ public record Deviations(
   public static final String PATH = "config/" + NAME;
 
   /** The value for a bundle that has no deviations file. */
-  public static final Deviations NONE = new Deviations(List.of(), List.of());
+  public static final Deviations NONE = new Deviations(List.of(), List.of(), List.of());
 
   /** Why a setting did not take effect as written. */
   public enum Kind {
@@ -34,7 +41,9 @@ public record Deviations(
     /** Nothing in this run reads the setting. */
     UNUSED,
     /** rvi has no such setting, so the name is probably misspelt. */
-    UNKNOWN
+    UNKNOWN,
+    /** The setting was meant for all compared backends, but reached only some of them. */
+    UNEQUAL
   }
 
   /**
@@ -52,9 +61,27 @@ public record Deviations(
    */
   public record ChangedGuarantee(String cell, String key, String label) {}
 
+  /** Replaces the warnings, which version 1 lacks, by an empty list. */
+  public Deviations {
+    warnings = List.copyOf(Objects.requireNonNullElse(warnings, List.of()));
+  }
+
   /** Creates deviations in the current format version. */
-  public Deviations(List<Unhonoured> settings, List<ChangedGuarantee> durability) {
-    this(1, settings, durability);
+  public Deviations(
+      List<Unhonoured> settings, List<ChangedGuarantee> durability, List<String> warnings) {
+    this(2, settings, durability, warnings);
+  }
+
+  /**
+   * Returns what a reader of the main table must know, because the table compares less or unlike
+   * things.
+   */
+  public List<String> ofTable() {
+    return Stream.concat(
+            warnings.stream(),
+            settings.stream().filter(one -> one.kind() == Kind.UNEQUAL).map(Unhonoured::reason))
+        .distinct()
+        .toList();
   }
 
   /**

@@ -7,6 +7,7 @@ import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.Misfit;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.stored.Places;
 import io.rvi.bench.internal.trial.MemoryBudget;
@@ -22,6 +23,7 @@ import io.rvi.bench.result.BundleWriter;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Service;
 import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -237,8 +239,9 @@ public final class PreflightChecks {
   }
 
   private Optional<Duration> sessionTimeout(LogBackend backend) {
-    Map<String, String> derived =
-        backend.derivedSettings(config.settingsOf(backend.name()), servers() - 1);
+    Settings settings = config.settingsOf(backend.name());
+    int nodes = Math.max(servers() - 1, Misfit.minInSync(backend, settings));
+    Map<String, String> derived = backend.derivedSettings(settings, nodes);
     return Optional.ofNullable(derived.get("zookeeper.session.timeout"))
         .map(SettingType.DURATION::parse);
   }

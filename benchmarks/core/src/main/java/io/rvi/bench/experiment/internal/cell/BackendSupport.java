@@ -16,10 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Describes what a backend cannot do, and why. A plan skips unsupported work, whereas a JMH
- * benchmark rejects it.
- */
+/** Describes what a backend cannot do, and why. Plans and JMH commands skip unsupported work. */
 public record BackendSupport(LogBackend backend) {
   /** Looks up a backend on the class path by name, and describes what it supports. */
   public static BackendSupport of(String backend) {

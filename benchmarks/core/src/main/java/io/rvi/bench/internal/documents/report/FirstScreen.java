@@ -93,7 +93,18 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
     return blocks;
   }
 
+  /**
+   * Returns the tables, followed by the warnings about what they leave out or compare unequally.
+   */
   private List<Block> results() {
+    List<Block> blocks = new ArrayList<>(tables());
+    if (!data.warnings().isEmpty()) {
+      blocks.add(Items.of(data.warnings().stream().map(one -> "Warning: " + one + ".").toList()));
+    }
+    return blocks;
+  }
+
+  private List<Block> tables() {
     List<Block> blocks = Stream.concat(summary.table().stream(), extras()).toList();
     // If no experiment of the run has a row in the table of metrics, show the experiments' own
     // tables.

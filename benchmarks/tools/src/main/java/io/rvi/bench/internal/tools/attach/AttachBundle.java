@@ -71,7 +71,9 @@ final class AttachBundle implements RawPlace {
       List<Deviations.Unhonoured> stored =
           config.deviations().stream().map(Deviation::stored).toList();
       writer.add(
-          Section.CONFIG, Deviations.NAME, RunFiles.write(new Deviations(stored, List.of())));
+          Section.CONFIG,
+          Deviations.NAME,
+          RunFiles.write(new Deviations(stored, List.of(), List.of())));
     }
     writer.add(
         Section.ENV,

@@ -169,6 +169,7 @@ final class MadeUpRun {
             new Rules(rules),
             Map.of(),
             List.copyOf(cells),
+            List.of(),
             List.of());
     String name = data.conditions().value("preset").orElse("made-up");
     return new Source(
