@@ -47,6 +47,10 @@ final class IndexCommand implements Callable<Integer> {
   IndexCommand(Context context) {
     this.context = context;
     this.options = new BundleOptions(context);
+    options.warnOfStandIns(
+        warning -> {
+          throw new CliException(ExitCode.USAGE, warning + " Name it by its id to mark it");
+        });
   }
 
   @Override

@@ -52,13 +52,14 @@ final class PlanCommand implements Callable<Integer> {
 
   /**
    * Whether the arguments name a JMH benchmark. A run takes no bare word, so any word that is not
-   * an option's value is a benchmark, unless it is a preset, file or key that lacks its option.
+   * an option's value is a benchmark, unless it is a preset, file or key that lacks its option, or
+   * names a file of arguments.
    */
   static boolean namesBenchmark(List<String> arguments) {
     boolean isValue = false;
     for (String word : arguments) {
       if (!isValue && !word.startsWith("-")) {
-        return !ArgumentHints.isConfiguration(word);
+        return !word.startsWith("@") && !ArgumentHints.isConfiguration(word);
       }
       isValue = !isValue && word.matches("-[a-zA-Z]+|--(?!json$|verbose$)[\\w.-]+");
     }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /** Warns of benchmarks whose logs would exhaust the heap of a node. */
@@ -31,9 +32,7 @@ final class HeapCheck {
     List<LogHeap> heaps = new ArrayList<>();
     for (BenchmarkListEntry entry : selection.entries()) {
       for (Combination one : Combinations.of(options, entry)) {
-        for (List<Cell> cells : Groups.by(one.cells(), Cell::backend)) {
-          load(options, entry, one, cells).ifPresent(load -> heaps.add(heap(load, one)));
-        }
+        heaps(options, entry, one).forEach(heaps::add);
       }
     }
     long ownBytes = Runtime.getRuntime().maxMemory();
@@ -47,6 +46,13 @@ final class HeapCheck {
                     heap.load().isEmbedded()
                         ? "give the forks that much with -jvmArgs"
                         : "use rvi run, which can raise nodeHeap"));
+  }
+
+  /** Returns the log of each backend that one fork appends to. */
+  static Stream<LogHeap> heaps(JmhOptions options, BenchmarkListEntry entry, Combination one) {
+    return Groups.by(one.cells(), Cell::backend).stream()
+        .flatMap(cells -> load(options, entry, one, cells).stream())
+        .map(load -> heap(load, one));
   }
 
   /**

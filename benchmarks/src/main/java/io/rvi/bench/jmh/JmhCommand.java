@@ -4,6 +4,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.ShellWords;
@@ -227,7 +228,10 @@ public final class JmhCommand {
     }
     if (request.onlyPlans) {
       Habits.warnings(options, selection).forEach(warning -> err.println("warning: " + warning));
-      new JmhPreview(options, selection)
+      ParitySheet parity =
+          new JmhSession(terminal, launcher, options, selection, warnings)
+              .check(new JmhSettings(options, selection, null));
+      new JmhPreview(options, selection, parity.differences().isEmpty())
           .lines(program(request), request.arguments, request.environment)
           .forEach(out::println);
       return ExitCode.FINE;

@@ -18,11 +18,13 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 final class JmhPreview {
   private final JmhOptions options;
   private final Selection selection;
+  private final boolean hasParity;
   private final List<Combination> combinations;
   private final List<String> obstacles = new ArrayList<>();
   private final List<ArgumentEdit> remedies = new ArrayList<>();
 
-  JmhPreview(JmhOptions options, Selection selection) {
+  JmhPreview(JmhOptions options, Selection selection, boolean hasParity) {
+    this.hasParity = hasParity;
     this.options = options;
     this.selection = selection;
     this.combinations = Combinations.of(options, selection);
@@ -43,9 +45,12 @@ final class JmhPreview {
         "This command takes "
             + JmhProgress.about(ExpectedTime.of(options, selection))
             + " on an idle two-core machine.");
-    if (obstacles.isEmpty()) {
+    if (!hasParity) {
+      lines.add("It will end as DEGRADED, because the backends' settings differ.");
+    } else if (obstacles.isEmpty()) {
       lines.add("Its results can be cited if it ends as VALID.");
-    } else {
+    }
+    if (!obstacles.isEmpty()) {
       if (selection.entries().stream().anyMatch(entry -> is(entry, FailuresTolerated.class))) {
         lines.add("Its counts of failures survived can be cited.");
       }

@@ -96,6 +96,20 @@ final class JmhSession {
     }
   }
 
+  /** Warns of the settings that would not be honoured or would differ, and returns the parity. */
+  ParitySheet check(JmhSettings settings) {
+    Deviation.notes(settings.unhonoured()).forEach(this::warn);
+    ParitySheet parity = settings.parity();
+    if (!parity.differences().isEmpty()) {
+      warn(
+          "parity: backends differ in "
+              + String.join("; ", parity.differences())
+              + "; the results are marked "
+              + Mark.DEGRADED_PAIR.label());
+    }
+    return parity;
+  }
+
   /** Runs JMH and prints a summary, without writing a bundle. Returns the exit code. */
   int run() throws IOException, RunnerException, StartException, InterruptedException {
     Preflight.connect(options).close();
@@ -111,15 +125,7 @@ final class JmhSession {
       throws IOException, RunnerException, StartException, InterruptedException {
     JmhPaths.checkSpace(options.output());
     JmhSettings settings = new JmhSettings(options, selection, jvm);
-    Deviation.notes(settings.unhonoured()).forEach(this::warn);
-    ParitySheet parity = settings.parity();
-    if (!parity.differences().isEmpty()) {
-      warn(
-          "parity: backends differ in "
-              + String.join("; ", parity.differences())
-              + "; the results are marked "
-              + Mark.DEGRADED_PAIR.label());
-    }
+    ParitySheet parity = check(settings);
     JmhBundle opened;
     try (Fleet fleet = Preflight.connect(options)) {
       Testbed testbed = new Testbed(fleet, SimulatedDisk.of(options.fsyncDelay()));

@@ -68,6 +68,7 @@ final class Preflight {
     preflight.requireCells();
     preflight.warnings.addAll(ofTable(options, selection));
     HeapCheck.warning(options, selection).ifPresent(preflight.warnings::add);
+    DataDirCheck.warning(options, selection).ifPresent(preflight.warnings::add);
     if (options.ignoresJvmOptions()) {
       preflight.warnings.add("-jvm and -jvmArgs have no effect with -f 0, which runs in this JVM");
     }

@@ -77,11 +77,14 @@ final class SettingsParameter {
 
   String normalize(String text) {
     List<String> settings = new ArrayList<>();
-    for (String item : text.split(ClusterParams.SETTING_END, -1)) {
+    List<String> items = List.of(text.split(ClusterParams.SETTING_END, -1));
+    List<String> keys =
+        items.stream().map(one -> one.split("=", 2)[0].strip().replace(':', '.')).toList();
+    for (String item : items) {
       String[] parts = item.split("=", 2);
       try {
         if (parts.length == 2) {
-          settings.addAll(normalize(parts[0].strip(), parts[1].strip()));
+          settings.addAll(normalize(parts[0].strip(), parts[1].strip(), keys));
         } else if (!item.isBlank()) {
           throw new SettingException(
               item,
@@ -100,29 +103,43 @@ final class SettingsParameter {
     return key + "=" + SharedKeys.withUnits(Lab.backend(backend), key, match.normalize(text));
   }
 
-  /** Adds the backends that get a key without a prefix only because their product has it. */
-  private void share(String key, String text, Map<String, String> byBackend) {
+  /**
+   * Adds the backends that get a key without a prefix only because their product has it, unless one
+   * of the other {@code keys} sets it with their prefix.
+   */
+  private void share(String key, String text, List<String> keys, Map<String, String> byBackend) {
     Optional<KeyNames.Match> found = plain.find(key);
     if (found.isEmpty() && byBackend.isEmpty()) {
       found = shared.ofProducts(key).map(setting -> new KeyNames.Match(key, setting, ""));
     }
     if (found.isPresent()) {
       String name = found.get().key();
+      KeyNames spellings = new KeyNames().add("", List.of(found.get().setting()));
+      List<String> settled =
+          selected.stream()
+              .filter(
+                  backend ->
+                      keys.stream()
+                          .filter(own -> !own.equals(key) && own.startsWith(backend + "."))
+                          .anyMatch(
+                              own ->
+                                  spellings.find(own.substring(backend.length() + 1)).isPresent()))
+              .toList();
       SharedKeys.Reach reach =
-          shared.reach(name, found.get().normalize(text), List.of(), FLUSHES, any -> Map.of());
+          shared.reach(name, found.get().normalize(text), settled, FLUSHES, any -> Map.of());
       reach.texts().forEach((backend, value) -> byBackend.putIfAbsent(backend, name + "=" + value));
       reach.warning().ifPresent(unequal);
     }
   }
 
-  private List<String> normalize(String typed, String text) {
+  private List<String> normalize(String typed, String text, List<String> keys) {
     String key = typed.replace(':', '.');
     Map<String, String> byBackend = new TreeMap<>();
     names.forEach(
         (backend, own) ->
             own.find(key).ifPresent(match -> byBackend.put(backend, entry(backend, match, text))));
     if (key.equals(typed)) {
-      share(key, text, byBackend);
+      share(key, text, keys, byBackend);
     }
     if (byBackend.isEmpty()) {
       throw new SettingException(key, all.complaint(key, "\"rvi config\" lists the keys"));

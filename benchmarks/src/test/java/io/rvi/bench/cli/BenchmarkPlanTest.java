@@ -46,6 +46,13 @@ final class BenchmarkPlanTest {
   }
 
   @Test
+  void shouldSayThatUnequalSettingsWillDegradeTheResults() {
+    assertThat(plan("LatencyByReplicas -f 5 -p settings=isr:linger=5ms"))
+        .contains("It will end as DEGRADED")
+        .doesNotContain("can be cited");
+  }
+
+  @Test
   void shouldRefuseAnUnknownBenchmark() {
     assertThat(Typed.rvi("plan", "LatencyByReplica5").errors(ExitCode.USAGE))
         .singleElement()

@@ -148,6 +148,23 @@ final class PlainKeysTest {
         .anyMatch(line -> line.startsWith("ratis cannot follow " + typed));
   }
 
+  @Test
+  void shouldKeepFromRatisABufferThatItCouldNotStartWith() {
+    String key = "raft.server.log.appender.buffer.byte-limit";
+
+    assertThat(plan("raft,ratis", "flush=group", key + "=16MiB").deviations().ofTable())
+        .anyMatch(line -> line.startsWith(key + " does not reach ratis (Ratis needs"));
+  }
+
+  @Test
+  void shouldPreferKafkasOwnKeyInTheSettingsOfABenchmark() {
+    String settings = "settings=kafka.log.retention.bytes=1073741824;log.retention.bytes=64MiB";
+
+    assertThat(Typed.rvi("jmh", "Failover", "-lp", "-p", "backend=isr,kafka", "-p", settings).out())
+        .contains("kafka:log.retention.bytes=1073741824", "isr:log.retention.bytes=64MiB")
+        .doesNotContain("67108864");
+  }
+
   private static PlannedRun plan(String backends, String... properties) {
     List<String> all =
         new ArrayList<>(

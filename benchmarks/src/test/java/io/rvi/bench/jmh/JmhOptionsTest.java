@@ -329,7 +329,10 @@ final class JmhOptionsTest {
   void shouldWarnOfALoadThatWouldFillTheHeapOfRaft(String line, String remedy) throws Exception {
     options("", Map.of(), line);
 
-    assertThat(warnings).singleElement().asString().contains("raft would exhaust the heap", remedy);
+    assertThat(warningsOnAnyDisk())
+        .singleElement()
+        .asString()
+        .contains("raft would exhaust the heap", remedy);
   }
 
   @ParameterizedTest
@@ -344,7 +347,27 @@ final class JmhOptionsTest {
   void shouldNotWarnOfALoadThatFitsTheHeap(String line) throws Exception {
     options("", Map.of(), line);
 
+    assertThat(warningsOnAnyDisk()).isEmpty();
+  }
+
+  @Test
+  void shouldWarnOfALoadThatWouldFillAnyDiskUnlessItHasRetention() throws Exception {
+    String line =
+        "OpenLoopLatency -p backend=isr -p ratePerSecond=20000 -p seconds=86400 -p recordBytes=";
+
+    options("log.retention.ms: 30s", Map.of(), line + "32");
     assertThat(warnings).isEmpty();
+
+    options("", Map.of(), line + "1MiB");
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .contains("would fill the disk", "set log.retention.bytes");
+  }
+
+  /** The warnings apart from that of a full disk, which depends on the machine. */
+  private List<String> warningsOnAnyDisk() {
+    return warnings.stream().filter(text -> !text.contains("would fill the disk")).toList();
   }
 
   private JmhOptions options(String yaml, Map<String, String> environment, String line)

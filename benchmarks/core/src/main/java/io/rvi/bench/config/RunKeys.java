@@ -67,7 +67,7 @@ public final class RunKeys {
               + " marks the run DEGRADED, and any other difference is an error.",
           RunKeys::validateAllowed);
 
-  static final Setting<List<Integer>> REPLICAS =
+  public static final Setting<List<Integer>> REPLICAS =
       KeyChecks.counts("replicas", "1, 3", "The replica counts to measure.");
 
   static final Setting<List<Flush>> FLUSH =

@@ -51,6 +51,7 @@ final class UpstreamDefaults {
           Map.entry("raft.raft.server.log.force.sync.num", "128"),
           Map.entry("raft.raft.server.log.appender.buffer.byte-limit", "4MiB"),
           Map.entry("raft.raft.server.log.write.buffer.size", "8MiB"),
+          Map.entry("raft.raft.server.log.preallocated.size", "4MiB"),
           Map.entry("raft.raft.server.log.log-metadata.enabled", "true"),
           Map.entry("raft.raft.server.log.append-entries.compose.enabled", "true"),
           Map.entry("raft.raft.server.log.read.lock.enabled", "true"),

@@ -134,12 +134,17 @@ public final class RunConfigReader {
             sources,
             sources.readFile(),
             weakest,
-true, Map.of(), List.of(),
+            true,
+            Map.of(),
+            List.of(),
             GivenValues.ONLY_ONE,
             problems);
     layers.share(layers.backends(), problems);
     problems.throwIfAny();
-    layers.deviations().forEach(deviations);
+    // Such a command compares no backends.
+    layers.deviations().stream()
+        .filter(one -> one.kind() != Deviations.Kind.UNEQUAL)
+        .forEach(deviations);
     return layers.assignments(layers.backends()).stream()
         .filter(one -> one.origin().isUsers())
         .toList();

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
@@ -49,7 +50,22 @@ final class RatisKeys {
       throw new SettingException(
           FORCE_SYNC_NUM, "must be 1 with flush=each; set flush=group or remove the key");
     }
+    checkBuffers(given);
     return given;
+  }
+
+  /** Ratis checks this only when a group's log opens, after the server has started. */
+  private static void checkBuffers(Map<String, String> given) {
+    RaftProperties properties = new RaftProperties();
+    given.forEach(properties::set);
+    long needed = RaftServerConfigKeys.Log.Appender.bufferByteLimit(properties).getSize() + 8;
+    if (RaftServerConfigKeys.Log.writeBufferSize(properties).getSize() < needed) {
+      String key = RaftServerConfigKeys.Log.WRITE_BUFFER_SIZE_KEY;
+      String limit = RaftServerConfigKeys.Log.Appender.BUFFER_BYTE_LIMIT_KEY;
+      throw new SettingException(
+          given.containsKey(key) ? key : limit,
+          "Ratis needs " + key + " to exceed " + limit + " by 8 bytes; set both");
+    }
   }
 
   /**

@@ -204,7 +204,11 @@ public record ReportData(
   }
 
   private ReportData with(
-      FigureIndex figures, Conditions stated, List<String> lines, List<String> ofTable, List<Timeline> drawn) {
+      FigureIndex figures,
+      Conditions stated,
+      List<String> lines,
+      List<String> ofTable,
+      List<Timeline> drawn) {
     return new ReportData(
         table,
         figures,

@@ -66,7 +66,8 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
     return perReplica * (load.isEmbedded() ? load.replicas() : load.cells().size());
   }
 
-  private RetainedLog log() {
+  /** The retained part of the log. */
+  public RetainedLog log() {
     return new RetainedLog(load, layout.partitions(), settings);
   }
 

@@ -19,6 +19,7 @@ import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
@@ -392,6 +393,11 @@ public final class PlanDraft {
     List<String> warnings = new ArrayList<>(leftOut(cells));
     warnings.addAll(UnequalSettings.notes(cells));
     notes.addAll(warnings);
+    // These have already been printed as notes on the configuration.
+    config.deviations().stream()
+        .filter(one -> one.key().equals(RunKeys.REPLICAS.key()) && one.origin().isUsers())
+        .filter(one -> one.kind() == Deviations.Kind.REDUCED)
+        .forEach(one -> warnings.add(one.reason()));
     return new PlannedRun(
         config,
         plan.withPredictions(Analyses.predictions(plan)),

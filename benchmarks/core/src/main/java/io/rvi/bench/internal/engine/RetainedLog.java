@@ -1,8 +1,10 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.check.RetentionPolicy;
+import io.rvi.bench.config.internal.SharedKeys;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.lab.Lab;
+import io.rvi.spi.LogBackend;
 import io.rvi.spi.Settings;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
@@ -15,6 +17,13 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
    * default heap, the segments of a Raft node add up to this size. Other backends have a setting.
    */
   private static final double SEGMENT_BYTES = 16 << 20;
+
+  private static final String SEGMENT_KEY = "log.segment.bytes";
+
+  /** Kafka's defaults for the size of a segment, and for how often it deletes segments. */
+  private static final long KAFKA_SEGMENT_BYTES = 1L << 30;
+
+  private static final long KAFKA_CHECK_MS = 300_000;
 
   /**
    * Returns the peak amount that the replica retains of some quantity, such as records or log
@@ -33,6 +42,11 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
     return Math.min(all, retained);
   }
 
+  /** The most payload bytes that the replica retains. */
+  public double bytes() {
+    return peak(rate -> rate) * load.cells().get(0).recordBytes();
+  }
+
   private double retainedSeconds(double ratePerSecond) {
     RetentionPolicy policy = policy().orElse(RetentionPolicy.KEEP_ALL);
     double bytesPerSecond = ratePerSecond * load.cells().get(0).recordBytes();
@@ -41,12 +55,17 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
       double filling = (double) policy.bytes() * partitions / bytesPerSecond;
       seconds = Math.min(seconds, Math.max(policy.ageMsMin() / 1e3, filling));
     }
+    if (hasKafkasKeys()) {
+      return seconds
+          + given("log.retention.check.interval.ms").orElse(KAFKA_CHECK_MS) / 1e3
+          + given(SEGMENT_KEY).orElse(KAFKA_SEGMENT_BYTES) * partitions / bytesPerSecond;
+    }
     return seconds + segmentBytes() / bytesPerSecond;
   }
 
   private double segmentBytes() {
     return Lab.backend(load.backend()).settings().stream()
-        .filter(setting -> setting.key().equals("log.segment.bytes"))
+        .filter(setting -> setting.key().equals(SEGMENT_KEY))
         .<Object>map(settings::get)
         .flatMap(value -> value instanceof Number bytes ? Stream.of(bytes) : Stream.empty())
         .mapToDouble(bytes -> bytes.doubleValue() * partitions)
@@ -73,6 +92,31 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   }
 
   private Optional<RetentionPolicy> policy() {
-    return RetentionPolicy.of(Lab.backend(load.backend()), settings.given());
+    return hasKafkasKeys()
+        ? Optional.of(
+            new RetentionPolicy(
+                given(RetentionPolicy.BYTES_KEY).orElse(0L),
+                given(RetentionPolicy.AGE_KEY).orElse(0L),
+                0))
+        : RetentionPolicy.of(Lab.backend(load.backend()), settings.given());
+  }
+
+  /**
+   * Whether the backend passes the retention keys on to its product. Ratis takes any key too, but
+   * keeps its whole log, and an index of it on the heap.
+   */
+  private boolean hasKafkasKeys() {
+    LogBackend backend = Lab.backend(load.backend());
+    return backend.heapBytesPerEntry() == 0
+        && SharedKeys.declared(backend, RetentionPolicy.BYTES_KEY).isEmpty()
+        && backend.settings().stream()
+            .anyMatch(one -> one.passing(RetentionPolicy.BYTES_KEY).isPresent());
+  }
+
+  /** Returns a positive number that was passed through. A negative one means no limit. */
+  private Optional<Long> given(String key) {
+    return Optional.ofNullable(settings.given().get(key))
+        .filter(text -> text.matches("[1-9]\\d{0,17}"))
+        .map(Long::valueOf);
   }
 }

@@ -214,17 +214,22 @@ public final class Catalog {
 
   /** Returns the bundles in which JMH ran the benchmark whose class has this simple name. */
   private List<Entry> runsOf(String benchmark) throws BundleException {
-    List<Entry> runs = new ArrayList<>();
-    for (Entry entry : entries()) {
-      if (entry.bundle().has(JMH_PLAN)
-          && Json.parse(entry.bundle().checkingReads().read(JMH_PLAN))
+    return entries().stream().filter(entry -> ran(entry.bundle(), benchmark)).toList();
+  }
+
+  private boolean ran(Bundle bundle, String benchmark) {
+    try {
+      return bundle.has(JMH_PLAN)
+          && Json.parse(bundle.checkingReads().read(JMH_PLAN))
               .findValuesAsString("benchmark")
               .stream()
-              .anyMatch(method -> method.matches(".*\\." + Pattern.quote(benchmark) + "\\.\\w+"))) {
-        runs.add(entry);
+              .anyMatch(method -> method.matches(".*\\." + Pattern.quote(benchmark) + "\\.\\w+"));
+    } catch (BundleException | IllegalArgumentException e) {
+      if (skipped.add(bundle.directory())) {
+        notes.accept("note: skipped " + bundle.id() + ": " + e.getMessage());
       }
+      return false;
     }
-    return runs;
   }
 
   private Optional<Entry> named(String name) throws BundleException {

@@ -121,7 +121,7 @@ public record LogGrowthCheck(PlannedRun run) {
     if (!(Lab.backend(load.backend()) instanceof ServerBackend backend)) {
       return Optional.empty();
     }
-    double needed = replicaBytes(load) * load.cells().size();
+    double needed = log(load).bytes() * load.cells().size();
     Settings settings = run.config().settingsOf(load.backend());
     return backend
         .storageQuota()
@@ -186,11 +186,7 @@ public record LogGrowthCheck(PlannedRun run) {
   }
 
   private double diskNeeded(List<PlannedLoad> together) {
-    return together.stream().mapToDouble(load -> replicaBytes(load) * load.replicas()).sum();
-  }
-
-  private double replicaBytes(PlannedLoad load) {
-    return log(load).peak(rate -> rate) * load.cells().get(0).recordBytes();
+    return together.stream().mapToDouble(load -> log(load).bytes() * load.replicas()).sum();
   }
 
   private RetainedLog log(PlannedLoad load) {
