@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
+/** Checks how acknowledgements are merged into spans. */
 final class AckedSpansTest {
   @Test
   void shouldFormTheSameSpansInAnyOrderOfAcknowledgements() {

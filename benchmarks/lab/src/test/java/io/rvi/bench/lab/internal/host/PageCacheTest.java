@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Checks which changes of the kernel's counters are a burst of write-back. */
 final class PageCacheTest {
   @Test
   void shouldReadOnlyItsOwnCounters() {
