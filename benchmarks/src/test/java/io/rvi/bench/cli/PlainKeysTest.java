@@ -156,15 +156,6 @@ final class PlainKeysTest {
         .anyMatch(line -> line.startsWith(key + " does not reach ratis (Ratis needs"));
   }
 
-  @Test
-  void shouldPreferKafkasOwnKeyInTheSettingsOfABenchmark() {
-    String settings = "settings=kafka.log.retention.bytes=1073741824;log.retention.bytes=64MiB";
-
-    assertThat(Typed.rvi("jmh", "Failover", "-lp", "-p", "backend=isr,kafka", "-p", settings).out())
-        .contains("kafka:log.retention.bytes=1073741824", "isr:log.retention.bytes=64MiB")
-        .doesNotContain("67108864");
-  }
-
   private static PlannedRun plan(String backends, String... properties) {
     List<String> all =
         new ArrayList<>(

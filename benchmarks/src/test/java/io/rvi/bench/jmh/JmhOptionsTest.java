@@ -365,6 +365,16 @@ final class JmhOptionsTest {
         .contains("would fill the disk", "set log.retention.bytes");
   }
 
+  @Test
+  void shouldPreferKafkasOwnKeyToAPlainOne() throws Exception {
+    String settings = "kafka.log.retention.bytes=1073741824;log.retention.bytes=64MiB";
+
+    JmhOptions options = options("", Map.of(), "Failover -p backend=isr,kafka -p settings=" + settings);
+
+    assertThat(options.getParameter("settings").get())
+        .containsExactly("kafka:log.retention.bytes=1073741824;isr:log.retention.bytes=64MiB");
+  }
+
   /** The warnings apart from that of a full disk, which depends on the machine. */
   private List<String> warningsOnAnyDisk() {
     return warnings.stream().filter(text -> !text.contains("would fill the disk")).toList();

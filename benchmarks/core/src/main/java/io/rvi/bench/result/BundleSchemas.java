@@ -33,7 +33,7 @@ final class BundleSchemas {
           Map.entry("config/resolved.json", "resolved-1"),
           Map.entry("config/parity.json", "parity-1"),
           Map.entry("config/backends.json", "backends-1"),
-          Map.entry("config/deviations.json", "deviations-1"),
+          Map.entry("config/deviations.json", "deviations"),
           Map.entry("config/servers-N.json", "servers-1"),
           Map.entry("env/environment.json", "environment-1"),
           Map.entry("env/interruptions.json", "interruptions-1"),
