@@ -369,7 +369,8 @@ final class JmhOptionsTest {
   void shouldPreferKafkasOwnKeyToAPlainOne() throws Exception {
     String settings = "kafka.log.retention.bytes=1073741824;log.retention.bytes=64MiB";
 
-    JmhOptions options = options("", Map.of(), "Failover -p backend=isr,kafka -p settings=" + settings);
+    JmhOptions options =
+        options("", Map.of(), "Failover -p backend=isr,kafka -p settings=" + settings);
 
     assertThat(options.getParameter("settings").get())
         .containsExactly("kafka:log.retention.bytes=1073741824;isr:log.retention.bytes=64MiB");

@@ -37,6 +37,7 @@ public final class Loads {
   /** The appends that give a p99 even if they arrive at random, and the time that they may take. */
   private static final double P99_APPENDS = 3_200;
 
+  private static final double BASELINE_APPENDS_MAX = 60_000;
   private static final Duration P99_TIME_MAX = Duration.ofMinutes(7);
 
   /** The measured time is divided by this to get {@link #ownTime}. */
@@ -83,18 +84,24 @@ public final class Loads {
   }
 
   /**
-   * Returns the shape with its lead-in and its measured part capped, for a baseline. At a low rate,
-   * the cap is raised if a few minutes give a p99.
+   * Returns the shape for a baseline. Beside a load of over a minute, it is measured only for a
+   * minute, or for a few if a low rate needs them for a p99. At a high rate it ends sooner, because
+   * it keeps a time for each append until the run's loads have ended.
    */
   public static Shape forBaseline(Shape shape) {
-    Duration forP99 = Duration.ofSeconds((long) Math.ceil(P99_APPENDS / shape.ratePerSecond()));
+    double rate = shape.ratePerSecond();
+    Duration forP99 = Duration.ofSeconds((long) Math.ceil(P99_APPENDS / rate));
     Duration cap =
-        forP99.compareTo(P99_TIME_MAX) > 0
-            ? SIDE_LOAD_MAX
-            : Collections.max(List.of(SIDE_LOAD_MAX, forP99));
+        Collections.min(
+            List.of(SIDE_LOAD_MAX, Duration.ofMillis((long) (1e3 * BASELINE_APPENDS_MAX / rate))));
+    if (shape.measured().compareTo(SIDE_LOAD_MAX) <= 0) {
+      cap = SIDE_LOAD_MAX;
+    } else if (forP99.compareTo(cap) > 0 && forP99.compareTo(P99_TIME_MAX) <= 0) {
+      cap = forP99;
+    }
     return new Shape(
-        shape.ratePerSecond(),
-        Collections.min(List.of(shape.warmUp(), SIDE_LOAD_MAX.dividedBy(4))),
+        rate,
+        Collections.min(List.of(shape.warmUp(), cap.dividedBy(4))),
         Collections.min(List.of(shape.measured(), cap)),
         shape.saturation(),
         shape.resumeMax(),

@@ -1,0 +1,37 @@
+package io.rvi.bench.internal.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.stored.plan.Loads;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks how long a baseline is measured beside a load. */
+final class BaselineShapeTest {
+  @ParameterizedTest
+  @CsvSource({
+    "300, 10, 10",
+    "20000, 60, 60",
+    "1000, 3600, 60",
+    "20000, 1800, 3",
+    "8, 420, 400",
+    "1, 86400, 60"
+  })
+  void shouldCapItsTimeAndItsAppends(int rate, int loadSeconds, int baselineSeconds) {
+    Shape load =
+        new Shape(
+            rate,
+            Duration.ofMillis(400),
+            Duration.ofSeconds(loadSeconds),
+            Duration.ZERO,
+            Duration.ZERO,
+            0);
+
+    Shape baseline = Loads.forBaseline(load);
+
+    assertThat(baseline.measured()).hasSeconds(baselineSeconds);
+    assertThat(baseline.warmUp()).isEqualTo(load.warmUp());
+  }
+}
