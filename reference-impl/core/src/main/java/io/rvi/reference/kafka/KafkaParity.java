@@ -22,7 +22,7 @@ final class KafkaParity {
           + " lag and fetch wait scaled to failureDetection, a producer request timeout of 5/3 of it"
           + " but at least 1 s (a paused leader stops writes for that long), size limits from"
           + " rvi's settings, a 10 ms fetch backoff, no controller linger, a 2 MiB compaction"
-          + " buffer, no automatic topic creation, and a producer that never blocks or rebootstraps";
+          + " buffer, no automatic topic creation, and a producer that never blocks";
 
   /** Maps each parity item to a pattern that matches the Kafka keys that override the item. */
   private static final Map<ParityItem, String> CHANGED_BY =

@@ -253,10 +253,12 @@ public final class KafkaSettings {
     // timeout.
     config.put("reconnect.backoff.ms", 50);
     config.put("reconnect.backoff.max.ms", 100);
-    // With these settings, send never blocks and the producer never drops a topic's metadata.
+    // With these settings, send never blocks and the producer keeps an idle topic's metadata.
     config.put("max.block.ms", 0);
     config.put("metadata.max.idle.ms", Duration.ofDays(365).toMillis());
-    config.put("metadata.recovery.strategy", "none");
+    // Keep Kafka's default. Metadata omits fenced brokers, so the producer may know only the one
+    // that fails next.
+    config.put("metadata.recovery.strategy", "rebootstrap");
     return config;
   }
 

@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends a client's appends through Kafka's producer. Once the producer has a partition's metadata,
  * an append calls {@code send} directly. That call copies the payload into a batch and cannot
- * block.
+ * block. The producer drops its metadata when it can reach no broker that it knows, and appends
+ * then wait here until it has bootstrapped again.
  */
 final class Appends implements AutoCloseable {
   private final Map<String, Object> config;
@@ -147,10 +148,8 @@ final class Appends implements AutoCloseable {
             ErrorCode.OVERLOADED, "pending appends exceed pendingBytes, " + pendingBytesMax);
       }
       Producer<byte[], byte[]> known = ready;
-      if (known == null) {
+      if (known == null || !append.offer(known, payload)) {
         enqueue(append, payload);
-      } else {
-        append.send(known, payload);
       }
       return append;
     }
@@ -161,10 +160,10 @@ final class Appends implements AutoCloseable {
 
     private synchronized void enqueue(Pending append, byte[] payload) {
       Producer<byte[], byte[]> known = ready;
-      if (known != null) {
-        append.send(known, payload);
+      if (known != null && append.offer(known, payload)) {
         return;
       }
+      ready = null;
       waiting.add(new Waiting(append, payload.clone(), System.nanoTime() + deadlineNs));
       lookUp();
     }
@@ -204,14 +203,23 @@ final class Appends implements AutoCloseable {
         lookUp();
         return;
       }
-      for (Waiting one = waiting.poll(); one != null; one = waiting.poll()) {
+      for (Waiting one = waiting.peek(); one != null; one = waiting.peek()) {
         Pending append = one.append;
-        append.send(prepared, one.payload);
+        if (!append.offer(prepared, one.payload)) {
+          isPreparing = false;
+          failWaiting(
+              new NotCommittedException(ErrorCode.DEADLINE_EXCEEDED, "no broker is reachable"),
+              true);
+          lookUp();
+          return;
+        }
+        waiting.remove();
         // Enforce the deadline here, because the producer's delivery timeout excludes the time that
         // the append spent in this queue.
         one.atDeadline(append::expire);
       }
       ready = prepared;
+      isPreparing = false;
     }
 
     private synchronized void failWaiting(LogException why, boolean onlyOverdue) {
@@ -250,12 +258,20 @@ final class Appends implements AutoCloseable {
      */
     private @Nullable Thread sender;
 
+    private boolean lackedMetadata;
+
     Pending(Lane lane, int bytes) {
       this.lane = lane;
       this.bytes = bytes;
     }
 
-    void send(Producer<byte[], byte[]> to, byte[] payload) {
+    /**
+     * Hands the record to the producer.
+     *
+     * @return false if the producer has no metadata, in which case the append is still pending
+     */
+    boolean offer(Producer<byte[], byte[]> to, byte[] payload) {
+      lackedMetadata = false;
       sender = Thread.currentThread();
       try {
         var unused = to.send(new ProducerRecord<>(lane.topic, lane.partition, null, payload), this);
@@ -265,12 +281,18 @@ final class Appends implements AutoCloseable {
       } finally {
         sender = null;
       }
+      return !lackedMetadata;
     }
 
     @Override
     public void onCompletion(RecordMetadata metadata, @Nullable Exception failure) {
       if (failure != null) {
-        fail(outcome(failure, !Thread.currentThread().equals(sender), closed));
+        boolean wasAccepted = !Thread.currentThread().equals(sender);
+        if (!wasAccepted && code(failure) == ErrorCode.DEADLINE_EXCEEDED) {
+          lackedMetadata = true;
+        } else {
+          fail(outcome(failure, wasAccepted, closed));
+        }
       } else if (metadata.hasOffset()) {
         pendingBytes.addAndGet(-bytes);
         complete(new Appended(metadata.offset(), topics.epoch(lane.topic, lane.partition)));
