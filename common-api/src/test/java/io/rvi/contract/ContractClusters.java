@@ -20,4 +20,12 @@ public interface ContractClusters {
    * @throws StartException if a node cannot start; nothing is left running
    */
   ContractCluster create(int nodes, Map<String, String> overrides) throws StartException;
+
+  /**
+   * Returns the overrides for a cluster that many tests share. It receives no faults, and gains
+   * partitions with every test.
+   */
+  default Map<String, String> sharedOverrides() {
+    return Map.of();
+  }
 }

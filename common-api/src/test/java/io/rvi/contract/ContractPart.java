@@ -43,7 +43,7 @@ abstract class ContractPart {
   final ContractCluster shared() throws StartException {
     ContractCluster cluster = shared;
     if (cluster == null) {
-      cluster = clusters().create(3, Map.of());
+      cluster = clusters().create(3, clusters().sharedOverrides());
       shared = cluster;
     }
     return cluster;
