@@ -32,7 +32,7 @@ record Definitions(Summary summary) {
     if (!summary.shows(Kind.LATENCY, Kind.QUEUED_LATENCY)) {
       return "";
     }
-    String code = "Latency reflects a backend's code as well as its protocol";
+    String code = "Latency reflects code as well as protocol";
     if (!summary.shows(Kind.BASELINE)) {
       return code + ", and this run did not measure the protocol alone.";
     }

@@ -69,9 +69,7 @@ record TableConditions(ReportData data, Summary summary) {
 
   private String collector() {
     boolean hasJvms = data.cells().stream().anyMatch(cell -> !cell.has(Cell.Trait.NATIVE));
-    return data.rules().shortensPauses() && hasJvms && hasLoads()
-        ? "loads with the G1 collector"
-        : "";
+    return data.rules().shortensPauses() && hasJvms && hasLoads() ? "loads with G1" : "";
   }
 
   private boolean hasLoads() {
