@@ -93,7 +93,7 @@ final class ConfigOptions {
    * stored ones.
    */
   RunConfig read(Context context, Journal journal) {
-    Path stored = journal.bundle().resolve("config/input.yaml");
+    Path stored = journal.input();
     if (file == null && Files.exists(stored)) {
       file = stored;
     }

@@ -193,7 +193,11 @@ final class RunSession {
       throws IOException, StartException {
     RunIdentity identity = RunIdentity.of(planned, fleet, home());
     try {
-      return Journal.create(writer, identity);
+      Journal journal = Journal.create(writer, identity);
+      if (file != null) {
+        journal.keepInput(file.withoutSecrets().bytes());
+      }
+      return journal;
     } catch (IOException e) {
       throw cannotWrite(writer, e);
     }
@@ -300,7 +304,7 @@ final class RunSession {
       boolean json)
       throws IOException {
     RemoteHost lost = findings.complete() ? null : fleet.lost().orElse(null);
-    RunData run = new RunData(plan, findings, writer.directory());
+    RunData run = new RunData(plan, BundleCloser.withoutPaths(findings), writer.directory());
 
     String digest = BundleCloser.seal(writer, run);
     RunVerdict verdict = BundleCloser.judge(run, config, hosts);

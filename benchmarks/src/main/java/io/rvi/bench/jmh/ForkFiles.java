@@ -3,6 +3,7 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.Losses;
 import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.Testbed;
@@ -169,9 +170,14 @@ public final class ForkFiles implements InternalProfiler {
   public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
     Map<String, String> params =
         benchmark.getParamsKeys().stream()
-            .collect(Collectors.toMap(key -> key, benchmark::getParam));
+            .collect(Collectors.toMap(key -> key, key -> asStored(benchmark.getParam(key))));
     String own = Combination.directory(benchmark.getBenchmark(), params);
     publish(places.raw().isEmpty() ? places : places.withRaw(Path.of(places.raw(), own)), own);
+  }
+
+  /** A bundle finds a combination's files by its stored parameters, which have no paths. */
+  private String asStored(String value) {
+    return places.raw().isEmpty() ? value : LocalPaths.redact(value);
   }
 
   private static void publish(Places places, String combination) {

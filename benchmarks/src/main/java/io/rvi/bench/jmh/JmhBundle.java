@@ -35,11 +35,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.RunResult;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The result bundle of one JMH command. Forks add their raw files through {@link ForkFiles}. */
@@ -47,13 +45,6 @@ final class JmhBundle {
 
   /** The duration of each part of the machine's calibration. */
   private static final Duration CALIBRATION = Duration.ofMillis(300);
-
-  /**
-   * Matches the JVM flags that forks inherit from {@code ./rvi}. These flags contain the user's
-   * paths and affect no figure.
-   */
-  private static final Pattern LAUNCHER_FLAG =
-      Pattern.compile("-Drvi\\.(columns|launcher|published)=");
 
   private static final String LOG = "jmh.log";
 
@@ -121,7 +112,7 @@ final class JmhBundle {
   PrintStream openLog() throws IOException {
     List<String> hidden =
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(flag -> LAUNCHER_FLAG.matcher(flag).lookingAt())
+            .filter(SharedResults::isLauncherFlag)
             .toList();
     return new PrintStream(writer.raw(LOG).toFile(), StandardCharsets.UTF_8) {
       @Override
@@ -151,18 +142,8 @@ final class JmhBundle {
     if (!losses.cells().isEmpty()) {
       writer.add(Section.RAW, Losses.FILE, RunFiles.write(losses));
     }
-    writer.add(Section.RAW, JmhPlan.FILE, withoutLauncherFlags(JmhSession.json(results)));
+    writer.add(Section.RAW, JmhPlan.FILE, SharedResults.withoutPaths(JmhSession.json(results)));
     return writer.raw(JmhPlan.FILE);
-  }
-
-  private static String withoutLauncherFlags(String results) {
-    JsonNode entries = Json.parse(results);
-    for (JsonNode entry : entries) {
-      entry
-          .withArrayProperty("jvmArgs")
-          .removeIf(flag -> LAUNCHER_FLAG.matcher(flag.asString()).lookingAt());
-    }
-    return Json.text(entries);
   }
 
   /**

@@ -216,7 +216,9 @@ final class JmhSession {
         shareClasses(lab);
       }
       if (!Combinations.skipsForks(options, selection)) {
-        return new Runner(options, forks).run();
+        Collection<RunResult> results = new Runner(options, forks).run();
+        redactResultFile();
+        return results;
       }
       Collection<RunResult> results = SeparateRuns.run(options, combinations, forks);
       // Each run has replaced the result file with its own results.
@@ -333,16 +335,33 @@ final class JmhSession {
    * command.
    */
   private Optional<String> writeResultFile(Collection<RunResult> results) {
-    if (!options.getResult().hasValue() && !options.getResultFormat().hasValue()) {
-      return Optional.empty();
+    Optional<String> file = resultFile();
+    file.ifPresent(name -> ResultFormatFactory.getInstance(format(), name).writeOut(results));
+    redactResultFile();
+    return file;
+  }
+
+  private ResultFormatType format() {
+    return options.getResultFormat().orElse(Defaults.RESULT_FORMAT);
+  }
+
+  private Optional<String> resultFile() {
+    String usual = Defaults.RESULT_FILE_PREFIX + "." + format().name().toLowerCase(Locale.ROOT);
+    return options.getResult().hasValue() || options.getResultFormat().hasValue()
+        ? Optional.of(options.getResult().orElse(usual))
+        : Optional.empty();
+  }
+
+  /** Only JMH's JSON names the JVM and its flags. A pipe or a device cannot be read again. */
+  private void redactResultFile() {
+    Path file = Path.of(resultFile().orElse(""));
+    try {
+      if (format() == ResultFormatType.JSON && Files.isRegularFile(file) && Files.size(file) > 0) {
+        Files.writeString(file, SharedResults.withoutPaths(Files.readString(file)));
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      err.println("warning: " + file + " may still name local paths: " + e.getMessage());
     }
-    ResultFormatType format = options.getResultFormat().orElse(Defaults.RESULT_FORMAT);
-    String file =
-        options
-            .getResult()
-            .orElse(Defaults.RESULT_FILE_PREFIX + "." + format.name().toLowerCase(Locale.ROOT));
-    ResultFormatFactory.getInstance(format, file).writeOut(results);
-    return Optional.of(file);
   }
 
   /**

@@ -108,14 +108,25 @@ final class JmhBundleTest {
 
   @Test
   void shouldNotStoreWhereRviIsInstalled() throws IOException {
+    Path shared = temp.resolve("shared.json");
     Bundle bundle =
         bundle(
             jmh(
                 APPENDS.replace("-f 0", "-f 1")
-                    + " -p backend=memory -jvmArgsPrepend -Xss2m -jvmArgsAppend -Drvi.published=/home/someone"));
+                    + " -p backend=memory -jvmArgsPrepend -Xss2m -jvmArgsAppend -Drvi.published=/home/someone"
+                    + (" -rf json -rff " + shared)));
 
-    assertThat(List.of(bundle.read("raw/jmh.json"), bundle.read("derived/jmh-scores.json")))
-        .allSatisfy(text -> assertThat(text).contains("-Xss2m").doesNotContain("/home/someone"));
+    assertThat(
+            List.of(
+                bundle.read("raw/jmh.json"),
+                bundle.read("derived/jmh-scores.json"),
+                bundle.read("config/command.txt"),
+                Files.readString(shared)))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("-Xss2m")
+                    .doesNotContain("someone", System.getProperty("java.home")));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -160,6 +161,26 @@ final class ResumeTest {
       Path aside = all.filter(one -> one.toString().contains("set-aside")).findAny().orElseThrow();
       assertThat(aside.resolve("report/draft.md")).hasContent("mine");
       assertThat(aside.resolve("raw/notes.txt")).hasContent("mine too");
+    }
+  }
+
+  @Test
+  void shouldResumeWithThePathsOfTheFileButKeepThemOutOfTheBundle() throws Exception {
+    Path config =
+        Files.writeString(temp.resolve("run.yaml"), CONFIG + "work: " + temp.resolve("nodes"));
+    Process run = start("run", "-c", config, "-P", "experiment=latency", "-o", "results");
+    awaitLines(run, HEADER + 1);
+    kill(run, 0);
+    Path bundle = bundles().get(0);
+
+    shell.run(ExitCode.FINE, "run", "--resume", bundle);
+
+    shell.run(ExitCode.FINE, "verify", bundle);
+    assertThat(bundle.resolve("config/input.yaml")).content(UTF_8).contains("work: $LOCAL-");
+    assertThat(results()).isDirectoryNotContaining("glob:**/resume-*");
+    try (Stream<Path> files = Files.walk(bundle)) {
+      assertThat(files.filter(Files::isRegularFile))
+          .allSatisfy(file -> assertThat(file).content(ISO_8859_1).doesNotContain(temp.toString()));
     }
   }
 

@@ -3,8 +3,10 @@ package io.rvi.bench.result;
 import static io.rvi.bench.result.WriteFailures.wrap;
 
 import io.rvi.bench.internal.stored.Directories;
+import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.stored.Places;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -15,6 +17,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The plan is written first, then the configuration, environment and raw files. {@link #seal}
  * then fixes the bundle digest, and with it the result ids. The derived data and the report follow,
  * and finally the bundle is closed.
+ *
+ * <p>Every text file of a new bundle passes through {@link LocalPaths}. A reopened bundle's files
+ * do not, because they must still follow from its raw files.
  *
  * <p>The class is not thread-safe, with two exceptions: several threads may write the files of
  * {@link #raw}, and a shutdown hook may call {@link #abandon} at any time.
@@ -75,13 +82,14 @@ public final class BundleWriter {
   public static BundleWriter create(Path parent, Instant started, byte[] plan)
       throws BundleException {
     BundleSchemas.check(BundleLayout.PLAN, plan);
+    byte[] shared = LocalPaths.redact(Path.of(BundleLayout.PLAN), plan);
     try {
       checkPlace(parent);
       Directories.create(parent);
       Path directory =
-          claim(parent, ID_TIME.format(started) + "-" + Sha256.of(plan).substring(0, 8));
+          claim(parent, ID_TIME.format(started) + "-" + Sha256.of(shared).substring(0, 8));
       AtomicFile.write(directory.resolve(BundleLayout.INCOMPLETE), mark("the run did not end"));
-      AtomicFile.write(directory.resolve(BundleLayout.PLAN), plan);
+      AtomicFile.write(directory.resolve(BundleLayout.PLAN), shared);
       return new BundleWriter(directory, started);
     } catch (IOException e) {
       throw wrap("output directory " + parent, e);
@@ -280,9 +288,23 @@ public final class BundleWriter {
    */
   public String seal() throws BundleException {
     refuseAfterSeal(Section.RAW);
+    redactRawFiles();
     String sealed = BundleFile.digest(scan());
     digest = sealed;
     return sealed;
+  }
+
+  private void redactRawFiles() throws BundleException {
+    Path raw = directory.resolve(Section.RAW.directory());
+    try (Stream<Path> files = Files.isDirectory(raw) ? Files.walk(raw) : Stream.empty()) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        LocalPaths.redactFile(file);
+      }
+    } catch (UncheckedIOException e) {
+      throw wrap("bundle " + directory, Objects.requireNonNull(e.getCause()));
+    } catch (IOException e) {
+      throw wrap("bundle " + directory, e);
+    }
   }
 
   /**
@@ -336,8 +358,8 @@ public final class BundleWriter {
             id(),
             started(),
             validity,
-            reasons,
-            conditions,
+            redacted(reasons),
+            redacted(conditions),
             sealed,
             files);
     BundleSchemas.check(BundleLayout.MANIFEST, manifest.bytes());
@@ -365,6 +387,9 @@ public final class BundleWriter {
     if (!closed) {
       abandoned = true;
       write(directory.resolve(BundleLayout.INCOMPLETE), mark(reason));
+      if (previous == null) {
+        redactRawFiles();
+      }
     }
   }
 
@@ -390,9 +415,13 @@ public final class BundleWriter {
     return file;
   }
 
+  private List<String> redacted(List<String> texts) {
+    return previous == null ? texts.stream().map(LocalPaths::redact).toList() : texts;
+  }
+
   private void write(Path file, byte[] bytes) throws BundleException {
     try {
-      AtomicFile.write(file, bytes);
+      AtomicFile.write(file, previous == null ? LocalPaths.redact(file, bytes) : bytes);
     } catch (IOException e) {
       throw wrap("bundle " + directory, e);
     }

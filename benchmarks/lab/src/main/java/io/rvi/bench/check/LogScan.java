@@ -95,7 +95,7 @@ public final class LogScan {
     if (!begun) {
       begin(scan, ScanKind.LIVE, source, 0);
     }
-    history.record(new ScanEnded(scan, complaint));
+    history.record(ended(scan, complaint));
     return complaint;
   }
 
@@ -168,7 +168,7 @@ public final class LogScan {
       complaint = String.valueOf(e.getMessage());
     }
     record(scan, chunk);
-    history.record(new ScanEnded(scan, complaint));
+    history.record(ended(scan, complaint));
     return complaint;
   }
 
@@ -181,5 +181,10 @@ public final class LogScan {
       int to = Math.min(records.size(), from + CHUNK);
       history.record(new Scanned(scan, records.subList(from, to)));
     }
+  }
+
+  /** A history is compressed and shared, so a message loses its directories before it is stored. */
+  private static ScanEnded ended(int scan, String complaint) {
+    return new ScanEnded(scan, complaint.replaceAll("(?<![\\w./])/(?:[^\\s/]+/)+", ".../"));
   }
 }

@@ -2,11 +2,13 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.report.Conditions;
@@ -47,6 +49,16 @@ public final class BundleCloser {
   public static RunVerdict judge(RunData run, RunConfig config, boolean isDiskInMemory) {
     boolean syncs = config.grid().flushes().stream().anyMatch(flush -> flush != Flush.NONE);
     return Analyses.judge(run, config.preset().label(), isDiskInMemory && syncs);
+  }
+
+  /**
+   * Returns the findings as a bundle stores them. Results must be derived from these, or {@code
+   * verify} would derive other ones.
+   */
+  public static Findings withoutPaths(Findings findings) {
+    String text = RunFiles.write(findings);
+    String shared = LocalPaths.redact(text);
+    return shared.equals(text) ? findings : RunFiles.read(shared, Findings.class);
   }
 
   /**

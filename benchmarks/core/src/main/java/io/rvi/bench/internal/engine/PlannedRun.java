@@ -7,6 +7,7 @@ import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
@@ -137,7 +138,7 @@ public record PlannedRun(
   /**
    * Removes private details from JSON that goes into the bundle. A file path in a backend setting
    * is reduced to the file's name, the address of an external ZooKeeper is replaced, and secrets
-   * are hidden.
+   * and other paths are hidden.
    */
   public String withoutDirectories(String json) {
     String text =
@@ -152,7 +153,7 @@ public record PlannedRun(
         }
       }
     }
-    return Secrets.inJson(text);
+    return LocalPaths.redact(Secrets.inJson(text));
   }
 
   private static String quoted(String value) {

@@ -19,8 +19,10 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,8 @@ public final class Journal implements AutoCloseable {
    * adds a hash of the location that the path resolves to.
    */
   private static final int VERSION = 2;
+
+  private static final String INPUT = "config/input.yaml";
 
   private final JournalFile file;
   private final Start start;
@@ -69,6 +73,23 @@ public final class Journal implements AutoCloseable {
   /** Returns the path of a bundle's journal, whether or not the journal exists. */
   public static Path path(Path bundle) {
     return bundle.resolveSibling("resume-" + bundle.getFileName() + ".jsonl");
+  }
+
+  private static Path input(Path bundle) {
+    return bundle.resolveSibling("resume-" + bundle.getFileName() + ".yaml");
+  }
+
+  /** Returns the path of the run's configuration file, whether or not the run had one. */
+  public Path input() {
+    return Files.exists(input(bundle)) ? input(bundle) : bundle.resolve(INPUT);
+  }
+
+  /** Keeps the configuration file beside the journal, if the bundle's copy has lost its paths. */
+  public void keepInput(byte[] content) throws IOException {
+    if (!Arrays.equals(content, Files.readAllBytes(bundle.resolve(INPUT)))) {
+      Files.write(input(bundle), content, StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+      Directories.syncParent(input(bundle));
+    }
   }
 
   private static JournalFile lock(Path bundle) throws IOException {
@@ -255,6 +276,9 @@ public final class Journal implements AutoCloseable {
       kept.copy(bundle, copy);
       // The copy's name must be durable before the journal belongs to it.
       Directories.syncParent(copy);
+      if (Files.exists(input(bundle))) {
+        Files.move(input(bundle), input(copy));
+      }
       Files.move(path(bundle), path(copy));
       Directories.syncParent(path(copy));
       bundle = copy;
@@ -270,6 +294,7 @@ public final class Journal implements AutoCloseable {
   public void delete() throws IOException {
     try (file) {
       Files.deleteIfExists(path(bundle));
+      Files.deleteIfExists(input(bundle));
     }
   }
 

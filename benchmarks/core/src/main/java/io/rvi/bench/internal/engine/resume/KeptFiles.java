@@ -2,6 +2,7 @@ package io.rvi.bench.internal.engine.resume;
 
 import io.rvi.bench.internal.stored.Directories;
 import io.rvi.bench.internal.stored.Interruptions;
+import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -49,6 +50,8 @@ final class KeptFiles {
     Map<String, String> added = new TreeMap<>();
     for (String path : list(bundle)) {
       if (!hashes.containsKey(path) && !REWRITTEN.contains(path)) {
+        // Sealing would otherwise change a file whose hash the journal already has.
+        LocalPaths.redactFile(bundle.resolve(path));
         added.put(path, Sha256.of(bundle.resolve(path)));
       }
     }
