@@ -143,7 +143,7 @@ final class Actor implements ReplicaView {
   }
 
   FetchResponse lastDivergence() {
-    return Objects.requireNonNull(lastDivergence, "no log departed");
+    return Objects.requireNonNull(lastDivergence, "no fetch response has reported a divergence");
   }
 
   void holdUpFetch() {

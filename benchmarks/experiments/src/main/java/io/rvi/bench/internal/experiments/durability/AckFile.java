@@ -60,7 +60,7 @@ public final class AckFile {
     for (String line : lines.subList(1, lines.size())) {
       String[] fields = line.split(",", -1);
       if (fields.length != 3 || !seen.add(fields[0])) {
-        throw new IOException("a line of another form: " + line);
+        throw new IOException("a line is malformed or repeats a record: " + line);
       }
       boolean found = Boolean.parseBoolean(fields[1].isEmpty() ? fields[2] : fields[1]);
       if (!found) {

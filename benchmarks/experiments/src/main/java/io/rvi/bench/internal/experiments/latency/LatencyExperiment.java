@@ -197,7 +197,7 @@ public final class LatencyExperiment implements Experiment {
     if (!config.load().arrivals().equals("constant") && !selected) {
       throw config.refusal(
           ARRIVALS,
-          "only experiment latency has another rhythm than constant; add latency or drop the key");
+          "only the experiment latency supports arrivals other than constant; add it, or remove the key");
     }
     config.grid().backends().forEach(name -> checkDelay(config, name));
     if (selected) {

@@ -358,6 +358,6 @@ class DurabilityTest {
     Files.writeString(file, "sequence,served,on_disk\n0,true,false\n1,,true\n2,false,true\n");
     assertThat(AckFile.lostOf(file)).isEqualTo(1);
     Files.writeString(file, "sequence,served,on_disk\n0,true,false\n0,true,false\n");
-    assertThatThrownBy(() -> AckFile.lostOf(file)).hasMessageContaining("another form");
+    assertThatThrownBy(() -> AckFile.lostOf(file)).hasMessageContaining("malformed");
   }
 }
