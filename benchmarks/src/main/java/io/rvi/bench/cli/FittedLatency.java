@@ -2,6 +2,8 @@ package io.rvi.bench.cli;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.ScenarioFile;
+import io.rvi.bench.internal.stored.RecordedConditions;
+import io.rvi.bench.internal.stored.meaning.MeasuredSystem;
 import io.rvi.bench.internal.tools.predict.Design;
 import io.rvi.bench.internal.tools.predict.Estimate;
 import io.rvi.bench.internal.tools.predict.LatencyModel;
@@ -28,13 +30,17 @@ import org.jspecify.annotations.Nullable;
  * @param latencies the predicted latencies, sorted by replica count, and then by ascending median
  * @param unmeasuredReplicas the scenario's replica counts for which the bundle measured no overhead
  *     with the scenario's flush setting
+ * @param systems the implementation and transport that ran under each backend's name
+ * @param processor the CPU model on which they ran; empty if they ran on several hosts
  */
 record FittedLatency(
     String bundle,
     String standing,
     double ratePerSecond,
     List<Row> latencies,
-    List<Integer> unmeasuredReplicas) {
+    List<Integer> unmeasuredReplicas,
+    List<MeasuredSystem> systems,
+    String processor) {
 
   /**
    * The latency of one backend at one replica count.
@@ -79,12 +85,15 @@ record FittedLatency(
         unmeasured.add(replicas);
       }
     }
+    RecordedConditions measured = RecordedConditions.read(model.bundle());
     return new FittedLatency(
         BundleText.key(model.bundle()),
         BundleText.standing(model.bundle()),
         model.ratePerSecond(),
         rows,
-        unmeasured);
+        unmeasured,
+        rows.stream().map(Row::backend).distinct().map(measured::system).toList(),
+        measured.processor());
   }
 
   private static Row row(Overhead overhead, Scenario scenario) {

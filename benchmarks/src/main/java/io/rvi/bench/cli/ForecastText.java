@@ -4,7 +4,9 @@ import io.rvi.bench.config.ScenarioFile;
 import io.rvi.bench.config.internal.OpenEnds.Figure;
 import io.rvi.bench.config.internal.OpenEnds.Mark;
 import io.rvi.bench.config.internal.OpenEnds.Relation;
+import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.stored.meaning.MeasuredSystem;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.internal.Forecast;
 import io.rvi.bench.model.internal.Quorums;
@@ -180,7 +182,10 @@ final class ForecastText {
     List<String> notes = new ArrayList<>();
     notes.add(
         "- Modelled append latency, lowest median first. It includes the overhead that "
-            + (fitted.bundle() + " (" + fitted.standing() + ") measured on its machine at ")
+            + (fitted.bundle() + " (" + fitted.standing() + ") measured for ")
+            + Sentence.names(fitted.systems().stream().map(MeasuredSystem::words))
+            + (fitted.processor().isEmpty() ? " on its hosts" : " on " + fitted.processor())
+            + " at "
             + format("%.0f appends a second.", fitted.ratePerSecond())
             + " On short links the p99 can be far too low; docs/reference/predict.md gives the"
             + " error.");

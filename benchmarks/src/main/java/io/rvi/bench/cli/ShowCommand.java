@@ -169,6 +169,9 @@ final class ShowCommand implements Callable<Integer> {
     if (figure.low() != null && figure.high() != null) {
       terminal.print(figure.labelledInterval());
     }
+    if (!basis.subject(figure).isEmpty()) {
+      terminal.print("for: " + basis.subject(figure));
+    }
     terminal.print("sample: " + basis.sample(figure));
     List<String> conditions = basis.conditions(figure);
     if (!conditions.isEmpty()) {

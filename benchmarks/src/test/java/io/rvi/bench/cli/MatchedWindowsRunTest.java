@@ -54,7 +54,8 @@ final class MatchedWindowsRunTest {
     Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("results")).directories().get(0));
     assertThat(bundle.read("report/report.html"))
         .contains("isr is rvi's own implementation, not Kafka", "unlike Kafka 3.9", "(rvi default)")
-        .contains("each way, matched windows", "delay-50ms.added.protocol.theory")
+        .contains(
+            "each way, raised limits on requests in flight", "delay-50ms.added.protocol.theory")
         .contains("slow/isr-n3-none-1024/delay-50ms-matched.p50.settled")
         .doesNotContain("(default)");
     assertThat(bundle.figures())
@@ -62,7 +63,7 @@ final class MatchedWindowsRunTest {
         .singleElement()
         .extracting(new FigureBasis(bundle)::conditions)
         .asString()
-        .contains("matched windows", "replicationWindow=8");
+        .contains("raised limits on requests in flight", "replicationWindow=8");
     assertThat(bundle.verify()).isEmpty();
     assertThat(new Rederivation(bundle).verify()).isEmpty();
 

@@ -24,7 +24,7 @@ public record Citation(Bundle bundle) {
   }
 
   /** The exclusive limit on the length of a text citation, including its line feed. */
-  private static final int LENGTH_LIMIT = 520;
+  private static final int LENGTH_LIMIT = 640;
 
   /** The citation formats. */
   public enum Style {

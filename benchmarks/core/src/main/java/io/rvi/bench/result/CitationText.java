@@ -55,7 +55,7 @@ final class CitationText {
                     .replaceFirst("(, [^,()]*?)\\.?$", "$1,")
                     .replaceFirst(
                         "\\.?$", figure.unit().matches("[num]?s|x") ? " was " : " came to "))
-            + basis.text(shown);
+            + basis.textWithTotal(shown);
     String sample = basis.sample(figure);
 
     boolean hasSample = figure.value() != null && !figure.note().contains(sample);
@@ -70,8 +70,8 @@ final class CitationText {
       details.add(0, shown.labelledInterval() + ", " + sample);
     }
     List<String> cell =
-        Stream.of(oneLine(basis.cell(figure))).filter(text -> !text.isEmpty()).toList();
-    List<String> conditions = phrases(basis.conditions(figure));
+        Stream.of(oneLine(basis.subject(figure))).filter(text -> !text.isEmpty()).toList();
+    List<String> conditions = phrases(basis.otherConditions(figure));
     List<String> caveats = phrases(basis.caveats(figure));
     boolean isUnaffected = caveats.isEmpty() && figure.marks().isEmpty() && figure.value() != null;
     boolean isLimited = List.of(Validity.DEGRADED, Validity.PREVIEW).contains(bundle.validity());

@@ -1,21 +1,28 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.internal.stored.Implementations;
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RecordedConditions;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.legacy.LegacyBases;
 import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
+import io.rvi.bench.internal.stored.legacy.LegacyRoles;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
+import io.rvi.bench.internal.stored.meaning.FigureConditions;
 import io.rvi.bench.internal.stored.meaning.Meanings;
+import io.rvi.bench.internal.stored.meaning.MeasuredDesign;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.spi.ParityItem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -24,16 +31,15 @@ import tools.jackson.databind.JsonNode;
  * it.
  */
 public final class FigureBasis {
-  private static final String PARITY = "config/parity.json";
-
   /** Maps the stored units for the number of failures survived to the words that are displayed. */
   private static final Map<String, String> PLAIN_UNITS =
       Map.of("kills", "crashes", "losses", "disk losses");
 
+  private final Map<FigureId, CitedFigure> figures = new HashMap<>();
   private final Bundle bundle;
   private final Meanings meanings;
-  private final JsonNode parity;
   private final Rules rules;
+  private final RecordedConditions run;
 
   /** Reads what the bundle stores about its figures. */
   public FigureBasis(Bundle bundle) throws BundleException {
@@ -42,7 +48,8 @@ public final class FigureBasis {
     JsonNode plan =
         bundle.has(RunFiles.PLAN) ? Json.parse(bundle.read(RunFiles.PLAN)) : Json.object();
     rules = new Rules(plan.path("rules").asInt(1));
-    parity = bundle.has(PARITY) ? Json.parse(bundle.read(PARITY)) : Json.object();
+    run = RecordedConditions.read(bundle);
+    bundle.figures().forEach(figure -> figures.put(figure.id(), figure));
   }
 
   /**
@@ -87,33 +94,83 @@ public final class FigureBasis {
     return figure.value() == null ? "no value" : sample == null ? "not measured" : sample.words();
   }
 
+  /** Like {@link #text}, but gives a count with its total, such as {@code 3 of 5 trials}. */
+  String textWithTotal(CitedFigure figure) {
+    Sample sample = meanings.basis(figure).sample();
+    Optional<String> total =
+        LegacyRoles.total(figure.id())
+            .map(figures::get)
+            .filter(one -> one.value() != null)
+            .map(CitedFigure::bareText)
+            .or(
+                () ->
+                    Optional.ofNullable(sample)
+                        .filter(any -> unit(figure).equals("pauses"))
+                        .map(one -> Long.toString(one.outOf())));
+    return total.isEmpty() || figure.value() == null
+        ? text(figure)
+        : figure.shortText("of " + total.get() + " " + unit(figure));
+  }
+
   /**
-   * Describes the figure's cell and names its backend's implementation. Returns an empty string if
-   * the plan has no such cell, which is the case for some theoretical figures.
+   * Says what was measured, and what a ratio or a difference is relative to. Returns an empty
+   * string for a theoretical figure that belongs to no cell.
    */
-  String cell(CitedFigure figure) {
+  public String subject(CitedFigure figure) {
     Basis basis = meanings.basis(figure);
-    String backend = basis.cell().split(",", 2)[0];
-    String name = Implementations.name(backend, stated(ParityItem.IMPLEMENTATION, backend));
-    if (backend.equals("kafka")
-        && !name.isEmpty()
-        && basis.subject().traits().contains(Basis.Trait.SPEED)) {
-      // State the producer's settings too. They can determine the latency, because a broker serves
-      // a connection's requests one at a time.
-      name +=
-          "; producer linger "
-              + stated(ParityItem.LINGER, backend)
-              + ", requests in flight "
-              + stated(ParityItem.IN_FLIGHT, backend);
+    FigureConditions own = run.of(figure.id(), basis);
+    MeasuredDesign design = own.design();
+    MeasuredDesign against = own.against();
+    if (design == null) {
+      // Of an existing cluster in a ratio, only the name is known.
+      return basis.cell().isEmpty()
+          ? ""
+          : basis.subject().cells().stream()
+              .skip(1)
+              .map(name -> ", relative to " + name)
+              .collect(Collectors.joining("", basis.cell(), ""));
     }
-    // Do not name the implementation for a baseline, which runs none of the backend's code.
-    return name.isEmpty() || basis.subject().cells().isEmpty()
-        ? basis.cell()
-        : backend + " (" + name + ")" + basis.cell().substring(backend.length());
+    return design.words()
+        + (against == null ? ", " : ", relative to " + against.words() + "; ")
+        + design.recordBytes()
+        + " B records";
+  }
+
+  /** The conditions that {@link #subject} leaves out, the most important first. */
+  List<String> otherConditions(CitedFigure figure) {
+    Basis basis = meanings.basis(figure);
+    FigureConditions own = run.of(figure.id(), basis);
+    MeasuredDesign design = own.design();
+    List<String> phrases = new ArrayList<>(basis.conditions());
+    if (design != null) {
+      phrases.removeIf(phrase -> phrase.startsWith("min.insync.replicas="));
+      if (phrases.isEmpty()) {
+        phrases.add(own.load());
+      }
+      // The meaning of a comparison or a baseline does not always name the delay that it was under.
+      if (own.against() != null || design.system() == null) {
+        phrases.add(0, LegacyRoles.level(figure.id(), basis));
+      }
+    }
+    if (basis.has(Basis.Trait.MEASURED) && CitingRule.isTime(figure)) {
+      phrases.add(own.processor());
+    }
+    // The producer's settings can determine the latency, because a broker serves a connection's
+    // requests one at a time.
+    boolean hasKafka =
+        Stream.of(design, own.against())
+            .flatMap(one -> Stream.ofNullable(one == null ? null : one.system()))
+            .anyMatch(system -> system.backend().equals("kafka"));
+    if (hasKafka && basis.has(Basis.Trait.SPEED)) {
+      phrases.add(
+          ("Kafka's producer with linger " + stated(ParityItem.LINGER, "kafka"))
+              + (" and " + stated(ParityItem.IN_FLIGHT, "kafka") + " in flight"));
+    }
+    return phrases;
   }
 
   private String stated(ParityItem item, String backend) {
-    return parity.path(item.key()).path(backend).asString("");
+    return run.parity().apply(item, backend);
   }
 
   /** The load, topology and settings that the figure depends on, the most important first. */

@@ -136,7 +136,7 @@ final class CitationTest {
           .as(text)
           .isEqualTo(basis.caveats(figure).contains("cold JVMs"));
       assertThat(text)
-          .hasSizeLessThan(520)
+          .hasSizeLessThan(640)
           .hasLineCount(1)
           .contains("#" + figure.id())
           .doesNotContain(" 0 clusters");
@@ -145,7 +145,7 @@ final class CitationTest {
     assertThat(Set.copyOf(keys))
         .hasSameSizeAs(keys)
         .allMatch(key -> key.matches("@misc\\{[\\w:/.+-]+"));
-    assertThat(citation.of(Citation.Style.TEXT)).hasSizeLessThan(520);
+    assertThat(citation.of(Citation.Style.TEXT)).hasSizeLessThan(640);
   }
 
   @Test
@@ -159,7 +159,7 @@ final class CitationTest {
         .allSatisfy(
             text ->
                 assertThat(text)
-                    .hasSizeLessThan(520)
+                    .hasSizeLessThan(640)
                     .hasLineCount(1)
                     .contains("INVALID (do not cite)", "more in rvi show"));
   }

@@ -15,6 +15,7 @@ import io.rvi.bench.internal.figures.description.CellName;
 import io.rvi.bench.internal.figures.description.Deployments;
 import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.RecordedConditions;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
@@ -151,7 +152,7 @@ public record ReportData(
 
   private static Conditions withHalts(Conditions stated) {
     List<Conditions.Fact> facts = new ArrayList<>(stated.facts());
-    facts.add(new Conditions.Fact(SIMULATED_CRASHES, "nodes halted in one JVM"));
+    facts.add(new Conditions.Fact(SIMULATED_CRASHES, "in one JVM"));
     return new Conditions(stated.standing(), facts, stated.command(), stated.processors());
   }
 
@@ -225,6 +226,21 @@ public record ReportData(
         lines,
         ofTable,
         drawn);
+  }
+
+  /** Returns what the run recorded about the conditions of its figures. */
+  public RecordedConditions runConditions() {
+    return new RecordedConditions(
+        conditions.value("placement").isPresent()
+            ? ""
+            : conditions.value(Conditions.PROCESSOR).orElse(""),
+        cells,
+        (item, backend) ->
+            parity.stream()
+                .filter(row -> row.key().equals(item.key()))
+                .map(row -> row.byBackend().getOrDefault(backend, ""))
+                .findFirst()
+                .orElse(""));
   }
 
   /** The marks of a row. */

@@ -61,11 +61,16 @@ public final class Catalog {
    *
    * @param name the run's preset, unless the preset's experiments were overridden. In that case it
    *     is the name of the file that overrode them, or {@code custom} if no file did.
-   * @param experiments the run's experiments, as a list for display
+   * @param experiments the run's experiments or JMH benchmarks, as a list for display
    * @param isCurrent whether the bundle is complete, and neither INVALID nor superseded
    */
   public record Entry(
-      Bundle bundle, String name, String experiments, boolean isPublished, boolean isCurrent) {}
+      Bundle bundle, String name, String experiments, boolean isPublished, boolean isCurrent) {
+    /** The name for readers. All JMH bundles share one name, so they go by their benchmarks. */
+    public String title() {
+      return bundle.has(JMH_PLAN) ? experiments : name;
+    }
+  }
 
   /**
    * A catalog that reads its directories once, when it first needs them.
@@ -106,7 +111,9 @@ public final class Catalog {
     return new Entry(
         bundle,
         settings.has("experiment") ? name(settings) : planName(bundle),
-        settings.at("/experiment/value").asString("").replaceAll(",\\s*", ", "),
+        bundle.has(JMH_PLAN)
+            ? String.join(", ", benchmarks(bundle))
+            : settings.at("/experiment/value").asString("").replaceAll(",\\s*", ", "),
         isPublished(directory),
         bundle.validity() != Validity.INVALID && bundle.supersededBy().isEmpty());
   }
@@ -214,22 +221,22 @@ public final class Catalog {
 
   /** Returns the bundles in which JMH ran the benchmark whose class has this simple name. */
   private List<Entry> runsOf(String benchmark) throws BundleException {
-    return entries().stream().filter(entry -> ran(entry.bundle(), benchmark)).toList();
+    List<Entry> runs = new ArrayList<>();
+    for (Entry entry : entries()) {
+      if (entry.bundle().has(JMH_PLAN) && benchmarks(entry.bundle()).contains(benchmark)) {
+        runs.add(entry);
+      }
+    }
+    return runs;
   }
 
-  private boolean ran(Bundle bundle, String benchmark) {
-    try {
-      return bundle.has(JMH_PLAN)
-          && Json.parse(bundle.checkingReads().read(JMH_PLAN))
-              .findValuesAsString("benchmark")
-              .stream()
-              .anyMatch(method -> method.matches(".*\\." + Pattern.quote(benchmark) + "\\.\\w+"));
-    } catch (BundleException | IllegalArgumentException e) {
-      if (skipped.add(bundle.directory())) {
-        notes.accept("note: skipped " + bundle.id() + ": " + e.getMessage());
-      }
-      return false;
-    }
+  private static List<String> benchmarks(Bundle bundle) throws BundleException {
+    return Json.parse(bundle.checkingReads().read(JMH_PLAN))
+        .findValuesAsString("benchmark")
+        .stream()
+        .map(method -> method.replaceFirst(".*\\.(\\w+)\\.\\w+$", "$1"))
+        .distinct()
+        .toList();
   }
 
   private Optional<Entry> named(String name) throws BundleException {
@@ -264,7 +271,7 @@ public final class Catalog {
   }
 
   private String knownNames() throws BundleException {
-    List<String> names = current().stream().map(Entry::name).distinct().sorted().toList();
+    List<String> names = current().stream().map(Entry::title).distinct().sorted().toList();
     return names.isEmpty() ? "" : "; known names: " + String.join(", ", names) + ", " + LATEST;
   }
 }

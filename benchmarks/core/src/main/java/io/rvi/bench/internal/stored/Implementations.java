@@ -1,21 +1,33 @@
 package io.rvi.bench.internal.stored;
 
 import io.rvi.bench.internal.stored.legacy.LegacyWording;
+import io.rvi.bench.internal.stored.meaning.MeasuredSystem;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Shortens a backend's own description of its implementation, for display. */
+/** Reads a backend's stored description of its implementation, for display. */
 public final class Implementations {
   private static final String UNSTATED = "not stated";
 
+  /** A description begins with the product and any transport, and gives details after a colon. */
+  private static final Pattern TRANSPORT = Pattern.compile(", on (gRPC|framed TCP)(?=:|$)");
+
   private Implementations() {}
 
-  /**
-   * Returns the implementation's short name, such as {@code Ratis 3.3.0, modified by rvi}, or an
-   * empty string if the backend states none.
-   */
-  public static String name(String backend, String statement) {
-    String name = LegacyWording.implementation(statement.split(":", 2)[0]);
+  /** Returns the system that a description names. The description may be empty. */
+  public static MeasuredSystem system(String backend, String statement) {
+    String stated = LegacyWording.implementation(statement.replace(UNSTATED, ""));
+    String product = TRANSPORT.matcher(stated.split(":", 2)[0]).replaceFirst("");
+    // A JMH command that varies the transport stores both descriptions in one.
+    String transport =
+        TRANSPORT
+            .matcher(stated)
+            .results()
+            .map(one -> one.group(1))
+            .distinct()
+            .collect(Collectors.joining(" or "));
     // Drop a leading backend name, so that reports do not say "etcd is etcd, ...".
-    return name.equals(UNSTATED) ? "" : name.replaceFirst("^" + Pattern.quote(backend + ", "), "");
+    return new MeasuredSystem(
+        backend, product.replaceFirst("^" + Pattern.quote(backend + ", "), ""), transport);
   }
 }

@@ -126,7 +126,8 @@ public final class MeaningFiles {
   public static Meanings of(Bundle bundle) throws BundleException {
     if (!bundle.has(BASIS)) {
       LegacyBases inferred = inferred(bundle);
-      return new Meanings(figure -> LegacyWording.of(inferred.of(figure)), problems(bundle));
+      return new Meanings(
+          figure -> LegacyWording.of(figure.id(), inferred.of(figure)), problems(bundle));
     }
     Map<FigureId, Basis> bases = bases(bundle);
     for (CitedFigure figure : bundle.figures()) {
@@ -147,6 +148,7 @@ public final class MeaningFiles {
     return new Meanings(
         figure ->
             LegacyWording.of(
+                figure.id(),
                 Objects.requireNonNullElseGet(bases.get(figure.id()), () -> foreign.of(figure))),
         problems);
   }

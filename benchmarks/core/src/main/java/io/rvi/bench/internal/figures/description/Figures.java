@@ -2,6 +2,7 @@ package io.rvi.bench.internal.figures.description;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.stored.meaning.MeasuredDesign;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -173,11 +174,7 @@ public final class Figures {
 
   /** Describes a flush class, such as {@code with fsync}. */
   public static String flush(Flush flush) {
-    return switch (flush) {
-      case NONE -> "without fsync";
-      case GROUP -> "with fsync";
-      case EACH -> "with fsync per request";
-    };
+    return MeasuredDesign.words(flush);
   }
 
   /**

@@ -267,7 +267,7 @@ public final class LegacyBases {
       case "throughput" ->
           (workload().isEmpty() ? "one producer at " : "") + "full speed (not a capacity)";
       case "outage", "timeline" -> isOutageTrial(id) ? rate("outages") : crashRate(id);
-      case "slow" -> rate("slow") + (isMatched(id) ? ", matched windows" : "");
+      case "slow" -> rate("slow") + (isMatched(id) ? ", raised limits on requests in flight" : "");
       case "rate" ->
           group(id).equals("sustained")
               ? "p99 limit " + setting("rateLatencyMax")

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.stored.legacy;
 
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.result.FigureId;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -21,6 +22,11 @@ public final class LegacyWording {
           Map.entry("followers lag", "followers are down"),
           Map.entry("the event until the next leader", "the new epoch until the next leader"),
           Map.entry("the event until the next ack", "the new leader until the next ack"),
+          Map.entry("matched windows remove", "raised limits on requests in flight remove"),
+          Map.entry(", matched windows", ", raised limits on requests in flight"),
+          Map.entry("in slices that took turns", "measured in turns"),
+          Map.entry("that one replica does not have", "that replication adds to one replica's"),
+          Map.entry(" This is the baseline's.", ""),
           Map.entry("of the first crash trial", "of the first repetition's last crash trial"));
 
   /** The default values of JMH parameters, which are not worth showing to a reader. */
@@ -31,32 +37,84 @@ public final class LegacyWording {
   private static final Pattern LENGTH = Pattern.compile("^seconds=(\\d+)$");
 
   /** Matches the description that rvi's Raft backend reported when gRPC was its only transport. */
-  private static final Pattern BEFORE_TCP = Pattern.compile("^Ratis [\\d.]+, modified by rvi$");
+  private static final Pattern BEFORE_TCP =
+      Pattern.compile("^Ratis [\\d.]+, modified by rvi(?=:|$)");
+
+  /** Matches a ratio that hinted at its denominator, which a citation now describes in full. */
+  private static final Pattern RATIO =
+      Pattern.compile(
+          "^(?:Settled m|M)edian append latency(.*?),? over (?:another|that|its).*?"
+              + "(, raised limits on requests in flight)?,? (measured in turns|in the same repetition)");
+
+  private static final String VERDICT =
+      "A latency percentile over that of another backend, or odd over even repetitions.";
+
+  /** Matches the cell of a theoretical cost, which names the protocol and the crashes. */
+  private static final Pattern SIZED = Pattern.compile("(majority|in-sync)-w\\d+");
 
   private LegacyWording() {}
 
   /**
-   * Returns the stored name of a backend's implementation, adding the transport if an earlier
-   * release left it out.
+   * Returns a backend's stored description of its implementation, with Raft's transport if an
+   * earlier release left it out.
    */
   public static String implementation(String stored) {
     return BEFORE_TCP.matcher(stored).replaceFirst("$0, on gRPC");
   }
 
-  /** Returns a copy of a stored basis in the current terminology. */
-  public static Basis of(Basis stored) {
+  /** Describes a backend of the earliest bundles, which store only its transport. */
+  public static String byTransport(String transport) {
+    return transport.startsWith("gRPC over TCP, by Ratis") ? "Ratis, on gRPC" : "";
+  }
+
+  /** Returns a copy of a figure's stored basis in the current terminology. */
+  public static Basis of(FigureId id, Basis stored) {
     return new Basis(
-        METHOD.matcher(reword(stored.meaning())).replaceFirst(" ($1)."),
+        meaning(id, reword(stored.meaning())),
         stored.unit(),
         stored.sample(),
         reword(stored.cell()),
-        stored.load(),
+        reword(stored.load()),
         stored.conditions().stream()
             .filter(one -> !DEFAULTS.contains(one))
+            .map(one -> reword(", " + one).substring(", ".length()))
             .map(one -> LENGTH.matcher(one).replaceFirst("$1 s of load"))
             .toList(),
         stored.caveats(),
         stored.subject());
+  }
+
+  private static String meaning(FigureId id, String stored) {
+    if (stored.equals(VERDICT)) {
+      return "The ratio of two append latencies ("
+          + LegacyIds.group(id)
+          + (id.metric().endsWith("itself") ? ", odd over even repetitions)." : ").");
+    }
+    String ratio =
+        RATIO
+            .matcher(stored)
+            .replaceFirst(
+                found ->
+                    "The ratio of median append latencies$1, $3"
+                        + (found.group(2) == null
+                            ? ""
+                            : ". The second design had raised limits on requests in flight"));
+    if (id.experiment().equals("cost")
+        && SIZED.matcher(id.cell()).matches()
+        && !stored.isEmpty()
+        && !stored.endsWith(").")) {
+      return stored.replace(" to survive this many crashes", "").replaceFirst("\\.$", sizing(id));
+    }
+    return METHOD
+        .matcher(ratio)
+        .replaceFirst(" ($1).")
+        .replace("Burst throughput over another backend's", "The ratio of burst throughputs");
+  }
+
+  private static String sizing(FigureId id) {
+    String crashes = id.cell().replaceFirst(".*-w", "");
+    return (id.cell().startsWith("majority") ? " (a majority protocol" : " (ISR at min ISR 1")
+        + (", sized for " + crashes + (crashes.equals("1") ? " crash)." : " crashes)."));
   }
 
   private static String reword(String stored) {

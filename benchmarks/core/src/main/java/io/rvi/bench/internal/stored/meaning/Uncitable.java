@@ -5,9 +5,9 @@ public enum Uncitable {
   INVALID_RUN("invalid run", "the run is invalid"),
   SUPERSEDED(
       "superseded by the run power-loss",
-      "superseded by the published run power-loss, because chance decided the order of these failures"),
-  PREVIEW("preview", "a preview, with fewer than five measurements or only one cluster"),
-  ONE_JVM("ONE JVM", "all nodes shared one JVM with the client (ONE JVM)"),
+      "chance ordered these failures, so cite the run power-loss"),
+  PREVIEW("preview", "under five measurements, or one cluster"),
+  ONE_JVM("ONE JVM", "all nodes in one JVM"),
   COLD_JVMS("cold JVMs", "measured on cold JVMs"),
   UNVERIFIED_WARM_UP("unverified warm-up", "measured after an unverified warm-up");
 

@@ -191,7 +191,7 @@ public final class DeploymentReporter implements ExperimentReport {
                   prefix(row) + "append.p50.against-" + name,
                   row.cell().name() + " p50",
                   name,
-                  "Median append latency over another deployment's, in slices that took turns.",
+                  "The ratio of median append latencies, measured in turns.",
                   Mark.union(
                       row.latency(LoadFinding::p50).marks(),
                       other.latency(LoadFinding::p50).marks())),

@@ -51,6 +51,7 @@ public final class DistanceReporter implements ExperimentReport {
   private static final String FOLLOWER_LEGEND =
       "to one follower: only the links of one follower are delayed, without jitter.";
 
+  private static final String RAISED = "raised limits on requests in flight";
   private static final String SHARE_LEGEND =
       "A lead is the difference between two medians within a round. It is listed only if it was at least 10 % overall and in every repetition. Above 100 %, the design with matched windows is the faster one.";
 
@@ -106,7 +107,8 @@ public final class DistanceReporter implements ExperimentReport {
   }
 
   private static String words(DistanceFigures row) {
-    return ConditionsText.join(row.distance().words(), row.windows().words());
+    return ConditionsText.join(
+        row.distance().words(), row.windows() == Windows.MATCHED ? RAISED : "");
   }
 
   private static Columns<DistanceFigures> backends() {
@@ -196,11 +198,12 @@ public final class DistanceReporter implements ExperimentReport {
             row.design().ratio(row.distance(), other.design()).toString(),
             row.design().name() + ", " + row.distance().label(),
             other.design().name(),
-            "Median append latency ("
+            "The ratio of median append latencies ("
                 + words(row)
-                + ") over that of "
-                + other.design().name()
-                + ", in slices that took turns.",
+                + "), measured in turns."
+                + (other.windows() == Windows.MATCHED
+                    ? " The second design had " + RAISED + "."
+                    : ""),
             Mark.union(row.p50().marks(), other.p50().marks())),
         row.medians(),
         other.medians(),
@@ -221,7 +224,9 @@ public final class DistanceReporter implements ExperimentReport {
             cited(share),
             "The share of the lead of "
                 + ahead
-                + " in median append latency that matched windows remove ("
+                + " in median append latency that "
+                + RAISED
+                + " remove ("
                 + words(share.behind())
                 + ").");
   }

@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 final class FsyncCosts {
   private static final String MEANING =
-      "What fsync adds to the median append latency, in slices that took turns.";
+      "What fsync adds to the median append latency, measured in turns.";
   private static final String NOTE =
       "Both are formed between loads of one backend that took turns. A factor also depends on how"
           + " fast the backend is without fsync, so compare backends by the time added.";

@@ -47,6 +47,8 @@ final class LatencyRatios {
    */
   private static final int USUAL_REPLICAS = 3;
 
+  private static final String MEDIANS = "The ratio of median append latencies, measured in turns.";
+
   private final RunData run;
   private final RatioTable backends = new RatioTable();
   private final RatioTable designs = new RatioTable();
@@ -104,7 +106,7 @@ final class LatencyRatios {
       if (Pairing.areCounterparts(load.cell(), other.cell())
           && backend.compareTo(load.cell().backend()) < 0
           && seen.add(backend)) {
-        addMedians(backends, load, other, "another backend's");
+        addMedians(backends, load, other);
         if (load.level() == LoadLevel.BASE) {
           addBursts(load, other);
         }
@@ -118,7 +120,7 @@ final class LatencyRatios {
             id(load.cell().name(), "burst.against-" + other.cell().backend()),
             load.cell().name() + " burst throughput",
             other.cell().name(),
-            "Burst throughput over another backend's, in the same repetition.",
+            "The ratio of burst throughputs, in the same repetition.",
             Mark.union(
                 load.row().load().throughput().marks(), other.row().load().throughput().marks())),
         bursts(load.cell()),
@@ -139,8 +141,7 @@ final class LatencyRatios {
           && cell.replicas() == load.cell().replicas()
           && cell.recordBytes() == load.cell().recordBytes()
           && seen.add(List.of(cell.backend(), cell.flush()))) {
-        String flush = other.row().flush();
-        addMedians(designs, load, other, "that of " + cell.backend() + " with flush " + flush);
+        addMedians(designs, load, other);
       }
     }
   }
@@ -161,7 +162,7 @@ final class LatencyRatios {
             Comparator.comparing((Load one) -> one.cell().replicas() != USUAL_REPLICAS)
                 .thenComparing(one -> one.cell().replicas()))
         .filter(one -> !one.equals(load))
-        .ifPresent(one -> addMedians(others, load, one, "that with another replica count"));
+        .ifPresent(one -> addMedians(others, load, one));
     siblings.stream()
         .filter(one -> one.cell().replicas() == cell.replicas())
         .min(Comparator.comparing(one -> one.cell().flush()))
@@ -170,13 +171,13 @@ final class LatencyRatios {
   }
 
   private void addFlushClasses(Load load, Load weakest) {
-    addMedians(others, load, weakest, "that of another flush class");
+    addMedians(others, load, weakest);
     if (weakest.cell().flush() == Flush.NONE) {
       fsync.add(load.level(), load.row(), weakest.row(), marks(load, weakest));
     }
   }
 
-  private void addMedians(RatioTable table, Load load, Load other, String whose) {
+  private void addMedians(RatioTable table, Load load, Load other) {
     LoadLevel level = load.level();
     String rate =
         LoadLevel.of(run.plan()).size() == 1
@@ -187,7 +188,7 @@ final class LatencyRatios {
             new LatencyIds(level).ratio(load.row(), other.row()).toString(),
             load.cell().name() + " p50" + rate,
             other.cell().name(),
-            "Median append latency over " + whose + ", in slices that took turns.",
+            MEDIANS,
             marks(load, other)),
         Pairing.medians(run.findings(), load.cell().name(), level),
         Pairing.medians(run.findings(), other.cell().name(), level),
@@ -207,7 +208,7 @@ final class LatencyRatios {
               id(cell.name(), P50_AGAINST + "baseline"),
               cell.name() + " p50",
               "its baseline",
-              "Median append latency over its baseline's, in slices that took turns.",
+              MEDIANS,
               p50.marks()),
           Pairing.medians(run.findings(), cell),
           baseline(BaselineSpecs.name(BaselineSpecs.under(cell), run.plan().shape())),

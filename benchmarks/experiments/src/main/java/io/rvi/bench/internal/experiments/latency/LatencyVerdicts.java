@@ -47,8 +47,7 @@ public final class LatencyVerdicts {
               + " the cell is then compared with others only in pairs.",
           "Use rvi sensitivity to see how a ratio depends on other settings.");
 
-  private static final String MEANING =
-      "A latency percentile over that of another backend, or odd over even repetitions.";
+  private static final String MEANING = "The ratio of two append latencies";
   private static final String ITSELF = "itself";
   private static final String NOT_JUDGED = "not judged";
   private static final String AGAINST = ".against-";
@@ -74,6 +73,10 @@ public final class LatencyVerdicts {
 
     String id(String of) {
       return StoredValues.VERDICT + "/" + cell + "/" + of + AGAINST + against;
+    }
+
+    String words(String of) {
+      return of + (against.equals(ITSELF) ? ", odd over even repetitions" : "");
     }
 
     boolean involves(String other) {
@@ -222,7 +225,9 @@ public final class LatencyVerdicts {
       String id = median.id("p99");
       if (ids.add(id)) {
         Figure missing = Figure.missing("x", "a verdict needs a p99 from each repetition");
-        figures.add(how(median).statistic(Figures.cite(id, missing), MEANING));
+        figures.add(
+            how(median)
+                .statistic(Figures.cite(id, missing), MEANING + " (" + median.words("p99") + ")."));
       }
     }
     return figures;
@@ -247,10 +252,11 @@ public final class LatencyVerdicts {
 
   private Columns<Ratio> columns(DecisionTable table) {
     Columns<Ratio> c = new Columns<>(Ratio::id);
+    c.about(ratio -> ratio.words(ratio.percentile()));
     c.show("cell", Ratio::cell);
     c.show("percentile", Ratio::percentile);
     c.show("against", Ratio::against);
-    c.show("ratio", ratio -> figure(ratio, table)).cite("").means(MEANING);
+    c.show("ratio", ratio -> figure(ratio, table)).cite("").means(MEANING + ".");
     c.show(
         "95 % interval", ratio -> Figures.cite(ratio.id(), figure(ratio, table)).shortInterval());
     c.show("verdict", this::verdict);

@@ -20,7 +20,7 @@ final class ReplicationShares {
       new Share.Kind(
           "p50.added-by-replication",
           "Cost of replication",
-          "The share of the median append latency that one replica does not have, in slices that took turns.");
+          "The share of the median append latency that replication adds to one replica's, measured in turns.");
 
   private ReplicationShares() {}
 

@@ -52,7 +52,7 @@ record Share(Cell cell, Figure own, Figure baseline) {
           figures.add(
               LatencyReporter.loads(cell, share.baseline.forks())
                   .asBaseline()
-                  .statistic(baseline(share), meaning + " This is the baseline's."));
+                  .statistic(baseline(share), meaning));
         }
       }
       return figures;

@@ -80,7 +80,7 @@ public final class SlowRatios {
                 + other.backend(),
             cell.name() + ", " + level.label(),
             other.name(),
-            "Settled median append latency under a slowdown, over another backend's in the same repetition.",
+            "The ratio of median append latencies under a slowdown, in the same repetition.",
             Mark.union(marks(run, cell), marks(run, other))),
         series(run, cell, level),
         series(run, other, level),

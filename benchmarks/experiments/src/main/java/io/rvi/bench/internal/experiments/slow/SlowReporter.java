@@ -75,7 +75,7 @@ public final class SlowReporter implements ExperimentReport {
                     how(run, row)
                         .part(row.level().label() + MATCHED)
                         .on(WindowSplit.matchedCell(run.plan(), row))
-                        .under("matched windows")));
+                        .under("raised limits on requests in flight")));
     figures.addAll(
         WindowSplit.columns()
             .described(

@@ -12,6 +12,7 @@ import io.rvi.bench.model.Cost;
 import io.rvi.bench.model.Tolerance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The number of copies that each protocol stores and sends in order to survive crashes. All values
@@ -60,22 +61,29 @@ final class CopyCost {
               "Disks that can be lost without losing a fully replicated record, in theory."));
     }
     for (int crashes = 1; crashes <= CRASHES_MAX; crashes++) {
-      figures.addAll(figures("in-sync-w" + crashes, Cost.ofInSyncSet(crashes)));
-      figures.addAll(figures("majority-w" + crashes, Cost.ofMajority(crashes)));
+      figures.addAll(
+          figures("in-sync-w" + crashes, "ISR at min ISR 1", crashes, Cost.ofInSyncSet(crashes)));
+      figures.addAll(
+          figures(
+              "majority-w" + crashes, "a majority protocol", crashes, Cost.ofMajority(crashes)));
     }
     return figures;
   }
 
-  private static List<DescribedFigure> figures(String cell, Cost cost) {
+  private static List<DescribedFigure> figures(
+      String cell, String protocol, int crashes, Cost cost) {
+    String size =
+        " (" + protocol + ", sized for " + Figures.count(crashes, "crash", "crashes") + ").";
+    UnaryOperator<String> sized = meaning -> meaning.substring(0, meaning.length() - 1) + size;
     return List.of(
         theory(
             cell,
             "replicas",
             cost.replicas(),
             "replicas",
-            "Replicas that the protocol needs to survive this many crashes."),
-        theory(cell, "copies.stored", cost.replicas(), "bytes/byte", STORED),
-        theory(cell, "copies.sent", cost.egressCopies(), "bytes/byte", SENT));
+            "Replicas that the protocol needs" + size),
+        theory(cell, "copies.stored", cost.replicas(), "bytes/byte", sized.apply(STORED)),
+        theory(cell, "copies.sent", cost.egressCopies(), "bytes/byte", sized.apply(SENT)));
   }
 
   private static DescribedFigure theory(

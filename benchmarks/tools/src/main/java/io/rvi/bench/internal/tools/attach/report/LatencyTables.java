@@ -154,7 +154,7 @@ record LatencyTables(List<Measured> targets) {
     c.show("against", one -> one.under().name());
     c.show("ratio", Ratio::figure)
         .cite(RATIO + (isWithinRun ? RatioTable.WITHIN_RUN : ""))
-        .means("Median append latency over that of another deployment, in slices that took turns.")
+        .means("The ratio of median append latencies, measured in turns.")
         .withInterval();
     return c;
   }
