@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -67,8 +68,9 @@ final class RequirementOptions {
 
   @Option(
       names = "--round-trip",
-      paramLabel = "TIME",
-      description = "The median round trip between your nodes (default: as measured).")
+      paramLabel = "TIME[,FAR]",
+      description =
+          "The median round trip between your nodes, and to one site that is farther, such as 3ms,20ms (default: as measured).")
   private @Nullable String roundTrip;
 
   @Option(
@@ -108,10 +110,14 @@ final class RequirementOptions {
       }
     }
     ZoneLoss asked = Collections.max(zoneLosses);
-    int sites =
-        zones(
-            asked != ZoneLoss.NONE,
-            scenario == null && roundTrip == null ? usual.survival().zones() : 1);
+    List<Double> trips = roundTrips();
+    boolean hasFarSite = trips.get(1) > 0;
+    int implied = scenario == null && roundTrip == null ? usual.survival().zones() : 1;
+    int sites = zones(asked != ZoneLoss.NONE, hasFarSite ? Layouts.ZONES : implied);
+    if (hasFarSite && sites < Layouts.ZONES) {
+      throw new CliException(
+          ExitCode.USAGE, "two round trips need three or more zones; give one, or --zones 3");
+    }
     ZoneLoss zoneLoss = failures.isEmpty() && sites > 1 ? ZoneLoss.ZONE : asked;
     // Surviving the loss of a zone implies surviving the crash of any one machine.
     int crashes = counts.getOrDefault("crashes", zoneLoss == ZoneLoss.NONE ? 1 : 0);
@@ -122,13 +128,27 @@ final class RequirementOptions {
             sites,
             zoneLoss,
             Collections.max(powerLosses)),
-        roundTrip == null && "distant-sites".equals(scenario)
-            ? Requirements.DISTANT_SITES_MS
-            : millis("--round-trip", roundTrip),
+        trips.get(0),
         millis("--fsync", fsync),
         millis("--p99", p99),
         millis("--stall", stall),
-        load());
+        load(),
+        trips.get(1));
+  }
+
+  /** Returns the near and the far round trip. Each is 0 if it is not given. */
+  private List<Double> roundTrips() {
+    if (roundTrip == null) {
+      return List.of("distant-sites".equals(scenario) ? Requirements.DISTANT_SITES_MS : 0, 0.0);
+    }
+    // A comma after a digit is a decimal comma, which must not be read as two times.
+    List<Double> times =
+        Stream.of(roundTrip.split("(?<=\\D), *", 2))
+            .map(text -> millis("--round-trip", text))
+            .sorted()
+            .distinct()
+            .toList();
+    return times.size() == 2 ? times : List.of(times.get(0), 0.0);
   }
 
   private Load load() {
@@ -163,7 +183,10 @@ final class RequirementOptions {
     Matcher count = COUNT.matcher(failure);
     if (!count.matches()) {
       throw usage(
-          "--survive takes zone, zone+1, crashes=N, disks=N (N from 0 to 9), power=one or power=all",
+          "--survive takes zone, zone+1, crashes=N, disks=N (N from 0 to 9), power=one or power=all"
+              + (failure.startsWith("zone")
+                  ? " (for two zones, give --zones 5 --survive crashes=2,disks=2)"
+                  : ""),
           failure);
     }
     counts.merge(count.group(1), Integer.valueOf(count.group(2)), Math::max);

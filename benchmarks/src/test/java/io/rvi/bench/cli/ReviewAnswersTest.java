@@ -52,6 +52,8 @@ final class ReviewAnswersTest {
           --p99 7ms                                     | raft 3 null true 0 3, isr 3 2 false 3 3
           --p99 100ms --round-trip 20ms                 | raft 3 null true 0 3, isr 3 2 false 3 3
           --p99 10ms --round-trip 20ms                  | ''
+          --survive zone --p99 15ms --round-trip 3ms,20ms | raft 3 null true 0 3
+          --zones 5 --p99 15ms --round-trip 3ms,20ms    | raft 3 null true 0 3, isr 3 2 false 3 3
           --p99 3ms --fsync 5ms                         | isr 3 2 false 3 3
           --stall 100ms                                 | ''
           --zones 2 --survive crashes=1 --round-trip 50ms --p99 10ms | raft 3 null true 0 3
@@ -95,25 +97,25 @@ final class ReviewAnswersTest {
           --survive crashes=2           | measured: 2 crashes, 2 disk losses measured on rvi's ISR: 2 crashes
           --survive crashes=3           | Evidence by theory measured on rvi's ISR: 3 crashes
           --survive crashes=2           | 5, or 9 with separate controllers, as Kafka advises
-          --survive crashes=2,disks=0   | a record may have one copy
-          --survive zone                | measured on Kafka: a zone (controllers spared)
+          --survive crashes=2,disks=0   | 1 disk or power loss can lose records
+          --survive zone                | measured on Kafka: a zone (controllers stayed up)
           --survive power=one           | Kafka without fsync lost 585 of 1738 records
           --survive power=one           | when all replicas were down and the last to fail lost power
           --survive power=one           | log.flush.interval.messages=1
-          --survive power=one           | Kafka 4.4.0 with KRaft, unmodified (linger 0ms, -XX:+UseSerialGC)
-          --survive zone                | The p99 of Kafka was 9.80 ms
-          --survive zone --stall 2s     | Kafka with failure detection 600ms met the stall limit (1218 ms
+          --survive power=one           | Kafka 4.4.0 with KRaft, unmodified.
+          --survive zone                | The p99 of rvi's ISR without fsync was 6.70 ms at 100 appends/s (3 replicas, same run)
+          --stall 2s                    | Kafka with failure detection 600ms met the stall limit (
           --survive crashes=2,power=one | durabilityEvents=acker-last
           --fsync 2ms                   | simulated fsync
           --stall 2s                    | broker.session.timeout.ms=500, broker.heartbeat.interval.ms=100
-          --stall 2s                    | 3 replicas, controllers spared)
+          --stall 2s                    | 3 replicas, controllers stayed up)
           --stall 2s                    | risk false failovers
           --stall 12s                   | controller.quorum.fetch.timeout.ms
-          --survive zone --stall 2s     | Raft with failure detection 600ms missed the stall limit (2167 ms
+          --survive zone --stall 2s     | Raft on gRPC with failure detection 600ms missed the stall limit (2167 ms
           --survive zone --stall 15s    | 30 to 45 s when a zone falls silent
           --survive zone --stall 1s     | kafka.producer.request.timeout.ms=416
           --survive zone+1              | 9 (5 in five zones)
-          --survive disks=2             | forced recovery (5 replicas keep writing)
+          --survive disks=2             | Writing after 2 disk losses needs 5 controllers.
           --p99 3ms --fsync 5ms         | Only ISR without fsync remains, but it is not confirmed
           --round-trip 70ms --stall 400ms | Neither protocol
           --round-trip 70ms --stall 900ms | election timeout of 210 ms
@@ -124,28 +126,41 @@ final class ReviewAnswersTest {
           --p99 10ms                    | fsync 0.36 ms
           --p99 100ms --round-trip 20ms | max.in.flight.requests.per.connection=1 gave 61.5 ms
           --survive zone+1,power=all --stall 3s | Raft needs 9 replicas with fsync. ISR needs 6 replicas with fsync and 9 controllers.
-          --zones 3 --survive crashes=2 | without the fullest zone, writes continue and records can be lost
+          --zones 3 --survive crashes=2 | A zone loss or 2 disk or power losses can lose records
           --zones 3 --survive crashes=2 | Only Raft also survives the loss of a zone.
-          --zones 2 --survive crashes=1 | writes stop and records can be lost
-          --survive zone,crashes=2 --round-trip 50ms | Raft: A write takes at least 50 ms. No run measured
+          --zones 2 --survive crashes=1 | So can a zone loss.
+          --survive zone,crashes=2 --round-trip 50ms | Raft: A write takes at least 50 ms, assuming equal distances. No run measured
           --survive power=one --fsync 2ms | with injected stalls: 2ms + 30ms at 0.5%
-          --survive crashes=2           | The p99 was 6.75 ms at 200 appends/s (5 replicas
+          --survive crashes=2           | The p99 of Kafka without fsync was 7.40 ms at 100 appends/s (3 replicas, same run)
           --survive zone                | 3, or 6 with separate controllers, as Kafka advises
-          --stall 2s                    | A cautious choice is an election timeout of 500 ms. After a leader crash, Raft with failure detection 600ms met the stall limit (1097 ms
-          --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft with failure detection 600ms missed
-          --survive zone --stall 1s     | which no run confirms. After a crash, Raft with failure detection 600ms missed
-          --survive zone --stall 2s     | After a zone loss, Kafka with failure detection 600ms met
+          --stall 2s                    | A cautious choice is an election timeout of 500 ms. After a leader crash, Raft on gRPC with failure detection 600ms met the stall limit (1097 ms
+          --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft on gRPC with failure detection 600ms missed
+          --survive zone --stall 1s     | which no run confirms. After a crash, Raft on gRPC with failure detection 600ms missed
+          --survive zone --stall 2s     | After a zone loss, rvi's ISR with failure detection 600ms met
           --survive zone --fsync 2ms    | Raft: A write takes at least 2 ms. No run measured its p99
           --zones 2 --survive crashes=1 --round-trip 50ms | Raft: A leader in the larger zone needs no round trip.
           --zones 2 --survive crashes=1 --round-trip 70ms --stall 900ms | Raft: A leader in the larger zone needs no round trip. No run measured its p99 on a similar system. A cautious choice for the stall limit is an election timeout of 210 ms
           --p99 10ms                    | Neither is confirmed to meet the limits; that takes a run on the target machines.
-          --rate 2500                   | The p99 was 32.6 ms (unreliable) at 2000 appends/s
+          --rate 2500                   | was 32.6 ms (unreliable) at 2000 appends/s
           --rate 40000                  | To keep writing while any 1 machine is down
           --rate 40000                  | Load 40000 records/s of 1024 B the same Leaders send
           --rate 40000 --p99 10ms       | under a lighter load than yours, which cannot confirm the p99 limit
           --rate 10 --record-bytes 4MiB --p99 10ms | under a lighter load than yours, which cannot confirm the p99 limit
           --rate 25000 --p99 10ms       | To time Raft on your hosts (about
-          --rate 40000                  | Raft: No run measured its p99 on a similar system at this load.
+          --rate 40000 --zones 3        | Raft: No run measured its p99 on a similar system at this load.
+          --rate 40000                  | Kafka without fsync completed 12000 appends/s, but could not keep up with 36000 in 5 of 5 clusters (3 replicas, 1024 B records, one request in flight
+          --rate 12000 --p99 20ms       | Raft on framed TCP with fsync was 176 ms at 12000 appends/s
+          --rate 1000                   | Kafka without fsync was 9.65 ms at 1000 appends/s
+          --survive zone --p99 10ms     | The p99 of Raft on gRPC with fsync was 9.89 ms
+          --survive crashes=2           | 3 crashes can stop writes.
+          --survive zone+1              | So can a zone plus 2 crashes.
+          --survive zone+1 --stall 20s  | By theory, an election timeout of 3000 ms fits the stall limit.
+          --survive zone+1 --stall 20s  | ISR is not confirmed to meet the limits
+          --survive crashes=0,disks=2   | 3, or 4 with separate controllers fsync
+          --survive zone --round-trip 30ms | took 1.1 round trips for Raft on gRPC with fsync and 6.9 round trips for Kafka
+          --survive zone --round-trip 20ms --p99 15ms | If only one site is far, give --round-trip NEAR,FAR.
+          --round-trip 3ms,20ms --p99 15ms | Raft ISR, as in Kafka (ruled out)
+          --round-trip 3ms,20ms --p99 15ms | at least 3 ms if a near site leads, and 20 ms while one is down
           --rate 40000                  | Sizes ignore throughput.
           --survive crashes=2 --rate 40000 --record-bytes 1000 | Leaders send 160 MB/s 120 MB/s Written and stored 17.3 TB/day 13.8 TB/day
           --survive crashes=2 --zones 3 --rate 40000 --record-bytes 1000 | Across zones 128 MB/s 100 MB/s

@@ -61,7 +61,7 @@ final class ReviewCommandTest {
     String id = "rvi:831fa4dd2a93#latency/kafka-n3-m2-none-1024/append.response.p50";
 
     assertThat(rvi.run(0, "cite", id, "-o", "../results"))
-        .contains("Kafka 4.4.0", "producer linger 0ms, requests in flight 5");
+        .contains("Kafka 4.4.0", "producer with linger 0ms and 5 in flight");
   }
 
   @Test

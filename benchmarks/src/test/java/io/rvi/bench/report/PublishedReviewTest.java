@@ -109,8 +109,9 @@ final class PublishedReviewTest {
 
     assertThat(report)
         .containsSubsequence(
-            "Highest rate sustained",
-            "1000 records/s | 1000 records/s | no rate qualified |",
+            "Highest rate that every cluster completed | 36000 records/s",
+            "1000 records/s | 1000 records/s | none |",
+            "Clusters within the p99 limit (1000 appends/s) | 5 of 5 | 5 of 5 | 4 of 5",
             "Median latency at 12000 appends/s",
             "p99 latency at 12000 appends/s",
             "Clusters that could not keep up (36000 appends/s) | 0 of 5 | 5 of 5 | 5 of 5")
@@ -150,9 +151,10 @@ final class PublishedReviewTest {
         .allMatch(cell -> cell.is(":has(.fails)"));
     assertThat(page.select(".table th").text())
         .contains("Machines", "Cross-zone traffic", "slow follower", "leader falls silent")
-        .contains("rolling restart", "pauses of 500ms", "p99 on a slower disk", "simulated");
+        .contains("rolling restart", "pauses of 500ms", "p99 on a slower disk", "simulated")
+        .contains("one request in flight", "Raft on gRPC, run designs");
     assertThat(page.select(".table td").text())
-        .contains("and stayed offline", "one request in flight", "15 trials on 1 cluster");
+        .contains("and stayed offline", "15 trials on 1 cluster");
     assertThat(page.expectFirst(".table").text()).contains("no fsync", "min ISR 1");
   }
 
@@ -192,7 +194,8 @@ final class PublishedReviewTest {
         .allSatisfy(
             chart ->
                 assertThat(files.get(chart))
-                    .contains("deployment/kafka-n3-m2-none-1024/append.p99", "ran separately"));
+                    .contains("deployment/isr-n3-m2-none-1024/append.p99")
+                    .doesNotContain("/kafka-"));
     assertThat(files.get(Review.APPENDIX))
         .contains("(figures/append-latency.svg)", "(figures/stalls.svg)", "Raft without fsync lost")
         .contains("rvi's ISR without fsync lost 2937 of 4070 records and stayed offline")

@@ -3,16 +3,20 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.stored.Catalog;
 import io.rvi.bench.internal.tools.review.Load;
 import io.rvi.bench.internal.tools.review.Requirements;
 import io.rvi.bench.internal.tools.review.Review;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.ResultId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +30,7 @@ import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks properties that the Markdown from {@code rvi review} must have, whatever the user requires
@@ -43,6 +48,12 @@ final class ReviewPropertiesTest {
           "Written on 2027-01-01 by rvi 1.0 with rvi review --survive zone --zones 3 --p99 1s"
               + " --stall 1s --round-trip 1ms --fsync 1ms --rate 1 --record-bytes 1 --to review.");
 
+  private static final String SYSTEM =
+      "(Raft(?: on gRPC| on framed TCP)?|rvi's ISR|Kafka) (with(?:out)? fsync|with failure|with Kafka's)";
+
+  /** The published run of Kafka with one request in flight. */
+  private static final String ONE_REQUEST = "800c689a5fca";
+
   private static final List<Page> PAGES = new ArrayList<>();
 
   private record Page(Requirements wanted, String text, String chart) {
@@ -53,6 +64,14 @@ final class ReviewPropertiesTest {
     /** Counts the words including the markup, as wc does. */
     int words() {
       return text.strip().split("\\s+", -1).length;
+    }
+
+    /** Returns the ids in a line's footnote, in the order in which the line cites them. */
+    List<ResultId> cited(String line) {
+      return matches("\\[(\\d+)\\\\]$", line)
+          .flatMap(note -> matches("`(rvi:\\S+)`", line(note.group(1) + ". `")))
+          .map(id -> ResultId.parse(id.group(1)))
+          .toList();
     }
 
     String answer() {
@@ -81,8 +100,11 @@ final class ReviewPropertiesTest {
           protocol.equals("Raft")
               && wanted.survival().zones() > 1
               && 2 * count("In each zone", protocol) > replicas;
-      return (replicas > 1 && !isLocal ? wanted.roundTripMs() : 0)
-          + (syncs(protocol) ? wanted.fsyncMs() : 0);
+      int zones = wanted.survival().zones();
+      boolean waitsForFarSite =
+          protocol.equals("ISR") && wanted.roundTripMs() > 0 && zones > 2 && replicas >= zones;
+      double tripMs = Math.max(wanted.roundTripMs(), waitsForFarSite ? wanted.farRoundTripMs() : 0);
+      return (replicas > 1 && !isLocal ? tripMs : 0) + (syncs(protocol) ? wanted.fsyncMs() : 0);
     }
 
     @Override
@@ -146,7 +168,14 @@ final class ReviewPropertiesTest {
         pick(random, 0.0, 0.0, 0.25, 1.0, 2.0, 5.0),
         pick(random, 0.0, 3.0, 10.0, 100.0),
         pick(random, 0.0, 100.0, 1_000.0, 2_000.0, 2_000.0, 15_000.0, 60_000.0),
-        pick(random, Load.NONE, new Load(100, 1_000), new Load(2_000, 200), new Load(40_000, 200)));
+        pick(
+            random,
+            Load.NONE,
+            new Load(100, 1_000),
+            new Load(2_000, 200),
+            new Load(12_000, 200),
+            new Load(40_000, 200)),
+        zones > 2 ? pick(random, 0.0, 0.0, 60.0) : 0);
   }
 
   @SafeVarargs
@@ -225,11 +254,9 @@ final class ReviewPropertiesTest {
             replicas - fullest.get(0) >= copies && 2 * fullest.get(isRaft ? 0 : 1) < voters;
         boolean keeps = copies > fullest.get(0);
 
-        assertThat(page.cell("Remaining risk", protocol))
-            .as("%s", page)
-            .contains(
-                writes ? "writes continue" : "writes stop",
-                keeps ? "records survive" : "records can be lost");
+        String risk = page.cell("Remaining risk", protocol);
+        assertThat(risk.contains("So can a zone loss.")).as("%s", page).isEqualTo(!writes);
+        assertThat(risk.contains("A zone loss or")).as("%s", page).isEqualTo(!keeps);
         if (page.wanted.survival().losesZone() || page.answer().contains(protocol + " also")) {
           assertThat(writes && keeps).as("%s", page).isTrue();
         }
@@ -261,6 +288,65 @@ final class ReviewPropertiesTest {
       }
     }
     assertThat(quoted).isGreaterThan(CASES / 2);
+  }
+
+  @Test
+  void shouldNameTheSystemTransportAndFsyncOfTheFigureBesideThem() throws IOException {
+    Map<String, JsonNode> parities = new HashMap<>();
+    for (Catalog.Entry entry : PublishedReview.entries()) {
+      parities.put(
+          entry.bundle().digest().orElseThrow().substring(0, ResultId.HEX_DIGITS),
+          Json.parse(entry.bundle().read("config/parity.json")));
+    }
+    int named = 0;
+    for (Page page : withTable()) {
+      assertThat(page.text.split("## Limits", 2)[1]).doesNotContain("gRPC", "TCP");
+      for (String line : List.of(page.line("With sites"), page.times("Raft"), page.times("ISR"))) {
+        // The figure from another run of the same design follows no name of its own.
+        List<ResultId> ids =
+            page.cited(line).stream().filter(id -> !id.bundle().equals(ONE_REQUEST)).toList();
+        List<MatchResult> names = matches(SYSTEM, line).toList();
+        assertThat(names).as("%s", page).hasSameSizeAs(ids);
+        for (int i = 0; i < ids.size(); i++, named++) {
+          String cell = ids.get(i).figure().cell();
+          MatchResult name = names.get(i);
+          String transport =
+              Objects.requireNonNull(parities.get(ids.get(i).bundle()))
+                  .at("/transport/raft")
+                  .asString("");
+          String expected =
+              cell.startsWith("raft-")
+                  ? "Raft on " + (transport.startsWith("gRPC") ? "gRPC" : "framed TCP")
+                  : cell.startsWith("isr-") ? "rvi's ISR" : "Kafka";
+          assertThat(name.group(1)).as("%s", page).isEqualTo(expected);
+          if (name.group(2).endsWith("fsync")) {
+            assertThat(name.group(2).equals("without fsync"))
+                .as("%s", page)
+                .isEqualTo(cell.contains("-none-"));
+          }
+        }
+      }
+    }
+    assertThat(named).isGreaterThan(CASES / 2);
+  }
+
+  @Test
+  void shouldSayIfTheTimesOfTheTwoDesignsComeFromDifferentRuns() {
+    for (Page page : withTable()) {
+      long runs =
+          PROTOCOLS.stream()
+              .flatMap(
+                  protocol ->
+                      page.cited(page.times(protocol)).stream()
+                          .filter(id -> id.figure().metric().endsWith("p99"))
+                          .limit(1))
+              .map(ResultId::bundle)
+              .distinct()
+              .count();
+      assertThat(page.times("ISR"))
+          .as("%s", page)
+          .matches(text -> runs < 2 || text.contains("not comparable"));
+    }
   }
 
   @Test

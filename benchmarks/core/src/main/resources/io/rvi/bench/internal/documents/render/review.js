@@ -38,14 +38,19 @@ function startReview(say) {
       show('choice', '<p>Enter a limit above zero, or leave it empty.</p>');
       return;
     }
-    var [question, rows, timings, choices] = data.answers[['zones', 'zone', 'crashes', 'disks', 'power'].map(value).join('/')];
+    var [question, rows, timings, choices, trips] = data.answers[['zones', 'zone', 'crashes', 'disks', 'power'].map(value).join('/')];
     var fsync = form.elements.fsync;
     var hardware = form.elements['round-trip'].selectedIndex * fsync.length + fsync.selectedIndex;
     var sized = timings.map(one => judge(shared(shared(one)[hardware])));
     var outcome = sized.reduce((set, one, i) => set | one.bits << 2 * i, 0);
     show('question', '<p>' + shared(question) + '</p>');
-    show('sizes', sized.length ? table(rows.map(row => shared(row).map(shared))) : '');
-    show('choice', '<p class=headline>' + shared(choices[outcome]) + '</p>');
+    var cells = rows.map(row => shared(row).map(shared));
+    sized.forEach(function (one, i) {
+      if (one.bits & 1 && !cells[0][i + 1].endsWith(data.ruledOut)) { cells[0][i + 1] += data.ruledOut; }
+    });
+    var distance = shared(shared(trips)[hardware]);
+    show('sizes', sized.length ? table(cells) : '');
+    show('choice', '<p class=headline>' + shared(choices[outcome]) + '</p>' + (distance && '<p>' + distance + '</p>'));
     show('times', '<ul>' + data.existing.map(shared).map(judge).concat(sized).map(one => '<li>' + one.line).join('') + '</ul>');
   }
 

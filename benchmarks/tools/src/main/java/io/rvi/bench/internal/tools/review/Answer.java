@@ -60,13 +60,18 @@ public final class Answer {
 
   /** Returns the table of recommendations, or an empty list if no cluster survives the failures. */
   List<Block> table() {
-    return all.isEmpty() ? List.of() : List.of(Recommendation.table(all, wanted));
+    return all.isEmpty()
+        ? List.of()
+        : List.of(Recommendation.table(all, wanted, one -> objection(one).isPresent()));
   }
 
   /** Returns the sentences of the answer that may cite figures. */
   Stream<Sentence> cited() {
-    return Stream.concat(
-        all.stream().map(one -> one.evidence().summary()), times().items().stream());
+    return Stream.of(
+            all.stream().map(one -> one.evidence().summary()),
+            Stream.of(roundTrips()),
+            times().items().stream())
+        .flatMap(Function.identity());
   }
 
   Optional<Bars> chart() {
@@ -85,8 +90,17 @@ public final class Answer {
                 .anyMatch(verdict -> verdict.status() == Status.OPEN));
   }
 
-  Block choice() {
-    return new Paragraph(Style.HEADLINE, conclusion());
+  List<Block> choice() {
+    Block headline = new Paragraph(Style.HEADLINE, conclusion());
+    Sentence trips = roundTrips();
+    return trips.isEmpty()
+        ? List.of(headline)
+        : List.of(headline, new Paragraph(Style.PLAIN, trips));
+  }
+
+  private Sentence roundTrips() {
+    return new RoundTrips(library, all.stream().map(Recommendation::sizing).toList(), wanted)
+        .sentence();
   }
 
   Items times() {
@@ -112,7 +126,8 @@ public final class Answer {
     lines
         .subList(0, own)
         .forEach(line -> blocks.addAll(List.of(new Paragraph(Style.PLAIN, line), blank)));
-    blocks.addAll(List.of(question(), choice()));
+    blocks.add(question());
+    blocks.addAll(choice());
     blocks.addAll(table());
     blocks.add(new Items(lines.subList(own, lines.size())));
     List<Sentence> notes = new ArrayList<>(notes());
@@ -127,6 +142,12 @@ public final class Answer {
     List<Sentence> notes = new ArrayList<>();
     if (!all.isEmpty()) {
       notes.add(Sentence.of(wanted.stallMs() > 0 ? Caveat.SHORT_TIMERS : ""));
+      boolean isAssumed =
+          wanted.roundTripMs() >= Network.DISTANT_MS
+              && wanted.farRoundTripMs() == 0
+              && left().stream().noneMatch(one -> one.family() == Family.RAFT);
+      notes.add(
+          Sentence.of(isAssumed ? "If only one site is far, give --round-trip NEAR,FAR." : ""));
       notes.add(Sentence.of(wanted.load().isGiven() ? Caveat.THROUGHPUT + " " + Caveat.COSTS : ""));
     }
     notes.add(losses(this::concerns));
@@ -169,9 +190,10 @@ public final class Answer {
     losses.stream()
         .map(Loss::reading)
         .filter(one -> Family.ISR.isProduct(one.cell()))
-        .flatMap(one -> one.source().implementation(Family.ISR.product).stream())
+        .map(one -> one.system().implementation())
+        .filter(one -> !one.isEmpty())
         .distinct()
-        .forEach(one -> text.say(" rvi ran " + one));
+        .forEach(one -> text.say(" rvi ran " + one + "."));
     return text;
   }
 
@@ -232,7 +254,10 @@ public final class Answer {
     }
     root.put("conclusion", conclusion());
     ArrayNode notes = root.putArray("notes");
-    Stream.concat(times().items().stream(), notes().stream()).forEach(one -> notes.add(one.text()));
+    Stream.of(times().items(), List.of(roundTrips()), notes())
+        .flatMap(List::stream)
+        .filter(one -> !one.isEmpty())
+        .forEach(one -> notes.add(one.text()));
     return root;
   }
 }

@@ -65,7 +65,7 @@ record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) 
     boolean hasKafka = all.stream().anyMatch(one -> Family.ISR.isProduct(one.cell()));
     return all.stream()
         .findFirst()
-        .map(first -> new Bars(title, "trial", groups, hasKafka ? "controllers spared" : ""));
+        .map(first -> new Bars(title, "trial", groups, hasKafka ? Words.CONTROLLERS_UP : ""));
   }
 
   /** Returns the first measurement and all others that were measured side by side with it. */
@@ -76,8 +76,7 @@ record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) 
               Reading first = reading.apply(times.get(0));
               Reading other = reading.apply(one);
               return other.figure().id().metric().equals(first.figure().id().metric())
-                  && (other.source().equals(first.source())
-                      || library.ofKafkaAlone(first).equals(Optional.of(other)));
+                  && other.source().equals(first.source());
             })
         .toList();
   }

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  *
  * <p>The figures are for the measured cluster size that is nearest to three replicas. Two sets of
  * published Kafka latencies come from runs of their own: those across zones, and those with one
- * request in flight. A set is shown beside another run's figures only if the two runs had the same
- * delay between zones, the same disk and the same load.
+ * request in flight. Such a set gets rows of its own, below those of the run whose setup it
+ * repeats.
  */
 final class Appendix {
   private final Library library;
@@ -79,21 +79,18 @@ final class Appendix {
   /** Returns the caveats on the figures, and a description of each backend. */
   List<String> limits() {
     Stream<String> implementations =
-        figures.designs().stream()
-            .map(Cell::backend)
-            .distinct()
-            .flatMap(
-                backend ->
-                    library.sources.stream()
-                        .flatMap(source -> source.implementation(backend).stream())
-                        .map(text -> "The backend " + backend + " is " + text)
-                        .limit(1));
+        library.products(figures.designs().stream().map(Cell::backend).distinct());
     return Stream.concat(Caveat.OF_FIGURES.stream(), implementations).toList();
   }
 
   static Block runs(List<Source> sources, Function<Source, Sentence> name) {
     List<Sentence> lines = sources.stream().map(one -> describe(one, name.apply(one))).toList();
     return new Section("runs", "Runs", Group.of("runs", new Items(lines)));
+  }
+
+  private static String transport(Source source) {
+    String transport = source.conditions().system(Family.RAFT.key).transport();
+    return transport.isEmpty() ? "" : Family.RAFT.title + " on " + transport;
   }
 
   private static Sentence describe(Source source, Sentence name) {
@@ -105,6 +102,7 @@ final class Appendix {
                     source.isPublished() ? "" : "own run",
                     source.validity(),
                     source.hardware(),
+                    transport(source),
                     new ConditionsText(source.data()).workload())
                 + ".");
   }

@@ -8,7 +8,7 @@ final class Caveat {
 
   static final String TIMES = "Times hold only for their own run.";
 
-  static final String COSTS = "Costs count only replicated payload, with spread leaders.";
+  static final String COSTS = "Costs leave out headers, compression and clients' traffic.";
 
   static final String THROUGHPUT = "Sizes ignore throughput.";
 
@@ -16,7 +16,7 @@ final class Caveat {
   static final List<String> OF_FIGURES =
       List.of(
           "A Kafka broker serves one producer's requests in turn. Over a slow link, much of Kafka's latency is that queue, not the protocol.",
-          "Stalls are per partition, and mostly follow the failure detection time. A shorter one mistakes more pauses for crashes. rvi scales Kafka's request timeout with it, and spares the controllers.");
+          "Stalls are per partition, and mostly follow the failure detection time. A shorter one mistakes more pauses for crashes. rvi scales Kafka's request timeout with it, and stops no controller.");
 
   private Caveat() {}
 
@@ -36,10 +36,10 @@ final class Caveat {
 
   private static List<String> of(Requirements wanted, boolean advisesTimers) {
     return List.of(
-        "Sizes follow from quorum arithmetic, for each failure on its own. They ignore throughput."
+        "Sizes follow from quorum arithmetic, for each failure alone. They ignore throughput."
             + (wanted.load().isGiven() ? " " + COSTS : ""),
-        "ISR assumes acks=all and clean elections. Using acks=1 saves a round trip, but one crash can lose records.",
-        "With spread leaders, every crash stalls some Raft partitions too."
+        "ISR assumes acks=all and clean elections. With acks=1, one crash can lose records.",
+        "If every node leads partitions, any crash stalls some under Raft too."
             + (advisesTimers ? " " + SHORT_TIMERS : ""));
   }
 }

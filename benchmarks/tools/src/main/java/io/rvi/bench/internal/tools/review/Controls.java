@@ -56,7 +56,16 @@ record Controls(Requirements wanted) {
         .flatMap(
             trip ->
                 fsyncs().stream()
-                    .map(fsync -> new Requirements(survival, trip, fsync, 0, 0, wanted.load())))
+                    .map(
+                        fsync ->
+                            new Requirements(
+                                survival,
+                                trip,
+                                fsync,
+                                0,
+                                0,
+                                wanted.load(),
+                                wanted.farRoundTripMs())))
         .toList();
   }
 
@@ -75,7 +84,13 @@ record Controls(Requirements wanted) {
             "Deployment",
             List.of(
                 count("zones", "Zones", survival.zones(), zones()),
-                time("round-trip", "Round trip", wanted.roundTripMs(), roundTrips()),
+                time(
+                    "round-trip",
+                    wanted.farRoundTripMs() == 0
+                        ? "Round trip"
+                        : "Round trip (far site " + Words.ms(wanted.farRoundTripMs()) + ")",
+                    wanted.roundTripMs(),
+                    roundTrips()),
                 time("fsync", "Fsync time", wanted.fsyncMs(), fsyncs()))),
         new Fieldset(
             "At most",

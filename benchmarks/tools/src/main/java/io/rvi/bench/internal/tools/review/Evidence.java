@@ -173,7 +173,7 @@ final class Evidence {
   }
 
   private String spared(boolean wereSpared) {
-    return wereSpared && sizing.coordinators() > 0 ? " (controllers spared)" : "";
+    return wereSpared && sizing.coordinators() > 0 ? " (" + Words.CONTROLLERS_UP + ")" : "";
   }
 
   /**

@@ -29,8 +29,7 @@ import java.util.stream.Stream;
 /**
  * A table of the measurements of each backend and flush class, at the cluster size that is nearest
  * to the usual three replicas. All times in one row or chart come from a single run, because the
- * times of different runs must not be compared. The exception is a time from a {@link
- * Library#ofKafkaAlone run of Kafka alone}, which is labelled with the name of that run.
+ * times of different runs must not be compared.
  */
 final class FigureTable {
   private final Library library;
@@ -120,7 +119,7 @@ final class FigureTable {
 
   private void addFailures() {
     Stream.of(DurabilityEvent.values()).forEach(this::addPowerLoss);
-    row("Crashes survived", "controllers spared", shown(library.crashes()), FigureTable::count);
+    row("Crashes survived", Words.CONTROLLERS_UP, shown(library.crashes()), FigureTable::count);
     row(
         "Disk losses survived",
         "worst case",
@@ -162,7 +161,7 @@ final class FigureTable {
         new Bars(
             "Write stall after a failure",
             "trial",
-            withKafka(crashes.isEmpty() ? ofZones : ofCrashes),
+            crashes.isEmpty() ? ofZones : ofCrashes,
             detection(crashes.isEmpty() ? zones : crashes)));
     // Show the longest stalls of any run too. The medians above may come from a run with a short
     // failure detection time, and a reader might assume that they also hold with default timers.
@@ -225,9 +224,7 @@ final class FigureTable {
     groups.put("p99 latency", shown(network.read("p99").stream()));
     groups.put("p99 at the higher rate", shown(network.atHighRate().read("p99").stream()));
     groups.forEach((title, readings) -> times(title, network.words(), readings));
-    charts.put(
-        "append-latency",
-        new Bars("Append latency", "cluster", withKafka(groups), network.words()));
+    charts.put("append-latency", new Bars("Append latency", "cluster", groups, network.words()));
     if (!network.source().hasSimulatedDisk()) {
       library.networks.stream()
           .filter(one -> one.source().hasSimulatedDisk())
@@ -269,20 +266,27 @@ final class FigureTable {
     if (readings.isEmpty()) {
       return;
     }
-    Reading first = readings.get(0);
-    Source run = first.source();
-    String disk = new ConditionsText(run.data()).simulatedDisk();
-    row(
-        title,
-        ConditionsText.join(conditions, first.load(), disk, "run " + run.name()),
-        Stream.concat(readings.stream(), library.ofKafkaAlone(first).stream()).toList(),
-        one -> one.source().equals(run) ? time(one) : note(time(one), otherRun(one)));
+    timesOfOneRun(title, conditions, readings);
+    library
+        .ofKafkaAlone(readings.get(0))
+        .ifPresent(
+            kafka ->
+                timesOfOneRun(
+                    title, ConditionsText.join(conditions, Words.inFlight(kafka)), List.of(kafka)));
   }
 
-  private static String otherRun(Reading kafka) {
-    return ConditionsText.join(
-        kafka.hasOneRequestInFlight() ? "one request in flight" : "",
-        "run " + kafka.source().name());
+  private void timesOfOneRun(String title, String conditions, List<Reading> readings) {
+    Source run = readings.get(0).source();
+    row(
+        title,
+        ConditionsText.join(
+            conditions,
+            readings.get(0).load(),
+            new ConditionsText(run.data()).simulatedDisk(),
+            Words.transport(readings.stream()),
+            "run " + run.name()),
+        readings,
+        FigureTable::time);
   }
 
   private void row(
@@ -298,20 +302,6 @@ final class FigureTable {
       }
       rows.add(cells);
     }
-  }
-
-  /** Adds a bar from a run of Kafka alone to each group that has no bar for Kafka. */
-  private Map<String, List<Reading>> withKafka(Map<String, List<Reading>> groups) {
-    Map<String, List<Reading>> all = new LinkedHashMap<>();
-    groups.forEach(
-        (title, bars) -> {
-          Stream<Reading> kafka =
-              bars.stream().anyMatch(one -> Family.ISR.isProduct(one.cell()))
-                  ? Stream.empty()
-                  : bars.stream().limit(1).flatMap(one -> library.ofKafkaAlone(one).stream());
-          all.put(title, Stream.concat(bars.stream(), kafka).toList());
-        });
-    return all;
   }
 
   /**

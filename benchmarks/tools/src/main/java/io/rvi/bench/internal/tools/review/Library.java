@@ -3,7 +3,6 @@ package io.rvi.bench.internal.tools.review;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.Subject;
-import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.ResultId;
@@ -33,14 +32,15 @@ final class Library {
 
   final List<Source> sources;
   final List<Network> networks;
+  final List<Network> sweeps;
   final List<Loss> losses;
   final List<ExistingCluster> existing;
 
   /**
-   * Caches the nearest latency measurement, because the HTML page looks up the same cluster size
+   * Caches the latencies that may be quoted, because the HTML page looks up the same cluster size
    * for many different requirements.
    */
-  final Map<List<Object>, Sentence> nearestLatencies = new HashMap<>();
+  final Map<List<Object>, List<Nearest.Latency>> latencies = new HashMap<>();
 
   private final Map<List<Object>, List<Network>> byDistance = new HashMap<>();
 
@@ -51,6 +51,7 @@ final class Library {
   Library(List<Source> given) {
     sources = given.stream().sorted(PREFERRED).toList();
     networks = sources.stream().flatMap(source -> Network.of(source).stream()).toList();
+    sweeps = sources.stream().flatMap(Network::ofSweep).toList();
     existing = ExistingCluster.of(sources);
     losses = sources.stream().flatMap(source -> Loss.of(source).stream()).toList();
   }
@@ -77,7 +78,8 @@ final class Library {
   /**
    * Returns the same figure as {@code beside} from a published run that measured only Kafka. Such a
    * run repeats the zones or distances of another published run, in which Kafka was absent or used
-   * its default producer settings. It is used only if both runs had the same links, disk and load.
+   * its default producer settings. It is used only if both runs had the same links, disk and load,
+   * and always as a run of its own.
    */
   Optional<Reading> ofKafkaAlone(Reading beside) {
     FigureId id = beside.figure().id();
@@ -161,6 +163,21 @@ final class Library {
   private static boolean isOneSided(Network network) {
     return network.source().isPublished()
         && network.read("p50").stream().map(Reading::cell).noneMatch(Family::syncs);
+  }
+
+  /**
+   * Says what each backend's name stands for. Transports belong to single runs, and are left out.
+   */
+  Stream<String> products(Stream<String> backends) {
+    return backends.flatMap(
+        backend ->
+            sources.stream()
+                .map(source -> source.conditions().system(backend).product())
+                .filter(product -> !product.isEmpty())
+                .distinct()
+                .reduce((one, other) -> one + " or " + other)
+                .map(products -> Words.backend(backend) + " is " + products + ".")
+                .stream());
   }
 
   /** Returns the name of the experiment that measures a subject. It is the same for all sources. */

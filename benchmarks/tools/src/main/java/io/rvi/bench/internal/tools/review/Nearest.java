@@ -31,8 +31,10 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>Among such runs, those on a typical network come first if the reader gave no round trip. Next,
- * the reader's own VALID runs are preferred. After that, Kafka is preferred to rvi's ISR, and then
- * the nearest replica count wins.
+ * the reader's own VALID runs are preferred, and then the rate that is nearest to the reader's,
+ * which may be a step of a sweep. Among the best of these, a run that measured both protocols wins,
+ * because only its times can be compared. After that, Kafka is preferred to rvi's ISR, and then the
+ * nearest replica count wins.
  *
  * <p>A stall may be quoted from a run on any network, unless the reader's round trip and fsync time
  * add up to more than 5 ms. In that case, the run's hardware must resemble the reader's.
@@ -45,33 +47,109 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
     }
   }
 
-  Optional<Latency> latency() {
-    double writeMs = wanted.writeMs(sizing);
-    // If the reader gave no round trip, any network may be quoted, but typical ones are preferred.
-    Comparator<Latency> byLinks =
-        Comparator.comparingDouble(
-            one -> wanted.roundTripMs() > 0 ? 0 : one.network.distance(wanted));
-    return library.nearest(wanted).stream()
-        .filter(network -> network.resembles(wanted, sizing.fsync()))
-        .filter(network -> !(wanted.isZoned() && network.isLoopback()))
-        .flatMap(network -> network.atRatesFor(wanted.load()))
-        .flatMap(network -> ofDesign(network.read("p99")).map(p99 -> new Latency(network, p99)))
-        .filter(one -> wanted.load().isCoveredBy(one.network.loadOf(one.p99)))
-        .filter(one -> Figures.value(one.median().orElse(one.p99).figure()) >= writeMs)
-        .min(
-            byLinks
-                .thenComparingInt(one -> one.p99.source().rank())
-                .thenComparing(Latency::p99, byDesign()));
+  /** Returns the search for the other protocol's cluster that meets the same requirements. */
+  private Nearest rival() {
+    Family other = Family.of(sizing) == Family.RAFT ? Family.ISR : Family.RAFT;
+    return new Nearest(
+        library, Sizing.smallest(other.protocol, wanted.survival()).orElseThrow(), wanted);
   }
 
-  /**
-   * Returns a sentence that gives the p99 and its conditions, or that says that no run measured it.
-   */
+  Optional<Latency> latency() {
+    boolean isRaft = Family.of(sizing) == Family.RAFT;
+    List<Latency> own = candidates();
+    List<Latency> others = rival().candidates();
+    // Both protocols go through the ISR candidates in order, so that they choose the same run.
+    for (Latency isr : isRaft ? others : own) {
+      for (Latency raft : isRaft ? own : others) {
+        if (raft.network.equals(isr.network)) {
+          return Optional.of(isRaft ? raft : isr);
+        }
+      }
+    }
+    return own.stream().findFirst();
+  }
+
+  /** Returns the latencies from the runs that are most like the reader's system, best first. */
+  private List<Latency> candidates() {
+    Requirements system = wanted.forWrites(sizing);
+    return library.latencies.computeIfAbsent(
+        List.of(
+            sizing,
+            system.roundTripMs(),
+            wanted.fsyncMs(),
+            wanted.survival().zones(),
+            wanted.load()),
+        absent -> candidates(system));
+  }
+
+  private List<Latency> candidates(Requirements system) {
+    Load load = wanted.load();
+    // If the reader gave no round trip, any network may be quoted, but typical ones are preferred.
+    Comparator<Latency> bySystem =
+        Comparator.<Latency>comparingDouble(
+                one -> system.roundTripMs() > 0 ? 0 : one.network.distance(system))
+            .thenComparingInt(one -> one.p99.source().rank())
+            .thenComparingDouble(one -> load.isGiven() ? one.network.rate() : 0);
+    boolean hasProductMissed =
+        missedRate().filter(one -> Family.of(sizing).isProduct(one.count().cell())).isPresent();
+    List<Latency> all =
+        Stream.concat(library.nearest(system).stream(), sweeps())
+            .filter(this::isSimilar)
+            .flatMap(network -> network.atRatesFor(load))
+            .flatMap(network -> ofDesign(network.p99s()).map(p99 -> new Latency(network, p99)))
+            .filter(one -> load.isCoveredBy(one.network.loadOf(one.p99)))
+            .filter(one -> !hasProductMissed || Family.of(sizing).isProduct(one.p99.cell()))
+            .filter(
+                one ->
+                    Figures.value(one.median().orElse(one.p99).figure()) >= wanted.writeMs(sizing))
+            .sorted(bySystem.thenComparing(Latency::p99, byDesign()))
+            .toList();
+    return all.stream().takeWhile(one -> bySystem.compare(one, all.get(0)) == 0).toList();
+  }
+
+  private Stream<Network> sweeps() {
+    return library.sweeps.stream().filter(one -> wanted.load().isGiven() && one.suitsDisk(wanted));
+  }
+
+  private boolean isSimilar(Network network) {
+    return network.resembles(wanted.forWrites(sizing), sizing.fsync())
+        && !(wanted.isZoned() && network.isLoopback());
+  }
+
+  /** Finds a sweep in which the design completed no rate as high as the reader's. */
+  private Optional<SweepLimit> missedRate() {
+    return sweeps()
+        .filter(this::isSimilar)
+        .flatMap(
+            step -> ofDesign(step.read("missed")).flatMap(one -> SweepLimit.of(step, one).stream()))
+        .filter(one -> one.completed() * Network.TOLERANCE < wanted.load().recordsPerSecond())
+        .min(
+            Comparator.<SweepLimit>comparingInt(one -> one.count().source().rank())
+                .thenComparing(SweepLimit::count, byDesign()));
+  }
+
+  /** Returns a sentence that gives the p99 and its conditions, or that says why there is none. */
   Sentence p99() {
     String load = wanted.load().isGiven() ? " at this load" : "";
     return latency()
         .map(this::describe)
+        .or(() -> missedRate().map(one -> one.sentence(sizing)))
         .orElseGet(() -> Sentence.of("No run measured its p99 on a similar system" + load + "."));
+  }
+
+  /** Returns the design's median over a network, for the size that is nearest to the usual one. */
+  Optional<Reading> median(Network network) {
+    return ofDesign(network.read("p50"))
+        .min(
+            Comparator.comparing((Reading one) -> !Family.of(sizing).isProduct(one.cell()))
+                .thenComparingInt(one -> Library.oddity(one.cell())));
+  }
+
+  /** Whether ISR's stall comes from another run than Raft's, which the review quotes first. */
+  boolean isStallApart() {
+    Optional<Source> own = stall().map(Reading::source);
+    return Family.of(sizing) == Family.ISR
+        && rival().stall().filter(raft -> !own.equals(Optional.of(raft.source()))).isPresent();
   }
 
   /**
@@ -85,7 +163,8 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
             source ->
                 wanted.remoteWriteMs(sizing) <= Network.DISTANT_MS
                     || (wanted.roundTripMs() > 0
-                        && Network.ofCrashes(source).resembles(wanted, sizing.fsync())))
+                        && Network.ofCrashes(source)
+                            .resembles(wanted.forFailovers(sizing), sizing.fsync())))
         .map(
             source ->
                 wanted.survival().losesZone()
@@ -94,8 +173,7 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
                         .toList()
                     : source.read(Subject.STALLS, "leader-kill.max"))
         .flatMap(stalls -> ofDesign(stalls).min(byDesign()).stream())
-        .findFirst()
-        .map(one -> ofDesign(library.ofKafkaAlone(one).stream().toList()).findFirst().orElse(one));
+        .findFirst();
   }
 
   private Stream<Reading> ofDesign(List<Reading> readings) {
@@ -117,29 +195,36 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
 
   private Sentence describe(Latency latency) {
     Reading p99 = latency.p99;
-    boolean isRaft = Family.of(sizing) == Family.RAFT;
+    Optional<Latency> raft = Family.of(sizing) == Family.ISR ? rival().latency() : Optional.empty();
+    boolean isBeside = raft.filter(one -> one.network.equals(latency.network)).isPresent();
+    String where =
+        ConditionsText.join(
+            latency.network.words(),
+            p99.source().machines(),
+            sizing.fsync() ? p99.source().disk() : "");
     Sentence text =
         p99.atRate()
-            .between(
-                isRaft ? "The p99 was " : "The p99 of " + Words.backend(p99.cell()) + " was ", " (")
+            .between("The p99 of " + Words.design(p99) + " was ", " (")
             .say(
                 ConditionsText.join(
                     Words.size(p99.cell(), sizing),
-                    latency.network.words(),
-                    p99.source().machines(),
-                    sizing.fsync() ? p99.source().disk() : ""))
-            .say(").");
+                    Words.inFlight(p99),
+                    isBeside ? "same run" : where))
+            .say(raft.isEmpty() || isBeside ? ")." : "), which is not comparable with Raft's.");
     if (Family.ISR.isProduct(p99.cell())
         && latency.network.roundTripMs() >= Network.DISTANT_MS
         && !p99.hasOneRequestInFlight()) {
-      text.say(" By default, a producer's requests queue; max.in.flight.requests.per.connection=1 ")
-          .append(
-              library
-                  .ofKafkaAlone(p99)
-                  .filter(Reading::hasOneRequestInFlight)
-                  .filter(one -> Figures.value(one.figure()) >= wanted.writeMs(sizing))
-                  .map(one -> one.flagged().between("gave ", "."))
-                  .orElseGet(() -> Sentence.of("or more producers can help.")));
+      library
+          .ofKafkaAlone(p99)
+          .filter(Reading::hasOneRequestInFlight)
+          .filter(one -> Figures.value(one.figure()) >= wanted.writeMs(sizing))
+          .ifPresent(
+              one ->
+                  text.append(
+                      one.flagged()
+                          .between(
+                              " In another run, max.in.flight.requests.per.connection=1 gave ",
+                              ".")));
     }
     return text;
   }

@@ -72,6 +72,13 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return all.stream().filter(one -> !one.read("p50").isEmpty()).toList();
   }
 
+  /** Returns the steps of a bundle's rate sweep. The harness adds no delay in a sweep. */
+  static Stream<Network> ofSweep(Source source) {
+    double ownMs = source.millis(Conditions.ROUND_TRIP);
+    return source.sweptRates().stream()
+        .map(rate -> new Network(source, Subject.RATES, rate + ".", ownMs, rate));
+  }
+
   /** Returns the network of a bundle's crash trials. The harness adds no delay in those trials. */
   static Network ofCrashes(Source source) {
     return new Network(source, Subject.STALLS, "", source.millis(Conditions.ROUND_TRIP));
@@ -79,6 +86,16 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
 
   List<Reading> read(String percentile) {
     return source.read(subject, prefix + percentile);
+  }
+
+  /**
+   * Returns the p99 latencies. It leaves out a cell if any of its clusters missed the rate, because
+   * only the faster ones then have a p99.
+   */
+  List<Reading> p99s() {
+    return read("p99").stream()
+        .filter(one -> one.sibling(prefix + "missed").filter(n -> n.count() > 0).isEmpty())
+        .toList();
   }
 
   /**
@@ -104,7 +121,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
    * rate by more than {@code TOLERANCE} allows.
    */
   Stream<Network> atRatesFor(Load load) {
-    return load.recordsPerSecond() > rate * TOLERANCE
+    return subject != Subject.RATES && load.recordsPerSecond() > rate * TOLERANCE
         ? Stream.of(this, atHighRate())
         : Stream.of(this);
   }
@@ -189,8 +206,10 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   String words() {
-    return ConditionsText.join(
-        subject == Subject.ZONES && !source.isOnHosts() ? "simulated zones" : "",
-        "round trip " + Words.ms(Words.rough(roundTripMs)));
+    return isLoopback()
+        ? ""
+        : ConditionsText.join(
+            subject == Subject.ZONES && !source.isOnHosts() ? "simulated zones" : "",
+            "round trip " + Words.ms(Words.rough(roundTripMs)));
   }
 }

@@ -48,6 +48,7 @@ final class PageData {
     controls.failures().forEach((key, survival) -> answers.set(key, answer(survival)));
     Load load = controls.wanted().load();
     root.set("existing", array(library.existing.stream().map(one -> times(one.times(load)))));
+    root.put("ruledOut", Recommendation.RULED_OUT);
     ObjectNode citations = root.putObject("citations");
     Stream.concat(others, sentences.keySet().stream())
         .flatMap(Sentence::resultIds)
@@ -59,13 +60,14 @@ final class PageData {
   }
 
   /**
-   * Returns one answer as the array {@code [question, rows, times by protocol, choices by
-   * outcome]}.
+   * Returns one answer as the array {@code [question, rows, times by protocol, choices by outcome,
+   * round trips]}.
    */
   private JsonNode answer(Survival survival) {
     List<Recommendation> all = Recommendation.of(library, survival);
     Requirements wanted = controls.wanted().with(survival);
-    Matrix table = Recommendation.table(all, wanted);
+    Matrix table = Recommendation.table(all, wanted, one -> one.evidence().veto().isPresent());
+    List<Sizing> sizes = all.stream().map(Recommendation::sizing).toList();
     return NODES
         .arrayNode()
         .add(markup(Sentence.of(wanted.question())))
@@ -73,11 +75,12 @@ final class PageData {
             array(
                 Stream.concat(Stream.of(table.head()), table.rows().stream())
                     .map(row -> share(array(row.stream().map(this::markup))))))
-        .add(array(all.stream().map(one -> timing(one.sizing(), survival))))
+        .add(array(all.stream().map(one -> timing(one.sizing(), sizes, survival))))
         .add(
             array(
                 IntStream.range(0, 1 << (2 * all.size()))
-                    .mapToObj(outcome -> choice(all, outcome))));
+                    .mapToObj(outcome -> choice(all, outcome))))
+        .add(roundTrips(sizes, survival));
   }
 
   /**
@@ -101,17 +104,28 @@ final class PageData {
 
   /**
    * Returns the pool index of an array that holds the sizing's times for each choice of hardware.
-   * The times are cached by sizing and zone requirements, because the rest of {@code survival} does
-   * not affect them.
+   * The times are cached by both sizings and the zone requirements, because the rest of {@code
+   * survival} does not affect them.
    */
-  private int timing(Sizing sizing, Survival survival) {
+  private int timing(Sizing sizing, List<Sizing> sizes, Survival survival) {
     return timings.computeIfAbsent(
-        List.of(sizing, survival.zones(), survival.zoneLoss()),
+        List.of(sizing, sizes, survival.zones(), survival.zoneLoss()),
         absent ->
             share(
                 array(
                     controls.hardware(survival).stream()
                         .map(one -> times(new Timing(library, sizing, one).times())))));
+  }
+
+  /** Returns the pool index of an array with a sentence for each choice of hardware. */
+  private int roundTrips(List<Sizing> sizes, Survival survival) {
+    return timings.computeIfAbsent(
+        List.of(sizes, survival.zones()),
+        absent ->
+            share(
+                array(
+                    controls.hardware(survival).stream()
+                        .map(one -> markup(new RoundTrips(library, sizes, one).sentence())))));
   }
 
   private int times(Times times) {

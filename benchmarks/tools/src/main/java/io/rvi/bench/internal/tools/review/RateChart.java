@@ -40,13 +40,7 @@ record RateChart(Source run, List<Curve> curves) {
   }
 
   private static Stream<Curve> curves(Source source, String panel, String percentile) {
-    List<Integer> rates =
-        source.data().conditions().value("rates").stream()
-            .flatMap(list -> Stream.of(list.split(",", -1)))
-            .map(String::strip)
-            .filter(rate -> rate.matches("\\d+"))
-            .map(Integer::valueOf)
-            .toList();
+    List<Integer> rates = source.sweptRates();
     List<Cell> swept =
         source.data().cells().stream()
             .filter(cell -> !points(source, cell, rates, percentile).isEmpty())
@@ -100,11 +94,17 @@ record RateChart(Source run, List<Curve> curves) {
     String steps = "steps of " + Figures.plain(run.millis("rateTime") / 1e3) + " s";
     Chart chart =
         new ConditionsText(run.data())
-            .chart("rates", Sentence.of(TITLE), TITLE, plot, "cluster", steps);
+            .chart(
+                "rates",
+                Sentence.of(TITLE),
+                TITLE,
+                plot,
+                "cluster",
+                ConditionsText.join(steps, Words.transport(readings())));
     List<String> footer = new ArrayList<>(chart.footer());
     footer.add(
         0,
-        "A line ends before the first rate that one of its clusters missed. These are capacities of "
+        "A line ends before the first rate that one of its clusters missed. These are results of "
             + run.machines()
             + ", not of the protocols.");
     return new Conclusion(

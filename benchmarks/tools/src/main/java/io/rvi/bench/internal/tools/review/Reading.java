@@ -4,6 +4,8 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.FigureConditions;
+import io.rvi.bench.internal.stored.meaning.MeasuredSystem;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
@@ -39,12 +41,21 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
         .findFirst();
   }
 
+  FigureConditions conditions() {
+    return source.conditions().of(figure.id(), source.data().meanings().basis(figure));
+  }
+
+  /** Returns the system of the figure's cell, as this run recorded it. */
+  MeasuredSystem system() {
+    return source.conditions().system(cell.backend());
+  }
+
   /**
    * Returns the figure's load, such as {@code 100 appends/s}, or an empty string if no load
    * applies.
    */
   String load() {
-    return source.data().meanings().basis(figure).load();
+    return conditions().load();
   }
 
   List<String> doubts() {
@@ -120,7 +131,7 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
       return "records were lost after the restart";
     }
     return sibling("permanent-loss.served").filter(served -> served.count() == 0).isPresent()
-        ? "records kept, but offline after all nodes had crashed"
+        ? "it stayed offline after all nodes crashed"
         : "";
   }
 

@@ -28,6 +28,7 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
           + " With only a Kafka controller there, 2+2 replicas at min.insync.replicas=2 keep writing, but a"
           + " record may be in one zone only; min.insync.replicas=3 keeps every record, but writes stop until an operator lowers it.";
 
+  static final String RULED_OUT = " (ruled out)";
   private static final String UNCONFIRMED =
       " confirmed to meet the limits; that takes a run on the target machines.";
 
@@ -49,7 +50,8 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
     return Family.of(sizing);
   }
 
-  static Matrix table(List<Recommendation> all, Requirements wanted) {
+  static Matrix table(
+      List<Recommendation> all, Requirements wanted, Predicate<Recommendation> isRuledOut) {
     int zones = wanted.survival().zones();
     Map<String, Function<Recommendation, Sentence>> rows = new LinkedHashMap<>();
     rows.put(
@@ -89,7 +91,13 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
     rows.put("Remaining risk", one -> Sentence.of(one.risk.words()));
     return new Matrix(
         "Recommendation",
-        row("", all.stream().map(one -> one.either("Raft", "ISR, as in Kafka"))),
+        row(
+            "",
+            all.stream()
+                .map(
+                    one ->
+                        one.either("Raft", "ISR, as in Kafka")
+                            .say(isRuledOut.test(one) ? RULED_OUT : ""))),
         rows.entrySet().stream()
             .map(one -> row(one.getKey(), all.stream().map(one.getValue())))
             .toList());
@@ -116,7 +124,10 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
             .orElse("")
         + (family() == Family.RAFT
             ? ""
-            : ", or " + separateMachines() + " with separate controllers, as Kafka advises");
+            : ", or "
+                + separateMachines()
+                + " with separate controllers"
+                + (sizing.coordinators() < 3 ? "" : ", as Kafka advises"));
   }
 
   private int separateMachines() {
@@ -174,12 +185,13 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
           + (" It needs " + only.needs() + ".");
     }
     List<Recommendation> zoneSafe = left.stream().filter(one -> one.risk.survivesZone()).toList();
-    List<Recommendation> confirmed = left.stream().filter(isOpen.negate()).toList();
+    List<Recommendation> open = left.stream().filter(isOpen).toList();
     return ("Raft needs " + left.get(0).needs() + ". ISR needs " + left.get(1).needs() + ". ")
         + only(zoneSafe, " also survives the loss of a zone. ")
         + tradeOff(left.get(0).sizing, left.get(1).sizing)
-        + (confirmed.isEmpty() ? " Neither is" + UNCONFIRMED : "")
-        + (confirmed.size() == 1 ? " " + only(confirmed, " is confirmed to meet the limits.") : "");
+        // Theory can meet a stall limit, so the answer never calls a design confirmed.
+        + (open.size() == 2 ? " Neither is" + UNCONFIRMED : "")
+        + (open.size() == 1 ? " " + open.get(0).family().title + " is not" + UNCONFIRMED : "");
   }
 
   private static String only(List<Recommendation> some, String predicate) {

@@ -141,7 +141,9 @@ final class ReplicaChart {
                 TITLE,
                 Curve.plot(times, across),
                 "cluster",
-                Curve.readings(times).findFirst().orElseThrow().load());
+                ConditionsText.join(
+                    Curve.readings(times).findFirst().orElseThrow().load(),
+                    Words.transport(Curve.readings(times))));
     LinePlot plot = Curve.plot(Stream.concat(counts.stream(), times.stream()).toList(), across);
     plot.axis(CRASHES, new LinePlot.Axis("", false));
     // Give the p99s a separate axis. On a shared axis, one wide p99 interval would flatten the

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.tools.review;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Block.Matrix;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.Groups;
@@ -55,7 +56,9 @@ record ReplicaTable(Library library) {
                     " Latencies are "
                         + (one.load().isEmpty() ? "" : "at " + one.load() + ", ")
                         + "from run "
-                        + one.source().name()
+                        + ConditionsText.join(
+                            one.source().name(),
+                            Words.transport(medians().stream().flatMap(List::stream)))
                         + ".")
             .orElse("");
   }

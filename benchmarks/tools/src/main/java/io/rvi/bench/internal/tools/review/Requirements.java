@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * The requirements of the person who reads the review. Each time is in milliseconds, and is 0 if
  * the reader did not give it.
  *
- * @param roundTripMs the median round trip between the reader's nodes
+ * @param roundTripMs the median round trip between the reader's nodes, or between the near sites
  * @param fsyncMs the median fsync time of the reader's disks
+ * @param farRoundTripMs the round trip to one site that is far from all others
  */
 public record Requirements(
     Survival survival,
@@ -25,11 +26,23 @@ public record Requirements(
     double fsyncMs,
     double p99Ms,
     double stallMs,
-    Load load) {
+    Load load,
+    double farRoundTripMs) {
   public static final Requirements USUAL = new Requirements(Survival.USUAL, 0, 0, 0, 0);
 
   /** The round trip that is assumed between distant sites if the reader gives none. */
   public static final double DISTANT_SITES_MS = 20;
+
+  /** Requirements for nodes that are equally far apart. */
+  public Requirements(
+      Survival survival,
+      double roundTripMs,
+      double fsyncMs,
+      double p99Ms,
+      double stallMs,
+      Load load) {
+    this(survival, roundTripMs, fsyncMs, p99Ms, stallMs, load, 0);
+  }
 
   /** Requirements without a load. */
   public Requirements(
@@ -38,12 +51,12 @@ public record Requirements(
   }
 
   Requirements with(Survival other) {
-    return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs, load);
+    return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs, load, farRoundTripMs);
   }
 
-  /** Returns a lower bound on the latency of a write. The bound holds wherever the leader is. */
+  /** Returns a lower bound on the latency of a write. The bound holds for the best leader. */
   double writeMs(Sizing sizing) {
-    return waitMs(sizing, !canSkipRoundTrip(sizing));
+    return forWrites(sizing).waitMs(sizing, !canSkipRoundTrip(sizing));
   }
 
   /**
@@ -51,7 +64,57 @@ public record Requirements(
    * After any failover, some writes must do so.
    */
   double remoteWriteMs(Sizing sizing) {
-    return waitMs(sizing, true);
+    return forFailovers(sizing).waitMs(sizing, true);
+  }
+
+  /** Whether one site is farther than the others, and the cluster is large enough to use it. */
+  boolean reachesFarSite(Sizing sizing) {
+    return hasFarSite() && sizing.replicas() >= survival.zones();
+  }
+
+  private boolean hasFarSite() {
+    return roundTripMs > 0 && farRoundTripMs > roundTripMs && survival.zones() > 2;
+  }
+
+  /**
+   * Returns the requirements with the one round trip that a healthy cluster's writes wait for. The
+   * near sites always hold a majority, whereas ISR waits for every replica.
+   */
+  Requirements forWrites(Sizing sizing) {
+    return Family.of(sizing) == Family.ISR ? forFailovers(sizing) : withRoundTrip(roundTripMs);
+  }
+
+  /** Returns the requirements with the longest round trip, which any failover may need. */
+  Requirements forFailovers(Sizing sizing) {
+    return withRoundTrip(reachesFarSite(sizing) ? farRoundTripMs : roundTripMs);
+  }
+
+  private Requirements withRoundTrip(double ms) {
+    return new Requirements(survival, ms, fsyncMs, p99Ms, stallMs, load);
+  }
+
+  /** Returns the sentence that gives {@link #writeMs} and its premise. It may be empty. */
+  String leastWrite(Sizing sizing) {
+    String least = "A write takes at least " + Words.ms(writeMs(sizing));
+    if (canSkipRoundTrip(sizing)) {
+      return (writeMs(sizing) == 0 ? "" : least + ". ")
+          + "A leader in the larger zone needs no round trip.";
+    }
+    boolean isRaft = Family.of(sizing) == Family.RAFT;
+    if (!reachesFarSite(sizing)) {
+      boolean assumes = isRaft && roundTripMs > 0 && !hasFarSite() && sizing.replicas() > 2;
+      return writeMs(sizing) == 0 ? "" : least + (assumes ? ", assuming equal distances." : ".");
+    }
+    if (!isRaft) {
+      return least + ", to reach the far site.";
+    }
+    List<Integer> zones = Sizing.placement(sizing.replicas(), survival.zones());
+    int nearLeft = sizing.replicas() - zones.get(0) - zones.get(zones.size() - 1);
+    return least
+        + " if a near site leads"
+        + (nearLeft < sizing.copies()
+            ? ", and " + Words.ms(remoteWriteMs(sizing)) + " while one is down."
+            : ".");
   }
 
   /**
@@ -124,6 +187,7 @@ public record Requirements(
                     time("p99 limit", p99Ms),
                     time("stall limit", stallMs),
                     time("round trip", roundTripMs),
+                    time("far round trip", farRoundTripMs),
                     time("fsync", fsyncMs))
                 .flatMap(Optional::stream)
                 .toList())

@@ -190,7 +190,7 @@ public final class Review {
    */
   private static Block lead(Answer answer) {
     return Group.of(
-        "lead", Group.of("question", answer.question()), Group.of("choice", answer.choice()));
+        "lead", Group.of("question", answer.question()), new Group("choice", answer.choice()));
   }
 
   private static Block box(Answer answer, Requirements wanted, Block... first) {
@@ -227,15 +227,9 @@ public final class Review {
   }
 
   private String timeLimit() {
-    return Stream.of(Family.values())
-        .flatMap(
-            family ->
-                library.sources.stream()
-                    .flatMap(source -> source.product(family.product).stream())
-                    .limit(1))
-        .reduce((one, other) -> one + "; " + other)
-        .map(products -> "Times hold only for their own run (" + products + ").")
-        .orElse(Caveat.TIMES);
+    return library
+        .products(Stream.of(Family.RAFT.product))
+        .reduce(Caveat.TIMES, (text, product) -> text + " " + product);
   }
 
   private static Block limits(List<String> limits) {

@@ -3,8 +3,6 @@ package io.rvi.bench.internal.tools.review;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * The risks that remain for a cluster placed in the reader's zones, including risks that the reader
@@ -19,52 +17,56 @@ record Risk(Sizing sizing, Survival wanted) {
         && sizing.keepsRecordsWithoutZone(wanted.zones());
   }
 
+  /** Says which failures stop writes, and which lose records. */
   String words() {
-    List<String> parts = new ArrayList<>();
-    if (wanted.zones() > 1) {
-      parts.add(zone());
-    }
-    parts.add(losses());
-    if (sizing.copies() > 1 && wanted.disks() > sizing.machineFailures()) {
-      parts.add(outage());
-    }
-    return String.join("; ", parts);
+    return stop() + zone() + " " + losses() + outage();
+  }
+
+  private String stop() {
+    int machines = sizing.machineFailures() + 1;
+    return (machines == 1 ? "Any crash" : machines + " crashes") + " can stop writes.";
   }
 
   private String zone() {
-    return "without the fullest zone, writes "
-        + (sizing.keepsWritingWithoutZone(wanted.zones()) ? "continue" : "stop")
-        + " and records "
-        + (sizing.keepsRecordsWithoutZone(wanted.zones()) ? "survive" : "can be lost");
+    if (wanted.zones() == 1) {
+      return "";
+    }
+    if (!sizing.keepsWritingWithoutZone(wanted.zones())) {
+      return " So can a zone loss.";
+    }
+    int fullest = Sizing.placement(sizing.replicas(), wanted.zones()).get(0);
+    int spare = sizing.replicas() - fullest - sizing.copies();
+    if (Family.of(sizing) == Family.ISR) {
+      int voters = sizing.coordinators();
+      spare = Math.min(spare, (voters - 1) / 2 - Sizing.placement(voters, wanted.zones()).get(0));
+    }
+    // With one machine in each zone, a zone loss is just one of the crashes.
+    return sizing.machines() <= wanted.zones()
+        ? ""
+        : " So can a zone plus " + Figures.count(spare + 1, "crash", "crashes") + ".";
   }
 
   private String losses() {
-    if (sizing.copies() == 1) {
-      return "a record may have one copy, so one disk "
-          + (sizing.fsync() ? "" : "or power ")
-          + "loss can lose it";
-    }
-    return sizing.fsync()
-        ? sizing.copies() + " disk losses can lose records"
-        : sizing.copies()
-            + " disk or power losses can lose records (Kafka: 1 power loss if all nodes fail)";
+    boolean hasZoneRisk = wanted.zones() > 1 && !sizing.keepsRecordsWithoutZone(wanted.zones());
+    return (hasZoneRisk ? "A zone loss or " : "")
+        + sizing.copies()
+        + (sizing.fsync() ? " disk" : " disk or power")
+        + (sizing.copies() == 1 ? " loss" : " losses")
+        + " can lose records."
+        + (sizing.fsync() || sizing.copies() == 1
+            ? ""
+            : " On Kafka, 1 power loss can if all nodes crash.");
   }
 
-  /**
-   * Describes how many disk losses stop writes. A quorum that has lost its disks does not recover
-   * by itself.
-   */
+  /** A quorum that has lost its disks does not recover by itself. */
   private String outage() {
     boolean isRaft = Family.of(sizing) == Family.RAFT;
     int voters = isRaft ? sizing.replicas() : sizing.coordinators();
     int needed = 2 * wanted.disks() + 1;
-    if (voters >= needed) {
-      return "writes stop after "
-          + Figures.count(sizing.machineFailures() + 1, "disk loss", "disk losses");
-    }
-    return (voters + 1) / 2
-        + " can stop writes until a forced recovery ("
-        + needed
-        + (isRaft ? " replicas keep writing)" : " controllers avoid it)");
+    return sizing.copies() == 1 || voters >= needed
+        ? ""
+        : (" Writing after " + Figures.count(wanted.disks(), "disk loss", "disk losses"))
+            + (" needs " + needed)
+            + (isRaft ? " replicas." : " controllers.");
   }
 }

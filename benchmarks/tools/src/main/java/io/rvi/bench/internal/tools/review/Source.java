@@ -8,7 +8,7 @@ import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.stored.Implementations;
+import io.rvi.bench.internal.stored.RecordedConditions;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
@@ -18,7 +18,6 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
-import io.rvi.spi.ParityItem;
 import io.rvi.spi.SettingType;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,6 +50,7 @@ public final class Source {
   private final boolean isPublished;
   private final boolean hasSimulatedDisk;
   private final Details details;
+  private final RecordedConditions conditions;
   private final Map<List<String>, List<Reading>> readings = new HashMap<>();
 
   /**
@@ -72,6 +72,7 @@ public final class Source {
     this.experiments = Map.copyOf(experiments);
     this.isPublished = isPublished;
     this.details = details;
+    conditions = data.runConditions();
     hasSimulatedDisk = !new ConditionsText(data).simulatedDisk().isEmpty();
     Map<String, Cell> cells =
         data.cells().stream().collect(Collectors.toMap(Cell::name, cell -> cell));
@@ -93,6 +94,10 @@ public final class Source {
 
   ReportData data() {
     return data;
+  }
+
+  RecordedConditions conditions() {
+    return conditions;
   }
 
   Details details() {
@@ -217,8 +222,10 @@ public final class Source {
     return data.conditions()
         .value("placement")
         .orElse(
-            "one host"
-                + (processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs")));
+            ConditionsText.join(
+                "one host"
+                    + (processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs")),
+                conditions.processor()));
   }
 
   /**
@@ -265,6 +272,17 @@ public final class Source {
     } catch (IllegalArgumentException notOneSize) {
       return 0;
     }
+  }
+
+  /** Returns the rates of a sweep whose steps were long enough for a p99, in ascending order. */
+  List<Integer> sweptRates() {
+    return data.conditions().value("rates").filter(any -> data.hasLongRateSteps()).stream()
+        .flatMap(list -> Stream.of(list.split(",", -1)))
+        .map(String::strip)
+        .filter(rate -> rate.matches("\\d+"))
+        .map(Integer::valueOf)
+        .sorted()
+        .toList();
   }
 
   private Optional<Double> number(String key) {
@@ -318,32 +336,10 @@ public final class Source {
    * Returns a backend's value for a key in the parity sheet, the table that compares the backends'
    * effective settings.
    */
-  Optional<String> stated(String key, String backend) {
+  private Optional<String> stated(String key, String backend) {
     return data.parity().stream()
         .filter(row -> row.key().equals(key))
         .flatMap(row -> Stream.ofNullable(row.byBackend().get(backend)))
         .findFirst();
-  }
-
-  /**
-   * Returns the name of the product behind a backend, such as {@code Ratis 3.3.0, modified by rvi}.
-   */
-  Optional<String> product(String backend) {
-    return stated(ParityItem.IMPLEMENTATION.key(), backend)
-        .map(text -> Implementations.name(backend, text))
-        .filter(text -> !text.isEmpty());
-  }
-
-  /**
-   * Returns {@link #product} as a sentence. For Kafka, the sentence also lists the settings that
-   * affect the measured times.
-   */
-  Optional<String> implementation(String backend) {
-    String settings =
-        ConditionsText.join(
-            stated(ParityItem.LINGER.key(), backend).map(time -> "linger " + time).orElse(""),
-            stated("collector", backend).orElse(""));
-    boolean showsSettings = backend.equals(Family.ISR.product) && !settings.isEmpty();
-    return product(backend).map(text -> text + (showsSettings ? " (" + settings + ")." : "."));
   }
 }

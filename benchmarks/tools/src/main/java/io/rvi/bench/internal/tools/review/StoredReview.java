@@ -72,7 +72,7 @@ public final class StoredReview {
             bundle.read(Conditions.PARITY_PATH),
             List.of());
     return new Source(
-        entry.name(),
+        entry.title(),
         data,
         Analyses.bySubject(),
         entry.isPublished(),

@@ -23,8 +23,9 @@ import java.util.stream.Stream;
  * @param stalls the stalls that the review's reader measured, limited to those that would be at
  *     least as long on the hardware that the reader's requirements describe
  * @param seen the longest stall of the most similar run
+ * @param isSeenApart whether the review quotes the other protocol's stall from another run
  */
-record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
+record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen, boolean isSeenApart) {
   /** The smallest value that {@code failureDetection} accepts. */
   private static final int SHORTEST_MS = 100;
 
@@ -123,7 +124,9 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
           new Verdict(
               Status.MET,
               Sentence.of(
-                  "An election timeout of " + detectionMs(ampleMs) + " ms fits the stall limit.")));
+                  "By theory, an election timeout of "
+                      + detectionMs(ampleMs)
+                      + " ms fits the stall limit.")));
       return steps;
     }
     String silence =
@@ -136,7 +139,8 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
             silence + " needs request.timeout.ms and replica.lag.time.max.ms at half the limit."));
     steps.put(
         Math.max(KAFKA_HANG_MS, ampleMs),
-        new Verdict(Status.MET, Sentence.of("Kafka's default timers fit the stall limit.")));
+        new Verdict(
+            Status.MET, Sentence.of("By theory, Kafka's default timers fit the stall limit.")));
     return steps;
   }
 
@@ -182,15 +186,16 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
     return !stall.atLeast() && Figures.value(stall) <= limitMs;
   }
 
-  private static Sentence evidence(Reading stall, Sizing sizing, double limitMs) {
+  private Sentence evidence(Reading stall, Sizing sizing, double limitMs) {
     String details =
         ConditionsText.join(
             Words.size(stall.cell(), sizing),
-            Family.ISR.isProduct(stall.cell()) ? "controllers spared" : "");
+            Family.ISR.isProduct(stall.cell()) ? Words.CONTROLLERS_UP : "",
+            isSeenApart ? "not comparable with Raft's" : "");
     return stall
         .flagged()
         .between(
-            (" After " + Failure.of(stall).words + ", " + Words.backend(stall.cell()))
+            (" After " + Failure.of(stall).words + ", " + Words.system(stall))
                 + (stall.detection().isEmpty() ? "" : " with " + stall.detection())
                 + (meets(stall.figure(), limitMs) ? " met" : " missed")
                 + " the stall limit (",

@@ -42,8 +42,6 @@ import java.util.stream.Stream;
  * rule out Raft.
  */
 record Timing(Library library, Sizing sizing, Requirements wanted) {
-  private static final String LOCAL_COMMIT = "A leader in the larger zone needs no round trip. ";
-
   Nearest nearest() {
     return new Nearest(library, sizing, wanted);
   }
@@ -52,7 +50,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     return new Timers(
         wanted.remoteWriteMs(sizing),
         stallNetworks().flatMap(this::ownStalls).filter(Measured::canReject).toList(),
-        nearest().stall().map(this::longest));
+        nearest().stall().map(this::longest),
+        nearest().isStallApart());
   }
 
   Times times() {
@@ -62,22 +61,13 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     // This verdict needs no reason text, because the conclusion already says that an undecided
     // limit is not confirmed.
     p99.put(writeMs, Verdict.open(""));
-    Sentence nearest =
-        library.nearestLatencies.computeIfAbsent(
-            List.of(
-                sizing,
-                wanted.roundTripMs(),
-                wanted.fsyncMs(),
-                wanted.survival().zones(),
-                wanted.load()),
-            absent -> nearest().p99());
     Timers timers = timers();
     return new Times(
         new Sentence()
             .strong(Family.of(sizing).title + ":")
-            .say(writeMs == 0 ? " " : " A write takes at least " + Words.ms(writeMs) + ". ")
-            .say(wanted.canSkipRoundTrip(sizing) ? LOCAL_COMMIT : "")
-            .append(nearest),
+            .append(Sentence.of(wanted.leastWrite(sizing)).between(" ", ""))
+            .say(" ")
+            .append(nearest().p99()),
         Limit.of(p99, ownNetworks().flatMap(this::ownLatencies).toList()),
         Limit.of(
             timers.verdicts(sizing, wanted.survival().losesZone()),
@@ -112,13 +102,13 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     return stall
         .cite()
         .append(Sentence.of(stall.detection()).between(" with ", ""))
-        .say(Family.ISR.isProduct(stall.cell()) ? " (controllers spared)" : "");
+        .say(Family.ISR.isProduct(stall.cell()) ? " (" + Words.CONTROLLERS_UP + ")" : "");
   }
 
   private Stream<Measured> ownLatencies(Network network) {
     return network
         .atRatesFor(wanted.load())
-        .flatMap(links -> own(links.read("p99")).map(p99 -> ownLatency(links, p99)));
+        .flatMap(links -> own(links.p99s()).map(p99 -> ownLatency(links, p99)));
   }
 
   /**
@@ -129,14 +119,18 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     Sentence words = inRun(p99, " had a p99 of ", p99.atRate());
     boolean isPossible = Figures.value(p99.figure()) >= wanted.writeMs(sizing);
     Load run = network.loadOf(p99);
-    return on(network, Measured.p99(p99.source(), p99.figure(), words))
+    return on(network, wanted.forWrites(sizing), Measured.p99(p99.source(), p99.figure(), words))
         .onlyIf(
             isPossible && wanted.load().isCoveredBy(run),
             wanted.load().covers(run) && !wanted.canSkipRoundTrip(sizing));
   }
 
   private Stream<Network> ownNetworks() {
-    return library.networks.stream().filter(one -> one.source().decides());
+    // Without a load, a sweep's highest rate would rule out every design.
+    return Stream.concat(
+            library.networks.stream(),
+            library.sweeps.stream().filter(any -> wanted.load().isGiven()))
+        .filter(one -> one.source().decides());
   }
 
   private Stream<Network> stallNetworks() {
@@ -167,6 +161,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
               Sentence words = inRun(kill, " stalled for up to ", withTimer(longest));
               return on(
                       network,
+                      wanted.forFailovers(sizing),
                       Measured.stall(kill.source(), longest.figure(), words, kill.detectionMs()))
                   .onlyIf(other.isPresent() && isHardEnough, true);
             });
@@ -190,14 +185,13 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     return (product.isEmpty() ? all : product).stream();
   }
 
-  private Measured on(Network network, Measured time) {
+  private Measured on(Network network, Requirements system, Measured time) {
     return time.onlyIf(
-        network.canAdmit(wanted, sizing.fsync()), network.canReject(wanted, sizing.fsync()));
+        network.canAdmit(system, sizing.fsync()), network.canReject(system, sizing.fsync()));
   }
 
   private Sentence inRun(Reading reading, String verb, Sentence time) {
     String caution = Family.of(sizing).isProduct(reading.cell()) ? "" : " (Kafka may differ)";
-    return time.between(
-        Words.backend(reading.cell()) + verb, " in " + reading.source().key() + caution);
+    return time.between(Words.system(reading) + verb, " in " + reading.source().key() + caution);
   }
 }

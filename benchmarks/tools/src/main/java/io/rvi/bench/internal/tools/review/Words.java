@@ -3,11 +3,13 @@ package io.rvi.bench.internal.tools.review;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.model.internal.Sizing;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Phrases that several parts of a review share. */
 final class Words {
@@ -26,20 +28,38 @@ final class Words {
           "mysql",
           "MySQL");
 
+  static final String CONTROLLERS_UP = "controllers stayed up";
+
   private Words() {}
 
   static String backend(Cell cell) {
-    return BACKENDS.getOrDefault(cell.backend(), cell.backend());
+    return backend(cell.backend());
+  }
+
+  static String backend(String name) {
+    return BACKENDS.getOrDefault(name, name);
+  }
+
+  /** Names the system behind a figure, such as {@code Raft on gRPC}. */
+  static String system(Reading reading) {
+    String transport = reading.system().transport();
+    return backend(reading.cell()) + (transport.isEmpty() ? "" : " on " + transport);
+  }
+
+  /** Names the systems of one run's figures that had a choice of transports. */
+  static String transport(Stream<Reading> readings) {
+    return Sentence.names(
+        readings.filter(one -> !one.system().transport().isEmpty()).map(Words::system));
+  }
+
+  /** Describes a figure's system and flush class, such as {@code Raft on gRPC with fsync}. */
+  static String design(Reading reading) {
+    return system(reading) + " " + Figures.flush(reading.cell().flush());
   }
 
   /** Describes a cell's backend and flush class, such as {@code Raft with fsync}. */
   static String design(Cell cell) {
-    return backend(cell)
-        + switch (cell.flush()) {
-          case NONE -> " without fsync";
-          case GROUP -> " with fsync";
-          case EACH -> " with an fsync per request";
-        };
+    return backend(cell) + " " + Figures.flush(cell.flush());
   }
 
   /** Describes the size of a cell, such as {@code 3 replicas, min ISR 2}. */
@@ -53,6 +73,11 @@ final class Words {
     return cell.minInSync() == recommended.copies()
         ? Figures.count(cell.replicas(), "replica", "replicas")
         : size(cell);
+  }
+
+  /** One request in flight can limit the rate, and is no client's default. */
+  static String inFlight(Reading reading) {
+    return reading.hasOneRequestInFlight() ? "one request in flight" : "";
   }
 
   static String ms(double value) {

@@ -52,7 +52,7 @@ final class ReviewTest {
 
     assertThat(text(surviving(new Survival(2, 1, 1, ZoneLoss.NONE, PowerLoss.NONE)), run.own()))
         .contains(
-            "measured on rvi's ISR: 2 crashes (controllers spared); by theory: disk losses",
+            "measured on rvi's ISR: 2 crashes (controllers stayed up); by theory: disk losses",
             "(rvi:aaaaaaaaaaaa), used for failures");
   }
 
@@ -363,7 +363,7 @@ final class ReviewTest {
         .total(KAFKA, "tolerance", "permanent-loss.served", 0, "");
 
     assertThat(text(Requirements.USUAL, run.own()))
-        .contains("on Kafka: 1 disk loss (records kept, but offline after all nodes had crashed)");
+        .contains("on Kafka: 1 disk loss (it stayed offline after all nodes crashed)");
   }
 
   private static Source randomRun(char digit, Random random) {
@@ -390,7 +390,7 @@ final class ReviewTest {
   }
 
   @Test
-  void shouldNameTheRunOfKafkaAloneAndKeepItOutOfTheReadersOwnTimes() {
+  void shouldGiveKafkaAloneItsOwnRowAndKeepItOutOfTheReadersOwnTimes() {
     run.time(RAFT, "deployment", "zone-loss.led", 900)
         .time(ISR, "deployment", "zone-loss.led", 800);
     Source kafka =
@@ -400,8 +400,9 @@ final class ReviewTest {
             .published();
 
     assertThat(files(run.published(), kafka).get(Review.APPENDIX))
-        .contains("| 800 ms | 700 ms (run alone) |");
-    assertThat(files(run.own(), kafka).get(Review.APPENDIX)).contains("| 800 ms | not measured |");
+        .contains("| 800 ms | not measured |")
+        .containsPattern("run alone.*\\| not measured \\| not measured \\| 700 ms \\|");
+    assertThat(files(run.own(), kafka).get(Review.APPENDIX)).doesNotContain("700 ms");
   }
 
   @ParameterizedTest
@@ -466,6 +467,32 @@ final class ReviewTest {
   }
 
   @Test
+  void shouldQuoteOneRunForBothDesignsOrSayThatTheTimesCannotBeCompared() {
+    Source raft = run.latency(RAFT, 4).own();
+    Source kafka = new MadeUpRun('b').latency(KAFKA, 3).own();
+    Source both = new MadeUpRun('c').latency(RAFT, 7).latency(KAFKA, 8).own();
+
+    assertThat(text(Requirements.USUAL, raft, kafka)).contains("4 ms", "3 ms", "not comparable");
+    assertThat(text(Requirements.USUAL, raft, kafka, both))
+        .contains("was 7 ms", "was 8 ms (3 replicas, same run)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12000, 0, MISSED", "12000, 1, OPEN", "100, 0, OPEN", "0, 0, OPEN"})
+  void shouldDecideByASweepOnlyAtTheReadersRateIfEveryClusterKeptUp(
+      double rate, int missed, Status status) {
+    run.setting("rates", "12000")
+        .setting("rateTime", "30s")
+        .time(RAFT, "rate", "12000.p99", 100)
+        .total(RAFT, "rate", "12000.missed", missed, "trials");
+    Load load = rate == 0 ? Load.NONE : new Load(rate, 1_024);
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 20, 0, load);
+
+    assertThat(status(Family.RAFT, wanted, run.own())).isEqualTo(status);
+    assertThat(text(wanted, run.own()).contains("could not keep up")).isEqualTo(missed > 0);
+  }
+
+  @Test
   void shouldNotRuleOutAMajorityInOneZoneByTheRoundTrip() {
     Source source = run.setting(Conditions.ROUND_TRIP, "50ms").latency(RAFT, 120).own();
     Requirements two =
@@ -523,10 +550,10 @@ final class ReviewTest {
   void shouldGiveTheTimerInTheTitleOfTheStallsAndSayIfControllersWereSpared() {
     String chart = "figures/recommended.svg";
     run.setting("failureDetection", "600ms").stalls(RAFT, 20, 600);
-    assertThat(words(files(run.published()).get(chart))).doesNotContain("controllers spared");
+    assertThat(words(files(run.published()).get(chart))).doesNotContain("controllers stayed up");
 
     assertThat(words(files(run.stalls(KAFKA, 600, 700).published()).get(chart)))
-        .contains("Median write stall with failure detection 600ms", "controllers spared");
+        .contains("Median write stall with failure detection 600ms", "controllers stayed up");
   }
 
   /**
