@@ -108,7 +108,7 @@ final class RunOutputTest {
     assertThat(rvi("show", id)).contains(marked);
     assertThat(rvi("show", "--json", id)).contains("\"NOT_STEADY\"");
     String shown = rvi("show", bundle.id());
-    assertThat(shown).contains(" ms*", "NOT STEADY", "loads with G1");
+    assertThat(shown).contains(" ms*", "NOT STEADY", "G1 for latencies");
     assertThat(shown.lines()).hasSizeLessThan(40);
     assertThat(rvi("show", "--all", bundle.id())).contains("Crashes survived", "Times are cold");
     assertThat(rvi("cite", "latest"))

@@ -77,6 +77,8 @@ final class StatedSettingsTest {
           "slowReplicas=5",
           "slowMatchedWindows=true",
           "rateReplicas=5",
+          "rates=700,7000",
+          "rateSteps=1",
           "durabilityTrials=7",
           "durabilityReplicas=5",
           "durabilityFlush=none",
@@ -96,7 +98,13 @@ final class StatedSettingsTest {
    * {@link #shouldStateTheLoadAsMeasured} tests these keys.
    */
   private static final Set<String> AS_MEASURED =
-      Set.of("recordBytes", "ratePerSecond", "outageRatePerSecond", "isr.min.insync.replicas");
+      Set.of(
+          "recordBytes",
+          "ratePerSecond",
+          "outageRatePerSecond",
+          "rateTime",
+          "rateLatencyMax",
+          "isr.min.insync.replicas");
 
   /** Keys that act only by setting other keys, or by permitting values of other keys. */
   private static final Set<String> INDIRECT = Set.of("preset", "allow");
@@ -151,6 +159,11 @@ final class StatedSettingsTest {
     RunConfig embedded =
         read(List.of("topology=embedded", "backend=isr,raft", "experiment=latency"));
 
+    ReportData sweep =
+        StoredReport.summary(Bundle.open(Checkout.RESULTS.resolve("20270101T201247Z-337b879f")));
+
+    assertThat(new FirstScreen(List.of(), sweep).quotation(""))
+        .contains("p99 limit 50ms in steps of 30s");
     assertThat(new FirstScreen(List.of(), run).quotation(""))
         .contains(
             "1024 B records",
@@ -167,7 +180,7 @@ final class StatedSettingsTest {
     RunConfig config = read(List.of("linkDelay=2ms"));
 
     assertThat(table(run, config, config.assignments()))
-        .contains("links delayed by 2ms each way (only in the latency and deployment experiments)");
+        .contains("links delayed by 2ms each way for latencies and zones");
   }
 
   private static Assignment changed(Assignment key) {

@@ -118,11 +118,14 @@ final class BriefRunTest {
             "Report: ")
         .containsOnlyOnce("Median latency (")
         .containsPattern("Next, for disk losses.* run --preset quick .*-P backend=boastful,memory");
+    // The marks depend on how busy the machine is.
+    String notes =
+        output.substring(output.indexOf("† Not citable"), output.indexOf("found missing"));
+    assertThat(notes.split("\\s+", -1)).hasSizeLessThanOrEqualTo(90);
     String key = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi.run(0, "cite " + key))
         .containsPattern("\\| Longest gap without a failure \\| 3 \\| [\\d.]+ ms\\S*† \\|")
-        .contains(
-            "| Protocol alone", "crashes simulated by nodes halted in one JVM", "† Not citable");
+        .contains("| Protocol alone", "crashes simulated in one JVM", "† Not citable");
     assertThat(rvi.run(0, "cite " + key + "#outage/" + CELL + "/leader-kill"))
         .contains("nodes halted in one JVM", "preset brief")
         .doesNotContain("by other figures");

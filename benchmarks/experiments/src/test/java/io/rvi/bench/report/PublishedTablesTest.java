@@ -47,20 +47,22 @@ final class PublishedTablesTest {
         new FirstScreen(List.of(), StoredReport.summary(SharedRuns.committed(JMH_LATENCY)));
 
     assertThat(first.quotation(""))
-        .containsPattern("0.410 ms \\(waiting for all, [^|]*\\| 0.361 ms \\(waiting for a majority")
+        .containsSubsequence(
+            "median, waiting for all",
+            "| 0.410 ms (",
+            "median, waiting for a majority",
+            "| 0.361 ms (")
         .contains("modified by rvi, on gRPC")
         .doesNotContain("†");
     assertThat(String.join(" ", TextRenderer.render(first.terminal(), 80)).replaceAll(" +", " "))
-        .contains("Protocol alone", "0.410 ms 0.361 ms", "on gRPC")
-        .contains("waits for all beside isr and for a majority beside raft");
+        .contains("Protocol alone", "0.410 ms", "0.361 ms", "on gRPC", "on bare sockets");
   }
 
   @Test
   void shouldNameTheSettingsThatDecideALatencyOverLongLinks() throws IOException {
     assertThat(quotation(NETWORK))
-        .contains("isr 1, kafka not stated, raft 8", "requests in flight limited to 5")
-        .contains(
-            "Kafka's latency includes that queue", "25.6 ms (waiting for all", "chosen jitter");
+        .contains("isr 1, raft 8", "linger 0ms, 5 in flight")
+        .contains("requests queue at Kafka's broker", "waiting for all | 25.6 ms", "jitter chosen");
   }
 
   @Test
@@ -68,8 +70,7 @@ final class PublishedTablesTest {
     assertThat(quotation(DESIGNS).lines().filter(line -> line.contains("†")))
         .satisfiesExactly(
             row -> assertThat(row).contains("Records lost when", "3425 of 10638†"),
-            footnote ->
-                assertThat(footnote).contains("superseded by the published run power-loss"));
+            footnote -> assertThat(footnote).contains("cite the run power-loss"));
     assertThat(caveats(DESIGNS, "durability/kafka-n3-m2-none-1024/acker-with-laggards.lost"))
         .contains("superseded by the run power-loss (do not cite)");
     assertThat(quotation(POWER_LOSS)).contains("simulated write-back every 2s").doesNotContain("†");

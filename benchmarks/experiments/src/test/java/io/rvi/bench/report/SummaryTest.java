@@ -144,7 +144,7 @@ final class SummaryTest {
 
     assertThat(values(data, "Median latency")).containsExactly("0.400 ms", "0.800 ms");
     assertThat(values(data, "p99 latency")).containsExactly("2 ms*", "at least 10000 ms†");
-    assertThat(footnote(data)).contains("a JVM was paused", "JVM PAUSES");
+    assertThat(footnote(data)).contains("a JVM paused", "JVM PAUSES");
     assertThat(Samples.svg(data, "latency-by-replicas")).doesNotContain("[p]");
     assertThat(Samples.svg(data, "percentiles"))
         .containsOnlyOnce("[p]</text>")

@@ -35,7 +35,7 @@ public record ConditionsText(ReportData data) {
   public String simulatedCrashes() {
     return data.conditions()
         .value(ReportData.SIMULATED_CRASHES)
-        .map(how -> "crashes simulated by " + how)
+        .map(how -> "crashes simulated " + how)
         .orElse("");
   }
 
@@ -105,7 +105,7 @@ public record ConditionsText(ReportData data) {
     String records =
         data.table().rows().isEmpty()
             ? data.conditions().value("recordBytes").map(size -> size + " records").orElse("")
-            : records(data.table().rows());
+            : records(data.table().rows(), false);
     return join(host(), fsync, records);
   }
 
@@ -148,10 +148,14 @@ public record ConditionsText(ReportData data) {
     int processors = data.conditions().processors();
     String cpus = processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs");
     String disk = data.conditions().value("disk").orElse("");
-    return join("one host" + cpus, "loopback", simulatedDisk().isEmpty() ? disk : simulatedDisk());
+    return join("one host" + cpus, simulatedDisk().isEmpty() ? disk : simulatedDisk());
   }
 
-  private static String records(List<Row> rows) {
+  /** A table's headings already name the flush classes if there are several. */
+  private static String records(List<Row> rows, boolean namesEveryFlush) {
+    if (!namesEveryFlush && rows.stream().map(Row::flush).distinct().count() > 1) {
+      return Sentence.names(rows.stream().map(row -> row.recordBytes() + " B")) + " records";
+    }
     return rows.isEmpty()
         ? ""
         : Sentence.names(rows.stream().map(row -> row.recordBytes() + " B"))
@@ -191,7 +195,7 @@ public record ConditionsText(ReportData data) {
             size
                 + pooling(figures)
                 + "Conditions: "
-                + join(replicas, conditions, records(rows), minInSync(rows), host())
+                + join(replicas, conditions, records(rows, true), minInSync(rows), host())
                 + ".",
             data.conditions().standing().citation() + "#" + figures.get(0).id() + more);
     return new Chart(id, finding, title, new Caveats(data).warning(figures), footer, plot);
@@ -200,7 +204,7 @@ public record ConditionsText(ReportData data) {
   /** Creates a chart of values that have no ids. Its footer names the run instead. */
   public Chart chartWithoutIds(String id, Sentence finding, Plot plot, String method) {
     plot.colourAs(Palette.of(data));
-    String conditions = join(records(data.table().rows()), host());
+    String conditions = join(records(data.table().rows(), true), host());
     List<String> footer =
         List.of(
             method + " Conditions: " + conditions + ".", data.conditions().standing().citation());

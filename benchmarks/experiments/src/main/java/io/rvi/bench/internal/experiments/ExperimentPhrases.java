@@ -13,15 +13,19 @@ public final class ExperimentPhrases implements Phrasebook {
   private static final Map<String, Phrase> PHRASES = new LinkedHashMap<>();
 
   static {
-    String delay = "links delayed by # each way (only in the latency and deployment experiments)";
+    String delay = "links delayed by # each way for latencies and zones";
     add("linkDelay", When.SET, delay, "0ms", "latency", "deployment");
     add("arrivals", When.SET, "# arrivals", "constant", "latency");
     add("duration", When.ALWAYS, "loads measured for #", "", "latency", "deployment", "distance");
     add("warmup", When.SET_BY_USER, "# of unmeasured load", "", LOADS);
     add("warmupMax", When.SET_BY_USER, "a warm-up of at most #", "0ms", LOADS);
-    add("latencyRounds", When.SET_BY_USER, "# turns per load", "", LOADS);
+    add("latencyRounds", When.SET_BY_USER, "each load measured in # parts", "", LOADS);
+    add(
+        "compileThresholdPercent",
+        When.SET_BY_USER,
+        "code compiled after #% of the usual calls",
+        "100");
     add("saturation", When.SET_BY_USER, "bursts of #", "0ms", "latency");
-    add("compileThresholdPercent", When.SET, "JIT thresholds at #%", "100");
     add("optimizingCompiler", When.SET, "no optimizing compiler", "true");
     add("nodeHeap", When.SET, "a heap of # per node", "");
     add("zookeeper", When.SET, "an external ZooKeeper", "own");
@@ -34,17 +38,13 @@ public final class ExperimentPhrases implements Phrasebook {
     add("slowFollowers", When.SET, "# slow followers", "1", "slow");
     add("slowTime", When.ALWAYS, "slowdowns of #", "", "slow");
     add("linkCut", When.SET, "a link cut for #", "0ms", "slow");
-    add("rates", When.SET_BY_USER, "a sweep of # appends/s", "", "rate");
-    add("rateSteps", When.SET_BY_USER, "# bisections of the sweep", "", "rate");
-    add("rateTime", When.ALWAYS, "# at each rate", "", "rate");
-    add("rateLatencyMax", When.ALWAYS, "a rate sustained up to a p99 of #", "", "rate");
     add("faults", When.SET, "faults #", "[]");
     add("linger", When.SET, "linger #", "");
     add("inFlight", When.SET, "requests in flight limited to #", "");
     add("batchBytes", When.SET, "batches of up to #", "");
     add("pendingBytes", When.SET, "up to # of unfinished appends", "");
     add("record.bytes.max", When.SET, "records limited to #", "");
-    add("replicationWindow", When.SET, "a replication window of #", "0");
+    add("replicationWindow", When.SET, "# messages in flight per follower", "0");
     add("request.deadline", When.SET, "a request deadline of #", "");
     add("storage.stall.max", When.SET, "disk stalls tolerated for #", "");
     add("leader.imbalance.check.interval", When.SET, "leader balancing interval #", "");

@@ -10,6 +10,8 @@ import io.rvi.bench.internal.documents.render.Block.Style;
 import io.rvi.bench.internal.documents.render.MarkdownRenderer;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,8 +139,13 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   private String intervals() {
-    if (summary.readings().stream().anyMatch(one -> Figures.hasInterval(one.figure()))) {
-      return "Unlabelled intervals are 95% confidence intervals; below five clusters, those of trials cover only the clusters measured.";
+    List<CitedFigure> bounded =
+        summary.readings().stream().map(Reading::figure).filter(Figures::hasInterval).toList();
+    if (bounded.stream().anyMatch(one -> one.intervalKind() == IntervalKind.MEASURED_CLUSTERS)) {
+      return "Unlabelled intervals have 95% confidence, below five clusters only for those measured.";
+    }
+    if (!bounded.isEmpty()) {
+      return "Unlabelled intervals have 95% confidence.";
     }
     return summary.readings().stream().anyMatch(one -> one.figure().unit().equals("ms"))
         ? "The times have no intervals, so a difference between them may be chance."

@@ -58,6 +58,7 @@ final class Metric {
   boolean showsEverySize;
   boolean isEssential;
   boolean namesLoad;
+  boolean isOfFollower;
   boolean showsValues = true;
   String unit = "ms";
   String caveat = "";
@@ -160,6 +161,12 @@ final class Metric {
   /** Adds a description of the load to this metric's name. */
   Metric underLoad() {
     namesLoad = true;
+    return this;
+  }
+
+  /** Declares that the metric concerns a follower, which with many partitions also leads some. */
+  Metric ofFollowerIf(boolean condition) {
+    isOfFollower = condition;
     return this;
   }
 

@@ -26,8 +26,7 @@ public final class Metrics {
       "When a zone or a node in it fails, a partition's stall is the longest wait of any of its appends. If the first append after the failure stalls, its wait counts from the failure.";
 
   private static final String ZONE_STALL =
-      "A partition's stall is the longest wait of its appends, which the p99 shows without a failure. Stalls depend on the failure detection time and on the CPUs that the nodes share.";
-
+      "A partition's stall is the longest wait of its appends.";
   private static final String MEDIAN = "latency/append.response.p50";
   private static final String HIGH_RATE = "latency/high-rate.append.response.p";
   private static final String JMH_FAILURES = "jmh/FailuresTolerated.";
@@ -38,16 +37,18 @@ public final class Metrics {
   private static final String STALLS =
       "A stall is the longest gap between acknowledgements. Most stalls depend on the failure detection time, which is a setting.";
   private static final String PLANNED_STOPS =
-      "A planned stop need not wait for failure detection, so its stall is mostly the cost of a freshly started implementation, not of the protocol.";
-  private static final String ALSO_LEADS = "With many partitions, a follower also leads some.";
+      "A planned stop waits for no timer, so its stall mostly reflects the implementation.";
   private static final String ALONE = "Protocol alone: ";
   private static final String RULES = ALONE + "waiting for all, relative to a majority";
   private static final String BASELINES =
       "A baseline runs only a backend's acknowledgement rule, on bare sockets and files.";
   private static final String JITTER =
-      "Round trips between all nodes are simulated with a chosen jitter, from which the cost of waiting for all follows.";
-  private static final String WINDOWS =
-      "Matched windows allow each backend equally many requests in flight.";
+      "The cost of waiting for all follows from the jitter chosen for the simulated round trips.";
+  private static final String RAISED = ", raised limits on requests in flight";
+
+  /** A shorter link delay adds less than the proxy that injects it, and that counts the bytes. */
+  private static final double COUNTING_DELAY_MS = 0.1;
+
   private static final Set<String> PERCENTILES =
       Set.of("50", "75", "90", "95", "98", "99", "99.9", "99.99");
 
@@ -84,6 +85,7 @@ public final class Metrics {
   }
 
   private List<Metric> table() {
+    bytes(one -> one.run().linkDelayMs() < COUNTING_DELAY_MS);
     failuresSurvived();
     recordsAfterFailures();
     Stream.of(DurabilityEvent.values()).forEach(this::powerLoss);
@@ -93,13 +95,26 @@ public final class Metrics {
     latency();
     deployment();
     distance("", "");
-    distance("-matched", ", matched windows");
+    distance("-matched", RAISED);
     throughput();
     rates();
+    bytes(one -> one.run().linkDelayMs() >= COUNTING_DELAY_MS);
     detection();
     existingClusters();
     otherBenchmarks();
     return List.copyOf(rows);
+  }
+
+  /** The bytes come first if the links were delayed only in order to count them. */
+  private void bytes(Predicate<Reading> isShown) {
+    row("Bytes sent between nodes per payload byte", "cost/sent.measured")
+        .count()
+        .summary()
+        .onlyIf(isShown.and(one -> one.design().replicas() > 1));
+    row("Bytes stored per payload byte", "cost/stored.measured")
+        .count()
+        .summary()
+        .onlyIf(isShown.and(one -> one.sibling("cost/sent.measured").isPresent()));
   }
 
   private void failuresSurvived() {
@@ -113,7 +128,7 @@ public final class Metrics {
     survived("Disk losses survived, worst case", "permanent-loss", JMH_FAILURES + "permanentLoss")
         .everySize()
         .absentIf(row -> row.faults().permanentLoss().undecided(), CrashCounts.UNDECIDED)
-        .definition("Disk losses are survived if no record is lost, even if writes stop.")
+        .definition("Surviving a disk loss means losing no record; writes may stop.")
         .caveat("In the worst case of a disk loss, the fewest replicas allowed hold a record.");
     survived(
         "Disk losses survived, all in sync",
@@ -161,7 +176,7 @@ public final class Metrics {
 
   private void powerLoss(DurabilityEvent event) {
     String id = "durability/" + event.label();
-    String caveat = "The size of a loss does not rank the designs, nor does a zero prove one safe.";
+    String caveat = "A loss's size ranks no design, and a zero proves none safe.";
     row("Records lost", id + ".lost")
         .when(event)
         .count()
@@ -217,8 +232,8 @@ public final class Metrics {
         .essentialIf(
             List.of(OutageEvent.NONE, OutageEvent.LEADER_KILL, OutageEvent.FOLLOWER_KILL)
                 .contains(event))
-        .definition(
-            isPlanned ? PLANNED_STOPS : event == OutageEvent.FOLLOWER_KILL ? ALSO_LEADS : "")
+        .definition(isPlanned ? PLANNED_STOPS : "")
+        .ofFollowerIf(event == OutageEvent.FOLLOWER_KILL)
         .absentIf(row -> Objects.equals(row.faults().writesResume().measured(), 0), "writes stop");
     row(median, medians)
         .beside(", max ", id + ".max")
@@ -268,7 +283,7 @@ public final class Metrics {
         one ->
             one.figure().id().experiment().equals("jmh")
                 || one.sibling("floor/append.response.p50.ratio").isPresent();
-    row(ALONE + "baseline's median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50")
+    row(ALONE + "median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50")
         .summary(Kind.BASELINE)
         .everySize()
         .onlyIf(isComparable);
@@ -282,7 +297,7 @@ public final class Metrics {
     row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99")
         .underLoad()
         .summary(Kind.LATENCY);
-    row(ALONE + "baseline's p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
+    row(ALONE + "p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
         .summary(Kind.BASELINE);
     shares();
     row("Median latency", HIGH_RATE + "50").underLoad().summary(Kind.QUEUED_LATENCY);
@@ -363,7 +378,8 @@ public final class Metrics {
   }
 
   private void distance(String windows, String words) {
-    String caveat = windows.isEmpty() ? "" : WINDOWS;
+    String caveat =
+        windows.isEmpty() ? "" : "All backends then allow equally many requests in flight.";
     String all = " with # ms added to each round trip" + words;
     String one = " with # ms added to one follower's round trip" + words;
     String delayed = " with one follower delayed by # ms each way" + words;
@@ -373,7 +389,7 @@ public final class Metrics {
         .definition(JITTER)
         .chart(Topic.DISTANCE)
         .caveat(caveat);
-    row(ALONE + "baseline's median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
+    row(ALONE + "median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
         .summary(Kind.BASELINE);
     rules("," + all, "distance/#ms" + windows + ".p50.against-majority");
     row("Baseline's median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
@@ -382,7 +398,7 @@ public final class Metrics {
     row("Median latency" + one, "distance/follower-#ms" + windows + ".p50")
         .underLoad()
         .summary(Kind.QUEUED_LATENCY)
-        .definition(ALSO_LEADS)
+        .ofFollowerIf(true)
         .chart(Topic.DISTANCE_FOLLOWER)
         .caveat(caveat);
     row("p99 latency" + one, "distance/follower-#ms" + windows + ".p99")
@@ -390,10 +406,10 @@ public final class Metrics {
     row("Median latency" + delayed, "slow/delay-#ms" + windows + ".p50.settled")
         .underLoad()
         .summary(Kind.QUEUED_LATENCY)
-        .definition(ALSO_LEADS)
+        .ofFollowerIf(true)
         .chart(Topic.SLOW_FOLLOWER)
         .caveat(caveat);
-    row(ALONE + "baseline's median" + delayed, "slow/delay-#ms" + windows + ".p50.settled.baseline")
+    row(ALONE + "median" + delayed, "slow/delay-#ms" + windows + ".p50.settled.baseline")
         .summary(Kind.BASELINE);
     row("p99 latency" + delayed, "slow/delay-#ms" + windows + ".p99.during")
         .chart(Topic.SLOW_FOLLOWER);
@@ -419,17 +435,26 @@ public final class Metrics {
   }
 
   private void rates() {
+    row("Highest rate that every cluster completed", "rate/#.achieved")
+        .unit("records/s")
+        .summary()
+        .onlyIf(one -> one.run().hasLongRateSteps() && isHighestCompleted(one));
     row("Highest rate sustained", "rate/sustained", "attach/sweep.sustained")
         .unit("records/s")
         .underLoad()
         .summary()
-        .absentIfMeasured("rate/sustained.next", "no rate qualified");
+        .absentIfMeasured("rate/sustained.next", "none");
+    row("Clusters within the p99 limit", "rate/#.held")
+        .underLoad()
+        .count()
+        .beside(" of ", "rate/#.trials")
+        .summary()
+        .onlyIf(Metrics::explainsNoSustainedRate);
     // One slow cluster decides the sustained rate, so that figure alone can hide large differences.
     Predicate<Reading> isLong = one -> one.run().hasLongRateSteps();
     row("Median latency at # appends/s", "rate/#.p50")
-        .summary()
-        .onlyIf(isLong.and(Metrics::isBelowMissedRates))
-        .definition("A rate counts as sustained only if every cluster met the limit on the p99.");
+        .summary(Kind.QUEUED_LATENCY)
+        .onlyIf(isLong.and(Metrics::isBelowMissedRates));
     row("p99 latency at # appends/s", "rate/#.p99")
         .summary()
         .onlyIf(isLong.and(Metrics::isBelowMissedRates));
@@ -456,7 +481,25 @@ public final class Metrics {
             missed ->
                 missed.design().equals(at.design())
                     && missed.value() > 0
-                    && Double.parseDouble(missed.level()) <= Double.parseDouble(at.level()));
+                    && rate(missed) <= rate(at));
+  }
+
+  private static boolean isHighestCompleted(Reading at) {
+    return isBelowMissedRates(at)
+        && at.run().all(at.metric()).stream()
+            .filter(one -> one.design().equals(at.design()) && rate(one) > rate(at))
+            .noneMatch(Metrics::isBelowMissedRates);
+  }
+
+  /** Whether this is the lowest rate, and some design did not sustain even that. */
+  private static boolean explainsNoSustainedRate(Reading at) {
+    List<Reading> all = at.run().all(at.metric());
+    return all.stream().allMatch(one -> rate(one) >= rate(at))
+        && all.stream().anyMatch(one -> one.sibling("rate/sustained").isEmpty());
+  }
+
+  private static double rate(Reading one) {
+    return Double.parseDouble(one.level());
   }
 
   private static boolean isMissedByAnyDesign(Reading at) {
@@ -468,8 +511,7 @@ public final class Metrics {
     for (String role : List.of("leader", "follower")) {
       String id = "detection/#ms." + role;
       row("Paused " + role + "s taken for dead, detection time # ms", id + ".false-alarms")
-          .definition(
-              "The detection time is a mean, so slightly longer pauses can be taken for a crash far more often.")
+          .definition("Slightly longer pauses can be taken for a crash far more often.")
           .unit("%")
           .summary()
           .chart(Topic.DETECTION);

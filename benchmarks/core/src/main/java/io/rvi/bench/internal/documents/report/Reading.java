@@ -51,21 +51,23 @@ record Reading(
   String name(String shownLevel) {
     String varied = run.book().variant(figure).orElse(variant.replace('.', ' ').strip());
     String details = ConditionsText.join(metric.namesLoad ? run.load(figure) : "", varied);
+    String rule = metric.kind == Metric.Kind.BASELINE ? run.rule(design) : "";
     return metric.name.replace("#", shownLevel)
+        + (rule.isEmpty() ? "" : ", waiting for " + rule)
         + metric.scenario.apply(design, run.rules())
         + (details.isEmpty() ? "" : " (" + details + ")");
   }
 
   /** The value as text without marks, such as {@code at least 700 ms} or {@code 3 of 5}. */
   Sentence text() {
-    Sentence text = new Sentence().show(figure, words(figure));
+    String value = figure.likeControl() ? "none (" + words(figure) + ")" : words(figure);
+    Sentence text = new Sentence().show(figure, value);
     companion().ifPresent(other -> text.say(metric.conjunction).show(other, words(other)));
     return text;
   }
 
   private String words(CitedFigure one) {
     String number = one.bareText().replace(Mark.suffix(one.marks()), "").replace(">=", "at least");
-    String words = metric.unit.isEmpty() ? number : number + " " + one.unit();
-    return one.likeControl() ? "none (" + words + ")" : words;
+    return metric.unit.isEmpty() ? number : number + " " + one.unit();
   }
 }

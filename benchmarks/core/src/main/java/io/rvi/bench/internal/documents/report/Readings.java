@@ -9,6 +9,7 @@ import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -122,6 +123,25 @@ final class Readings {
     return book;
   }
 
+  boolean hasManyPartitions() {
+    return data != null
+        && Stream.of("partitions", "jmh.partitions")
+            .flatMap(key -> data.conditions().value(key).stream())
+            .anyMatch(count -> !count.equals("1"));
+  }
+
+  /** The mean delay that was added to each direction of a link. */
+  double linkDelayMs() {
+    try {
+      return data == null
+          ? 0
+          : data.conditions().value("linkDelay").map(Delay::parse).orElse(Delay.NONE).meanNs()
+              / 1e6;
+    } catch (IllegalArgumentException recordedInAFile) {
+      return Double.POSITIVE_INFINITY;
+    }
+  }
+
   boolean hasLongRateSteps() {
     return data != null && data.hasLongRateSteps();
   }
@@ -202,7 +222,8 @@ final class Readings {
   String rule(Design design) {
     boolean isKnown =
         design.row() == null || (data != null && data.declarations().containsKey(design.backend()));
-    return !isKnown ? "" : design.waitsForAll() ? "all" : "a majority";
+    // Of up to two replicas, a majority is all of them.
+    return !isKnown ? "" : design.waitsForAll() || design.replicas() <= 2 ? "all" : "a majority";
   }
 
   /** Returns the reasons why a figure must not be cited, or an empty set if it may be cited. */

@@ -200,14 +200,12 @@ public final class Summary {
   private Table.Cell cell(List<Reading> row, List<Design> column) {
     for (Reading one : row) {
       if (column.contains(one.design())) {
+        // A cell has at most one parenthesis.
+        boolean showsInterval = Figures.hasInterval(one.figure()) && !one.figure().likeControl();
         return new Table.Cell(
             one.text().text() + signs(one.figure()),
             one.figures().stream().map(CitedFigure::id).toList(),
-            ConditionsText.join(
-                one.metric().kind == Metric.Kind.BASELINE && !run.rule(one.design()).isEmpty()
-                    ? "waiting for " + run.rule(one.design())
-                    : "",
-                Figures.hasInterval(one.figure()) ? one.figure().shortInterval() : ""));
+            showsInterval ? one.figure().shortInterval() : "");
       }
     }
     Reading other = row.get(0);

@@ -9,7 +9,6 @@ import io.rvi.bench.internal.documents.SettingPhrases;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.report.Metric.Kind;
 import io.rvi.bench.internal.figures.Groups;
-import io.rvi.bench.internal.stored.Implementations;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.ParityItem;
@@ -37,39 +36,41 @@ record TableConditions(ReportData data, Summary summary) {
     String shared =
         ConditionsText.join(
             text.ofRun(),
-            oneJvm(text).isEmpty() ? collector() : oneJvm(text),
+            data.cells().stream().anyMatch(cell -> cell.topology() == Topology.EMBEDDED)
+                ? "all nodes in one JVM"
+                : "",
+            isInOneJvm() ? "" : collector(),
             text.simulatedCrashes(),
             isOnOneHost() && summary.shows(Topic.DEPLOYMENT_LATENCY) ? "simulated zones" : "",
-            text.detection() + (summary.shows(Topic.DETECTION) ? " except where stated" : ""),
+            hasFailures() || summary.shows(Topic.SLOW_FOLLOWER) ? text.detection() : "",
+            summary.shows(Topic.DETECTION) ? "except where stated" : "",
             failureLoad(),
             hasLoads() && !text.workload().isEmpty() ? "load with " + text.workload() : "",
             String.join(", ", phrases.shared()),
             data.differences());
     Stream<String> own =
-        data.backends().stream()
-            .filter(name -> !hasJmhSettings() && !phrases.of(name).isEmpty())
-            .map(name -> "Set for " + name + ": " + String.join(", ", phrases.of(name)) + ".");
+        Groups.by(data.backends(), phrases::of).stream()
+            .filter(alike -> !phrases.of(alike.get(0)).isEmpty())
+            .map(
+                alike ->
+                    ("Set for " + Sentence.names(alike.stream()) + ": ")
+                        + (String.join(", ", phrases.of(alike.get(0))) + "."));
     return sentences(Stream.concat(Stream.of("Conditions: " + shared + "."), own));
   }
 
-  /**
-   * Whether the run recorded JMH settings. If so, the notes of the JMH table list the settings for
-   * each benchmark, because a command can vary them.
-   */
   private boolean hasJmhSettings() {
     return data.conditions().value("jmh.settings").filter(text -> !text.isEmpty()).isPresent();
   }
 
-  private String oneJvm(ConditionsText text) {
-    if (data.cells().stream().anyMatch(cell -> cell.topology() == Topology.EMBEDDED)) {
-      return "all nodes in one JVM";
-    }
-    return text.oneJvm().isEmpty() || !hasLoads() ? "" : "loads with " + text.oneJvm();
+  /** The footnote on uncitable times already says if the nodes shared a JVM. */
+  private boolean isInOneJvm() {
+    return data.cells().stream().anyMatch(cell -> cell.topology() == Topology.EMBEDDED)
+        || !new ConditionsText(data).oneJvm().isEmpty();
   }
 
   private String collector() {
     boolean hasJvms = data.cells().stream().anyMatch(cell -> !cell.has(Cell.Trait.NATIVE));
-    return data.rules().shortensPauses() && hasJvms && hasLoads() ? "loads with G1" : "";
+    return data.rules().shortensPauses() && hasJvms && hasLoads() ? "G1 for latencies" : "";
   }
 
   private boolean hasLoads() {
@@ -117,18 +118,18 @@ record TableConditions(ReportData data, Summary summary) {
     boolean isSimulated = !new ConditionsText(data).simulatedDisk().isEmpty();
     return sentences(
         Stream.of(
-            isOnOneHost() && Design.varies(loaded, Design::replicas)
+            isOnOneHost() && !isInOneJvm() && Design.varies(loaded, Design::replicas)
                 ? "More replicas are slower partly from sharing CPUs."
                 : "",
             isSimulated && loaded.stream().anyMatch(one -> one.flush() != Flush.NONE)
-                ? "Latencies with fsync, above all the p99, follow from the delays chosen for the simulated disk."
+                ? "Latencies with fsync follow from the delays chosen for the disk."
                 : ""));
   }
 
   private String backgroundFsync() {
     return row(ParityItem.UNAWAITED_FSYNC)
         .filter(row -> !row.isEqual())
-        .map(row -> "Where no acknowledgement waits for it, fsync is " + row.withExceptions() + ".")
+        .map(row -> "Background fsync is " + row.withExceptions() + ".")
         .orElse("");
   }
 
@@ -155,9 +156,7 @@ record TableConditions(ReportData data, Summary summary) {
                     .map(one -> one.getKey() + " " + one.getValue())
                     .collect(Collectors.joining(", ", "Min ISR differs: ", "."))
                 : "",
-            hasLoneCopies
-                ? "At min ISR 1, the last replica accepts writes that have no other copy."
-                : ""));
+            hasLoneCopies ? "Min ISR 1 allows single copies." : ""));
   }
 
   private boolean canQueue() {
@@ -176,12 +175,12 @@ record TableConditions(ReportData data, Summary summary) {
                 .filter(row -> canQueue() || summary.shows(Topic.THROUGHPUT_BY_REPLICAS))
                 .map(
                     row ->
-                        "The replication window, a setting that limits the messages in flight per follower, differs: "
-                            + row.values()
+                        "Messages in flight per follower differ: "
+                            + row.values().replaceAll("\\w+ not stated, |, \\w+ not stated", "")
                             + ".")
                 .orElse(""),
             canQueue() && isPipelined
-                ? "A Kafka broker handles a producer's requests one at a time, so over slow links or at high rates, Kafka's latency includes that queue."
+                ? "On slow links or at high rates, a producer's requests queue at Kafka's broker."
                 : ""));
   }
 
@@ -210,31 +209,24 @@ record TableConditions(ReportData data, Summary summary) {
                     + ConditionsText.join(
                         stated(ParityItem.LINGER, "kafka").map(time -> "linger " + time).orElse(""),
                         stated(ParityItem.IN_FLIGHT, "kafka")
-                            .map(limit -> "requests in flight limited to " + limit)
+                            .map(limit -> limit + " in flight")
                             .orElse(""),
-                        stated("collector", "kafka")
-                            .orElse("")
-                            .replace("-XX:+UseSerialGC", "the serial garbage collector"))
+                        stated("collector", "kafka").orElse("").contains("SerialGC")
+                            ? "the serial collector"
+                            : "")
                     + "."
                 : "",
             hasPlainRatis ? "ratis has mostly default settings, whereas raft has tuned ones." : "",
             showsStalls
                 ? about(
                     products.stream().filter(name -> !data.has(name, Cell.Trait.FIXED_DETECTION)),
-                    "Unless the conditions list them, the timeouts and backoffs of %s are rvi's, not the product's defaults.")
+                    "Unlisted timeouts of %s are rvi's, not the defaults.")
                 : "",
-            unmatched.isEmpty()
-                ? ""
-                : "Not every product can match the settings " + unmatched + ".",
-            about(
-                having(Cell.Trait.KEY_VALUE_STORE),
-                "These key-value stores were used as a log: %s."),
-            about(
-                having(Cell.Trait.NOTICES_KILLS),
-                "A kill closes connections, which %s can notice without a timer."),
+            unmatched.isEmpty() ? "" : "Settings differ: " + unmatched + ".",
+            about(having(Cell.Trait.NOTICES_KILLS), "Without a timer, %s can notice a kill."),
             about(
                 having(Cell.Trait.FIXED_DETECTION),
-                "The detection time of %s is fixed, so its stalls are not comparable.")));
+                "The stalls of %s follow from a fixed timer.")));
   }
 
   /**
@@ -253,16 +245,22 @@ record TableConditions(ReportData data, Summary summary) {
         .anyMatch(item -> item.key().equals(row.key()) && !others.contains(item));
   }
 
+  private boolean hasFailures() {
+    return summary.readings().isEmpty()
+        || summary.readings().stream()
+            .map(one -> data.meanings().basis(one.figure()))
+            .anyMatch(one -> !one.has(Basis.Trait.SPEED) && !one.has(Basis.Trait.UNDER_LOAD));
+  }
+
   private String services() {
-    boolean hasFailures =
-        summary.readings().isEmpty()
-            || summary.readings().stream()
-                .anyMatch(one -> !data.meanings().basis(one.figure()).has(Basis.Trait.SPEED));
+    String kept =
+        summary.shows(Topic.DEPENDENCY, Topic.DEPLOYMENT_ZONE_LOSS) ? " unless stated" : "";
     return data.services().isEmpty()
         ? ""
-        : "Replica counts exclude "
+        : "Replicas exclude "
             + data.services()
-            + (hasFailures ? ", which stayed up unless stated otherwise." : ".");
+            + (hasFailures() ? ", which stayed up" + kept : "")
+            + ".";
   }
 
   private String zones() {
@@ -286,19 +284,11 @@ record TableConditions(ReportData data, Summary summary) {
    * on gRPC}.
    */
   String implementations() {
-    if (row(ParityItem.IMPLEMENTATION).isEmpty()) {
-      // The earliest bundles record only the transport.
-      return row(ParityItem.TRANSPORT).map(row -> "Transports: " + row.values() + ".").orElse("");
-    }
     return sentences(
-        data.parity().stream()
-            .flatMap(row -> row.implementations().entrySet().stream())
-            .map(
-                one ->
-                    one.getKey()
-                        + " is "
-                        + Implementations.name(one.getKey(), one.getValue())
-                        + "."));
+        data.backends().stream()
+            .map(data.runConditions()::system)
+            .filter(system -> !system.implementation().isEmpty())
+            .map(system -> system.backend() + " is " + system.implementation() + "."));
   }
 
   private Optional<ParityRow> row(ParityItem item) {

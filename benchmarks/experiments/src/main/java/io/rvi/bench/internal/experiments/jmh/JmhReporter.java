@@ -97,7 +97,7 @@ final class JmhReporter implements ExperimentReport {
   public List<Section> tables(RunData run) {
     JmhPlan asked = JmhPlan.of(run);
     List<Block> notes =
-        new ArrayList<>(JmhResults.of(run).notes(asked.changedParameters(), pooled(run)));
+        new ArrayList<>(JmhResults.of(run).notes(asked.changedParameters(), pooled(run), true));
     if (!asked.conditions().isEmpty()) {
       notes.add(new Block.Paragraph("JMH ran with " + String.join(", ", asked.conditions()) + "."));
     }

@@ -225,7 +225,7 @@ public final class JmhResults {
                 figure -> reasons.getOrDefault(figure.id(), Set.of()))
             .ofEverySize();
     List<Block> blocks = new ArrayList<>(summary.table());
-    blocks.addAll(notes(changed, List.of()));
+    blocks.addAll(notes(changed, List.of(), false));
     blocks.add(new Block.Paragraph(summary.definitions()));
     blocks.add(new Block.Items(summary.warnings(isSound)));
     return blocks;
@@ -234,14 +234,18 @@ public final class JmhResults {
   /**
    * Returns notes on what the table cannot show: the parameters behind its rows, and why a value is
    * missing.
+   *
+   * @param hasConditions whether a bundle's conditions follow, which give any constant settings
    */
-  List<Block> notes(List<String> changed, List<Score> pooled) {
+  List<Block> notes(List<String> changed, List<Score> pooled, boolean hasConditions) {
+    boolean areSettingsStated =
+        hasConditions && planned.stream().map(JmhResults::settings).distinct().count() == 1;
     Set<String> notes = new LinkedHashSet<>();
     for (Combination one : planned) {
       List<String> words = new ArrayList<>(List.of(ParameterWords.load(one)));
       words.addAll(ParameterWords.conditions(one, changed));
       entriesOf(one).stream().map(JmhEntry::iterations).distinct().forEach(words::add);
-      words.add(one.params().getOrDefault("settings", ""));
+      words.add(areSettingsStated ? "" : String.join("; ", settings(one)));
       words.add(
           one.cells().get(0).topology() == Topology.EMBEDDED
               ? "all nodes in one JVM (do not cite its times)"

@@ -266,7 +266,7 @@ final class JmhResultsTest {
   @ParameterizedTest
   @CsvSource({
     "PROCESSES, 5, false, ''",
-    "EMBEDDED, 5, false, all nodes shared one JVM with the client (ONE JVM)",
+    "EMBEDDED, 5, false, all nodes in one JVM",
     "PROCESSES, 5, true, measured on cold JVMs",
     "PROCESSES, 6, false, the run is invalid"
   })
