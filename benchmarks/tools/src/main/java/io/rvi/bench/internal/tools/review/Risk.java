@@ -55,7 +55,7 @@ record Risk(Sizing sizing, Survival wanted) {
         + " can lose records."
         + (sizing.fsync() || sizing.copies() == 1
             ? ""
-            : " On Kafka, 1 power loss can if all nodes crash.");
+            : " If all nodes fail, Kafka can lose them in 1 power loss.");
   }
 
   /** A quorum that has lost its disks does not recover by itself. */

@@ -363,7 +363,7 @@ final class ReviewTest {
         .total(KAFKA, "tolerance", "permanent-loss.served", 0, "");
 
     assertThat(text(Requirements.USUAL, run.own()))
-        .contains("on Kafka: 1 disk loss (it stayed offline after all nodes crashed)");
+        .contains("on Kafka: 1 disk loss (records survived, but the log stayed offline)");
   }
 
   private static Source randomRun(char digit, Random random) {
