@@ -57,9 +57,6 @@ public final class LocalPaths {
   private static final Pattern TEXT_FILE =
       Pattern.compile(".*\\.(json|yaml|txt|log|csv|md|html|svg|cff)|INCOMPLETE");
 
-  /** What a path's stand-in begins with. */
-  public static final String PREFIX = "$LOCAL-";
-
   private static final int DIGITS = 6;
 
   /** Requiring a known beginning spares ZooKeeper's paths, addresses and the scripts of reports. */
@@ -136,7 +133,7 @@ public final class LocalPaths {
 
   private static String standIn(String path) {
     String whole = path.replaceFirst("(?<=.)/+$", "");
-    return PREFIX
+    return "$LOCAL-"
         + Sha256.of(whole.getBytes(StandardCharsets.UTF_8)).substring(0, DIGITS)
         + (HOME.matcher(whole).matches() ? "" : whole.substring(whole.lastIndexOf('/')));
   }
