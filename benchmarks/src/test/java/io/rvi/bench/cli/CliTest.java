@@ -167,7 +167,7 @@ final class CliTest {
     assertThat(out.toString(UTF_8))
         .startsWith(
             "Median of the longest gap in writes after a leader kill with all replicas running was ")
-        .contains("for raft, 3 replicas");
+        .contains("for raft (Ratis, on gRPC), 3 replicas");
   }
 
   @Test

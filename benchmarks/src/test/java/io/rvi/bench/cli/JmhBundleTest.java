@@ -262,7 +262,8 @@ final class JmhBundleTest {
     assertThat(Json.parse(bundle.read("env/environment.json")).at("/jvm/vendor").asString())
         .isEqualTo("Other");
     assertThat(bundle.read("config/command.txt"))
-        .contains(other.toString(), "-prof gc", "-jvmArgsAppend -Xss2m");
+        .containsPattern("-jvm \\$LOCAL-\\w+/java ")
+        .contains("-prof gc", "-jvmArgsAppend -Xss2m");
     String key = BundleText.key(bundle);
     for (String id : List.of(key, key + "#jmh/memory-n1-none-1024/AppendLatency.p50")) {
       assertThat(succeed("cite", id)).contains("by Other", "-prof gc", "-jvmArgsAppend -Xss2m");
