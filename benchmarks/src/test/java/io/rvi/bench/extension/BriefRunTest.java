@@ -118,9 +118,11 @@ final class BriefRunTest {
             "Report: ")
         .containsOnlyOnce("Median latency (")
         .containsPattern("Next, for disk losses.* run --preset quick .*-P backend=boastful,memory");
-    // The marks depend on how busy the machine is.
+    // The marks depend on how busy the machine is, and the warning is about this test's backends.
     String notes =
-        output.substring(output.indexOf("† Not citable"), output.indexOf("found missing"));
+        output
+            .substring(output.indexOf("† Not citable"), output.indexOf("found missing"))
+            .replaceFirst("(?s)- Warning:.*?(?=Conditions:)", "");
     assertThat(notes.split("\\s+", -1)).hasSizeLessThanOrEqualTo(90);
     String key = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi.run(0, "cite " + key))

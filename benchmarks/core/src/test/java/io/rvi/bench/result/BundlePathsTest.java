@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Checks that no file of a new bundle names a local directory. */
 final class BundlePathsTest {
   private static final String MESSAGE = "then delete /home/ann/rvi/work/n1";
 

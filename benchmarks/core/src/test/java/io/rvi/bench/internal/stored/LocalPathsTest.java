@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests which parts of a text count as a path, and what remains of them. */
 final class LocalPathsTest {
   @ParameterizedTest
   @CsvSource(
