@@ -220,7 +220,7 @@ final class ReviewInBrowserTest {
   }
 
   @Test
-  void shouldOpenAReviewWithItsAnswerAndCiteKafkasBarFromItsOwnRun() throws Exception {
+  void shouldOpenAReviewWithItsAnswerAndCiteABarFromItsRun() throws Exception {
     Survival zone = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
     Requirements wanted = new Requirements(zone, 0, 0, 10, 0, new Load(100, 1_000));
     Path page = temp.resolve(Review.HTML);
@@ -229,8 +229,8 @@ final class ReviewInBrowserTest {
 
     assertThat(find(".choice").getRect().getY()).isLessThan(find("form").getRect().getY());
     assertThat((List<?>) script(ReportLayoutTest.BROKEN_NUMBERS)).isEmpty();
-    find("#recommended .narrow [data-id*=kafka] path").click();
-    Waits.until("the citation", () -> find("#tip").getText().contains("rvi:20658b973bab#"));
+    find("#recommended .narrow [data-id*=isr] path").click();
+    Waits.until("the citation", () -> find("#tip").getText().contains("rvi:b42cd3fc20bb#"));
 
     find("[name=crashes] [value='2']").click();
     find("[name=stall]").sendKeys("2000");
