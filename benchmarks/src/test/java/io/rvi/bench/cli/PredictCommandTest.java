@@ -311,6 +311,7 @@ final class PredictCommandTest {
     assertThat(text.lines().limit(3).map(line -> line.split(" +", -1)[1]))
         .containsExactly("backend", "isr", "raft");
     assertThat(text).contains("rvi:25d3670868ee (VALID", "for n = 7.").doesNotContain("p50 wait");
+    assertThat(text.replaceAll("\\s+", " ")).contains("modified by rvi, on gRPC) on AMD EPYC");
     assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
   }
 
@@ -325,6 +326,7 @@ final class PredictCommandTest {
     assertThat(answer.path("designs")).isEqualTo(theory.path("designs"));
     assertThat(answer.at("/fitted/latencies").findValuesAsString("backend"))
         .containsExactly("raft", "isr");
+    assertThat(answer.at("/fitted/systems/0/transport").asString()).isEqualTo("gRPC");
     for (JsonNode row : answer.at("/fitted/latencies")) {
       Design design = new Design(row.path("backend").asString(), 3, 1, Flush.NONE, 0);
       Estimate estimate = new Extrapolation(model).latency(design, 20, 0).orElseThrow();

@@ -104,7 +104,8 @@ final class ReviewAnswersTest {
           --survive power=one           | log.flush.interval.messages=1
           --survive power=one           | Kafka 4.4.0 with KRaft, unmodified.
           --survive zone                | The p99 of rvi's ISR without fsync was 6.70 ms at 100 appends/s (3 replicas, same run)
-          --stall 2s                    | Kafka with failure detection 600ms met the stall limit (
+          --stall 2s                    | Kafka with failure detection 600ms met the stall limit (974 ms
+          --survive disks=2             | Writing after 2 disk losses needs 5 replicas.
           --survive crashes=2,power=one | durabilityEvents=acker-last
           --fsync 2ms                   | simulated fsync
           --stall 2s                    | broker.session.timeout.ms=500, broker.heartbeat.interval.ms=100

@@ -96,7 +96,7 @@ public final class FigureBasis {
 
   /** Like {@link #text}, but gives a count with its total, such as {@code 3 of 5 trials}. */
   String textWithTotal(CitedFigure figure) {
-    Sample sample = meanings.basis(figure).sample();
+    Sample sample = run.of(figure.id(), meanings.basis(figure)).sample();
     Optional<String> total =
         LegacyRoles.total(figure.id())
             .map(figures::get)

@@ -72,9 +72,18 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
    * zones.
    */
   public boolean keepsWritingWithoutZone(int zones) {
+    return crashesWithoutZone(zones) >= 0;
+  }
+
+  /**
+   * Returns how many more machines may fail without stopping writes, while the zone with the most
+   * servers is down. The result is negative if the loss of that zone already stops them.
+   */
+  public int crashesWithoutZone(int zones) {
     int voters = protocol == Protocol.MAJORITY ? replicas : coordinators;
-    return replicas - placement(replicas, zones).get(0) >= copies
-        && placement(voters, zones).get(0) <= Tolerance.ofMajority(voters).writesResume();
+    return Math.min(
+        replicas - placement(replicas, zones).get(0) - copies,
+        Tolerance.ofMajority(voters).writesResume() - placement(voters, zones).get(0));
   }
 
   /**

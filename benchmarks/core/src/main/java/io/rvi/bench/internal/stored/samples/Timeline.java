@@ -36,7 +36,7 @@ public record Timeline(
   /** The shortest load whose latency is drawn over time. */
   public static final Duration DRAWN_FROM = Duration.ofSeconds(20);
 
-  /** The most points of one load. A chart has no room for more, and each takes up to 5 kB. */
+  /** The most points of one load. Each takes up to 5 kB, which decides a long load's size. */
   public static final int POINTS_MAX = 180;
 
   /** Rejects a later format. */

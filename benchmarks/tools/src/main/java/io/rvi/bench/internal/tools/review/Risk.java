@@ -31,14 +31,9 @@ record Risk(Sizing sizing, Survival wanted) {
     if (wanted.zones() == 1) {
       return "";
     }
-    if (!sizing.keepsWritingWithoutZone(wanted.zones())) {
+    int spare = sizing.crashesWithoutZone(wanted.zones());
+    if (spare < 0) {
       return " So can a zone loss.";
-    }
-    int fullest = Sizing.placement(sizing.replicas(), wanted.zones()).get(0);
-    int spare = sizing.replicas() - fullest - sizing.copies();
-    if (Family.of(sizing) == Family.ISR) {
-      int voters = sizing.coordinators();
-      spare = Math.min(spare, (voters - 1) / 2 - Sizing.placement(voters, wanted.zones()).get(0));
     }
     // With one machine in each zone, a zone loss is just one of the crashes.
     return sizing.machines() <= wanted.zones()
