@@ -5,6 +5,7 @@ import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.internal.documents.report.ReportDocument;
 import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.stored.ResultsLayout;
 import io.rvi.bench.report.Renewal;
 import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.result.Bundle;
@@ -96,9 +97,10 @@ final class ReportCommand implements Callable<Integer> {
     // Report the files that the renewal removed. For example, a file that someone saved in report/
     // during the run is listed in the manifest, but is not regenerated.
     note("removed", bundle.files("").stream().filter(path -> !bundle.has(path)).toList());
-    // Also update the index of the bundle's parent directory, because a path or a link can name a
+    // Also update the index of the bundle's results directory, because a path or a link can name a
     // bundle outside the directory that -o selects.
-    for (Path root : List.of(options.root(), bundle.directory().resolve(".."))) {
+    for (Path root :
+        List.of(options.root(), ResultsLayout.rootOf(bundle.directory().toRealPath()))) {
       if (new BundleIndex(root).exists()) {
         BundleCloser.updateIndex(root, context.terminal()::say);
       }

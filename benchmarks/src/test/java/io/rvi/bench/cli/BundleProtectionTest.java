@@ -7,6 +7,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class BundleProtectionTest {
   }
 
   private Path shelve(String id) throws IOException {
-    Path source = Path.of("../results", id);
+    Path source = Checkout.bundle(id);
     Path target = Files.createDirectories(home.resolve("shelf")).resolve(id);
     try (Stream<Path> files = Files.walk(source)) {
       for (Path file : files.toList()) {

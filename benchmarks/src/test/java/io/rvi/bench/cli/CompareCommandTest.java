@@ -21,6 +21,7 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,8 +42,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Tests what {@code compare} shows by default, and what it shows only with {@code --all}. */
 @Tag("slow")
 final class CompareCommandTest {
-  private static final Path STANDARD = Path.of("../results/20261218T173512Z-b20d1058");
-  private static final Path OUTAGES = Path.of("../results/20261220T075151Z-7529669e");
+  private static final Path STANDARD = Checkout.bundle("20261218T173512Z-b20d1058");
+  private static final Path OUTAGES = Checkout.bundle("20261220T075151Z-7529669e");
   private static final String REFERENCE = "rvi:031565d3a2ff";
   private static final CitedFigure CONSTANT =
       new CitedFigure(

@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.result.Json;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ final class CopiedBundleTest {
 
   @BeforeEach
   void copy() throws IOException {
-    Path source = Path.of("../results", ID);
+    Path source = Checkout.bundle(ID);
     copy = shelf.resolve(ID);
     try (Stream<Path> files = Files.walk(source)) {
       for (Path file : files.toList()) {

@@ -14,6 +14,7 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class FindingFiguresTest {
   private static final String SHARED = "outage/isr-n3-none-1024/leader-kill.p50";
   private static final String LOOPBACK = "latency/raft-n3-group-1024/append.response.p99";
   private static final String ZONED = "deployment/raft-n3-group-1024/append.p99";
-  private static final Path ZONES = Path.of("../results/20261229T040646Z-398d9547");
+  private static final Path ZONES = Checkout.bundle("20261229T040646Z-398d9547");
 
   private final Shell shell = new Shell();
   @TempDir Path shelf;

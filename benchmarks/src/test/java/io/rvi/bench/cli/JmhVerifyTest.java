@@ -53,7 +53,7 @@ final class JmhVerifyTest {
   })
   void shouldRefuseAPublishedScoreThatContradictsItsSamples(String id, String labels)
       throws IOException {
-    assertRefusesRaised(Checkout.RESULTS.resolve(id), labels.split(" ", -1));
+    assertRefusesRaised(Checkout.bundle(id), labels.split(" ", -1));
   }
 
   @ParameterizedTest
@@ -76,7 +76,7 @@ final class JmhVerifyTest {
 
   @Test
   void shouldPoolTheP99OfForksThatAreTooShortForTheirOwn() throws IOException {
-    Path published = Checkout.RESULTS.resolve("20270101T163305Z-95a98518");
+    Path published = Checkout.bundle("20270101T163305Z-95a98518");
     String cell = "raft-n3-group-1024";
     List<Long> slowestNs = new ArrayList<>();
     try (Stream<Path> files = Files.walk(published.resolve("raw/jmh"))) {
@@ -98,7 +98,7 @@ final class JmhVerifyTest {
 
   @Test
   void shouldRefuseSamplesThatContradictTheFindings() throws IOException {
-    BundleWriter copy = copy(Checkout.RESULTS.resolve(LATENCY));
+    BundleWriter copy = copy(Checkout.bundle(LATENCY));
     String samples = "jmh/LatencyByReplicas-be4cb60d/f03/isr-n3-none-1024/latency.csv.gz";
     copy.add(Section.RAW, samples, Files.readAllBytes(copy.raw(samples.replace("isr", "raft"))));
 
@@ -124,7 +124,7 @@ final class JmhVerifyTest {
 
   @Test
   void shouldRefuseAValidBundleFromWhichAForkWasRemoved() throws IOException {
-    BundleWriter copy = copy(Checkout.RESULTS.resolve(LATENCY));
+    BundleWriter copy = copy(Checkout.bundle(LATENCY));
     RunVerdict ofAllForks = Analyses.judge(data(copy), "jmh", false);
     JsonNode results = Json.parse(Files.readString(copy.raw("jmh.json")));
     results.findValues("rawData").forEach(forks -> ((ArrayNode) forks).remove(0));

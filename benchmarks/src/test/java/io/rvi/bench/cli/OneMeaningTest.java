@@ -16,6 +16,7 @@ import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.result.Bundle;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,8 +85,7 @@ final class OneMeaningTest {
   @Test
   void shouldSayBelowTheTableWhatWasLeftOut() throws IOException {
     Deviations found = planned(write("replicas: [1, 3] / min.insync.replicas: 2")).deviations();
-    ReportData data =
-        StoredReport.data(Bundle.open(Path.of("../results/20261229T040646Z-398d9547")));
+    ReportData data = StoredReport.data(Bundle.open(Checkout.bundle("20261229T040646Z-398d9547")));
 
     assertThat(table(data.withDeviations(RunFiles.write(found))))
         .containsSubsequence("| :-- |", "Warning: isr skips replicas=1");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +20,8 @@ import tools.jackson.databind.JsonNode;
 /** Tests {@code rvi review} on released bundles, which never change. */
 @Tag("slow")
 final class ReviewCommandTest {
-  private static final Path ZONES = Path.of("../results/20261229T040646Z-398d9547");
-  private static final Path KAFKA = Path.of("../results/20261229T095548Z-5abcfcdc");
+  private static final Path ZONES = Checkout.bundle("20261229T040646Z-398d9547");
+  private static final Path KAFKA = Checkout.bundle("20261229T095548Z-5abcfcdc");
 
   private final Shell rvi = new Shell();
 

@@ -111,7 +111,7 @@ final class StatedSettingsTest {
 
   @Test
   void shouldStateEveryKeyThatCanAffectAFigure() throws IOException {
-    ReportData run = StoredReport.summary(Bundle.open(Checkout.RESULTS.resolve(DESIGNS)));
+    ReportData run = StoredReport.summary(Bundle.open(Checkout.bundle(DESIGNS)));
     RunConfig config = read(List.of());
     String before = table(run, config, config.assignments());
     List<String> selecting = SELECTING.stream().map(text -> text.split("=", 2)[0]).toList();
@@ -155,12 +155,12 @@ final class StatedSettingsTest {
 
   @Test
   void shouldStateTheLoadAsMeasured() throws IOException {
-    ReportData run = StoredReport.summary(Bundle.open(Checkout.RESULTS.resolve(DESIGNS)));
+    ReportData run = StoredReport.summary(Bundle.open(Checkout.bundle(DESIGNS)));
     RunConfig embedded =
         read(List.of("topology=embedded", "backend=isr,raft", "experiment=latency"));
 
     ReportData sweep =
-        StoredReport.summary(Bundle.open(Checkout.RESULTS.resolve("20270101T201247Z-337b879f")));
+        StoredReport.summary(Bundle.open(Checkout.bundle("20270101T201247Z-337b879f")));
 
     assertThat(new FirstScreen(List.of(), sweep).quotation(""))
         .contains("p99 limit 50ms in steps of 30s");
@@ -176,7 +176,7 @@ final class StatedSettingsTest {
 
   @Test
   void shouldNotClaimThatLinksWereDelayedForEveryRow() throws IOException {
-    ReportData run = StoredReport.summary(Bundle.open(Checkout.RESULTS.resolve(DESIGNS)));
+    ReportData run = StoredReport.summary(Bundle.open(Checkout.bundle(DESIGNS)));
     RunConfig config = read(List.of("linkDelay=2ms"));
 
     assertThat(table(run, config, config.assignments()))

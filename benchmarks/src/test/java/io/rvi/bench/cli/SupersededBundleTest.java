@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleIndex;
+import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
@@ -94,6 +95,40 @@ final class SupersededBundleTest {
 
     assertThat(shell.run(0, "cite", cold.directory().resolve("."), "-o", elsewhere)).contains(note);
     assertThat(shell.run(0, "cite", link, "-o", elsewhere)).contains(note);
+  }
+
+  @Test
+  void shouldResolveEveryNameOfAPublishedBundleThatWasMovedAside() throws IOException {
+    Files.createFile(shelf.resolve("PUBLISHED"));
+    Path moved = moveAside(cold);
+    String listed = Files.readString(index);
+    rvi(0, "index");
+
+    assertThat(List.<Object>of(cold.id(), key(cold), key(cold) + "#" + CRASHES))
+        .allSatisfy(name -> assertThat(rvi(0, "cite", name)).contains(note));
+    assertThat(List.of(cold.directory(), moved))
+        .allSatisfy(path -> assertThat(shell.run(0, "cite", path, "-o", elsewhere)).contains(note));
+    assertThat(index).hasContent(listed);
+    assertThat(shelf.resolve("README.md"))
+        .content()
+        .contains("(superseded/" + cold.id() + "/report/", "(" + warm.id() + "/report/");
+    assertThat(new BundleIndex(shelf).verify()).isEmpty();
+    assertThat(new BundleShelf(shelf).directories())
+        .containsExactly(moved, warm.directory(), latest.directory());
+  }
+
+  @Test
+  void shouldLeaveASubdirectoryOfAnUnpublishedDirectoryAlone() throws IOException {
+    moveAside(cold);
+
+    assertThat(new BundleShelf(shelf).directories())
+        .containsExactly(warm.directory(), latest.directory());
+  }
+
+  private Path moveAside(Bundle bundle) throws IOException {
+    return Files.move(
+        bundle.directory(),
+        Files.createDirectory(shelf.resolve("superseded")).resolve(bundle.id()));
   }
 
   @Test

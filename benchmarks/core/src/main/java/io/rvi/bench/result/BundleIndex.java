@@ -2,6 +2,7 @@ package io.rvi.bench.result;
 
 import io.rvi.bench.internal.stored.Integrity;
 import io.rvi.bench.internal.stored.Places;
+import io.rvi.bench.internal.stored.ResultsLayout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,8 +35,6 @@ public final class BundleIndex {
 
   /** The name of the file with the human-readable list. */
   public static final String README_NAME = "README.md";
-
-  private static final String PUBLISHED_NAME = "PUBLISHED";
 
   private static final String BEGIN = "<!-- INDEX: begin. Written by rvi run; do not edit. -->";
   private static final String END = "<!-- INDEX: end -->";
@@ -88,7 +87,7 @@ public final class BundleIndex {
    * @throws BundleException when the index is damaged
    */
   public Optional<Set<String>> published() throws BundleException {
-    if (!Files.exists(root.resolve(PUBLISHED_NAME)) || !exists()) {
+    if (!ResultsLayout.isPublished(root) || !exists()) {
       return Optional.empty();
     }
     Path file = root.resolve(JSON_NAME);
@@ -245,7 +244,7 @@ public final class BundleIndex {
    * Whether the index is exactly as release 0.1.0 would write it: with the wording "1 reasons", and
    * without notes on cold JVMs or superseded bundles. Such an index must still pass verification.
    */
-  private static boolean isAsReleased(List<Entry> entries, String stored, String readme) {
+  private boolean isAsReleased(List<Entry> entries, String stored, String readme) {
     List<Entry> plain =
         entries.stream().map(one -> new Entry(one.bundle(), one.manifest(), false, null)).toList();
     return stored.equals(new String(json(plain), StandardCharsets.UTF_8))
@@ -308,13 +307,18 @@ public final class BundleIndex {
     return Json.bytes(root);
   }
 
-  private static String table(List<Entry> entries) {
+  private String table(List<Entry> entries) {
     StringBuilder table = new StringBuilder();
     table.append(HEAD).append(" started (UTC) | validity |\n| :-- | :-- | :-- | :-- |\n");
     for (Entry entry : entries) {
       Manifest manifest = entry.manifest();
       String id = manifest.id();
-      table.append("| [").append(id).append("](").append(id).append("/report/report.md) | `");
+      table
+          .append("| [")
+          .append(id)
+          .append("](")
+          .append(ResultsLayout.prefix(root, entry.bundle().directory()));
+      table.append(id).append("/report/report.md) | `");
       table.append(manifest.key()).append("` | ");
       table.append(manifest.started().replaceAll("\\.\\d+", "")).append(" | ");
       table.append(manifest.validity());

@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.internal.stored.ResultsLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,23 +36,30 @@ public final class BundleShelf {
    * @throws BundleException if the results directory cannot be read
    */
   public List<Path> directories() throws BundleException {
-    if (!Files.isDirectory(root)) {
-      return List.of();
-    }
-    try (Stream<Path> paths = Files.list(root)) {
+    try {
       // A link such as "latest" must not make its target count twice.
       Comparator<Path> linksLast = Comparator.comparing(Files::isSymbolicLink);
+      List<Path> all = new ArrayList<>();
+      for (Path place : ResultsLayout.places(root)) {
+        all.addAll(bundlesIn(place));
+      }
+      all.sort(linksLast.thenComparing(Path::toString));
       Map<Path, Path> byTarget = new LinkedHashMap<>();
-      for (Path path :
-          paths
-              .filter(BundleShelf::looksLikeBundle)
-              .sorted(linksLast.thenComparing(Path::toString))
-              .toList()) {
+      for (Path path : all) {
         byTarget.putIfAbsent(path.toRealPath(), path);
       }
-      return byTarget.values().stream().sorted().toList();
+      return byTarget.values().stream().sorted(Comparator.comparing(Path::getFileName)).toList();
     } catch (IOException e) {
       throw new BundleException("cannot list " + root + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static List<Path> bundlesIn(Path place) throws IOException {
+    if (!Files.isDirectory(place)) {
+      return List.of();
+    }
+    try (Stream<Path> paths = Files.list(place)) {
+      return paths.filter(BundleShelf::looksLikeBundle).toList();
     }
   }
 
@@ -72,7 +80,10 @@ public final class BundleShelf {
     if (name.startsWith("rvi:")) {
       return findByDigest(name.substring("rvi:".length()));
     }
-    List<Path> candidates = List.of(Path.of(name), root.resolve(name));
+    List<Path> candidates =
+        Stream.of(Path.of(name), root.resolve(name))
+            .flatMap(path -> ResultsLayout.formerAndPresent(path).stream())
+            .toList();
     for (Path candidate : candidates) {
       if (Files.isDirectory(candidate) && looksLikeBundle(candidate)) {
         return Bundle.open(candidate);

@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.internal.stored.ResultsLayout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,8 +60,8 @@ final class Successors {
   }
 
   /**
-   * Finds a bundle's successor. It searches the index next to the bundle and then, if the bundle's
-   * directory is a link, the index next to the link's target.
+   * Finds a bundle's successor. It searches the index of the bundle's results directory and then,
+   * if the bundle's directory is a link, that of the link's target.
    */
   static Optional<String> find(Path directory, String key) throws BundleException {
     Path target;
@@ -71,8 +72,7 @@ final class Successors {
     }
     for (Path place :
         Stream.of(directory.toAbsolutePath().normalize(), target).distinct().toList()) {
-      Path root = place.getParent();
-      Optional<String> successor = root == null ? Optional.empty() : read(root).of(key);
+      Optional<String> successor = read(ResultsLayout.rootOf(place)).of(key);
       if (successor.isPresent()) {
         return successor;
       }

@@ -35,7 +35,7 @@ final class BundleSchemasTest {
 
   @Test
   void shouldAllowAnUnknownTheoryFromFormatTwo() throws IOException {
-    Path released = Checkout.RESULTS.resolve("20261220T125532Z-5922653b");
+    Path released = Checkout.bundle("20261220T125532Z-5922653b");
     String path = "derived/decision-table.json";
     String table =
         Bundle.open(released).read(path).replaceFirst("\"theory\" : \\d", "\"theory\" : -1");

@@ -211,7 +211,7 @@ final class CitationTest {
   }
 
   private static Bundle stored(String name) throws IOException {
-    return Bundle.open(Checkout.RESULTS.resolve(name));
+    return Bundle.open(Checkout.bundle(name));
   }
 
   private static String cite(String name, String id) throws IOException {

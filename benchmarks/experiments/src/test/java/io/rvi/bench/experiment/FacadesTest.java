@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that the deprecated entry points still work on a bundle from an earlier release. */
 @SuppressWarnings("deprecation")
 final class FacadesTest {
-  private static final Path BUNDLE = Checkout.RESULTS.resolve("20261218T173512Z-b20d1058");
+  private static final Path BUNDLE = Checkout.bundle("20261218T173512Z-b20d1058");
 
   @Test
   void shouldDeriveTheTablesOfAReleasedBundle() throws IOException {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * wording.
  */
 final class ProblemsTest {
-  private static final Path STORED = Checkout.RESULTS.resolve("20261226T031446Z-fec6476f");
+  private static final Path STORED = Checkout.bundle("20261226T031446Z-fec6476f");
 
   /** The caveat that is always present, because the stored run has too few repetitions. */
   private static final String PREVIEW = "preview (do not cite)";

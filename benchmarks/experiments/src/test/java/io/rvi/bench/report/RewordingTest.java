@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class RewordingTest {
   /** A stored preview bundle that has rows with warning marks and claims with verdicts. */
-  private static final Path STORED = Checkout.RESULTS.resolve("20261220T125532Z-5922653b");
+  private static final Path STORED = Checkout.bundle("20261220T125532Z-5922653b");
 
   private static final Set<String> SENTENCES =
       Set.of("note", "notes", "remark", "expected", "claim", "meaning");

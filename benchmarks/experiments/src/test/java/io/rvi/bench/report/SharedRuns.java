@@ -57,7 +57,7 @@ final class SharedRuns {
   }
 
   static Bundle committed(String id) throws IOException {
-    return Bundle.open(Checkout.RESULTS.resolve(id));
+    return Bundle.open(Checkout.bundle(id));
   }
 
   /** A file of a committed bundle's report, as this version renders it. */

@@ -70,7 +70,7 @@ final class StoredValuesTest {
 
   private void assertEdit(String id, String file, String from, String to, boolean passes)
       throws IOException {
-    Bundle bundle = SharedRuns.copy(Checkout.RESULTS.resolve(id), temp);
+    Bundle bundle = SharedRuns.copy(Checkout.bundle(id), temp);
     String stored = bundle.read("derived/" + file);
     assertThat(stored).contains(from);
     Map<String, String> derived = new HashMap<>();
@@ -128,7 +128,7 @@ final class StoredValuesTest {
 
   @Test
   void shouldAcceptABundleThatPredatesAFigure() throws IOException {
-    Bundle bundle = SharedRuns.copy(Checkout.RESULTS.resolve(SharedRuns.DEFAULT), temp);
+    Bundle bundle = SharedRuns.copy(Checkout.bundle(SharedRuns.DEFAULT), temp);
     List<CitedFigure> figures = bundle.figures(FigureFiles.CURVES_JSON_PATH);
     assertThat(bundle.has(MeaningFiles.BASIS)).isFalse();
 
@@ -137,7 +137,7 @@ final class StoredValuesTest {
 
   @Test
   void shouldRejectAStoredFigureThatIsNotDerived() throws IOException {
-    Bundle bundle = SharedRuns.copy(Checkout.RESULTS.resolve(SharedRuns.DEFAULT), temp);
+    Bundle bundle = SharedRuns.copy(Checkout.bundle(SharedRuns.DEFAULT), temp);
     List<CitedFigure> figures = new ArrayList<>(bundle.figures(FigureFiles.CURVES_JSON_PATH));
     figures.add(CitedFigure.of(FigureId.parse("latency/none/invented"), 1, "ms"));
 
@@ -148,7 +148,7 @@ final class StoredValuesTest {
 
   @Test
   void shouldIgnoreTheOrderOfFiguresButNotAMissingOneThatHasABasis() throws IOException {
-    Bundle bundle = SharedRuns.copy(Checkout.RESULTS.resolve("20261229T095548Z-5abcfcdc"), temp);
+    Bundle bundle = SharedRuns.copy(Checkout.bundle("20261229T095548Z-5abcfcdc"), temp);
     List<CitedFigure> figures = new ArrayList<>(bundle.figures(FigureFiles.CURVES_JSON_PATH));
     Collections.reverse(figures);
 

@@ -15,6 +15,12 @@ public final class Checkout {
 
   private Checkout() {}
 
+  /** Returns the directory of a published bundle, whether it is current or superseded. */
+  public static Path bundle(String id) {
+    Path current = RESULTS.resolve(id);
+    return Files.isDirectory(current) ? current : RESULTS.resolve("superseded").resolve(id);
+  }
+
   private static Path findRoot() {
     Path start = Path.of("").toAbsolutePath();
     for (Path directory = start; directory != null; directory = directory.getParent()) {

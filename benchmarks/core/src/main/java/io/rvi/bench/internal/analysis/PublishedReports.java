@@ -2,6 +2,7 @@ package io.rvi.bench.internal.analysis;
 
 import io.rvi.bench.internal.documents.report.ReportDocument;
 import io.rvi.bench.internal.stored.Catalog;
+import io.rvi.bench.internal.stored.ResultsLayout;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -50,21 +51,21 @@ public final class PublishedReports {
       String id = String.valueOf(directory.getFileName());
       Path report = root.resolve(DIRECTORY).resolve(id);
       if (ids.contains(id) || Files.isDirectory(report, LinkOption.NOFOLLOW_LINKS)) {
-        of(Bundle.open(directory))
+        of(Bundle.open(directory), ResultsLayout.prefix(root, directory))
             .forEach((path, text) -> files.put(DIRECTORY + "/" + id + "/" + path, text));
       }
     }
     return files;
   }
 
-  private static Map<String, String> of(Bundle bundle) throws BundleException {
+  private static Map<String, String> of(Bundle bundle, String prefix) throws BundleException {
     if (!bundle.has(RunFiles.TABLE)) {
       return Map.of();
     }
     Map<String, String> files =
         new TreeMap<>(
             new ReportDocument(RunReport.reports(), StoredReport.data(bundle.checkingReads()))
-                .markdown("../../" + encoded(bundle.id())));
+                .markdown("../../" + prefix + encoded(bundle.id())));
     String notice =
         bundle
             .supersededBy()

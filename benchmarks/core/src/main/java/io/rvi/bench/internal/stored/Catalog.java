@@ -138,7 +138,7 @@ public final class Catalog {
   }
 
   private boolean isPublished(Path directory) throws BundleException {
-    Path root = directory.resolveSibling("");
+    Path root = ResultsLayout.rootOf(directory);
     return new BundleIndex(root)
         .published()
         .map(ids -> ids.contains(String.valueOf(directory.getFileName())))

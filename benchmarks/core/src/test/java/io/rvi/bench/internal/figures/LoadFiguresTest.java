@@ -91,7 +91,7 @@ final class LoadFiguresTest {
     Findings recorded =
         RunFiles.read(
             Files.readString(
-                Checkout.RESULTS.resolve("20261226T083233Z-a03e4f2d/raw/findings.json")),
+                Checkout.bundle("20261226T083233Z-a03e4f2d").resolve("raw/findings.json")),
             Findings.class);
     Random random = new Random(49);
     List<Boolean> held = new ArrayList<>();

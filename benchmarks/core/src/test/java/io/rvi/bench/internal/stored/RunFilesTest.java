@@ -13,8 +13,7 @@ final class RunFilesTest {
   @Test
   void shouldStoreEachFindingWholeOnOneLine() throws IOException {
     String indented =
-        Files.readString(
-            Checkout.RESULTS.resolve("20261226T083233Z-a03e4f2d").resolve(RunFiles.FINDINGS));
+        Files.readString(Checkout.bundle("20261226T083233Z-a03e4f2d").resolve(RunFiles.FINDINGS));
     Findings findings = RunFiles.read(indented, Findings.class);
 
     String text = RunFiles.writeCompact(findings);

@@ -41,7 +41,7 @@ final class SliceMarksTest {
    * The raw files of a run of the {@code standard} preset on a shared host. It has ten repetitions
    * of 20 warm cells, each measured in nine rounds.
    */
-  private static final Path RECORDED = Checkout.RESULTS.resolve("20261226T083233Z-a03e4f2d/raw");
+  private static final Path RECORDED = Checkout.bundle("20261226T083233Z-a03e4f2d").resolve("raw");
 
   private static final long LEAD_IN_NS = 630_000_000;
   private static final int RUNS = 400;

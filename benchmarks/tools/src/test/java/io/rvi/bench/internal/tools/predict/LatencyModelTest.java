@@ -12,6 +12,7 @@ import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
+import io.rvi.bench.testing.Checkout;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Files;
@@ -200,6 +201,6 @@ final class LatencyModelTest {
   }
 
   private static Bundle published(String id) throws BundleException {
-    return Bundle.open(ROOT.resolve("results").resolve(id)).checkingReads();
+    return Bundle.open(Checkout.bundle(id)).checkingReads();
   }
 }
