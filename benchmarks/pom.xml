@@ -154,7 +154,7 @@
                   <fileset dir="${project.basedir}/.." includes="README.md CONTRIBUTING.md docs/**/*.md"/>
                   <filterchain>
                     <tokenfilter>
-                      <replaceregex flags="g" pattern="(\[|\]\((?:\.\./)*)results/(?:README\.md[^)\]]*)?" replace="\1published/"/>
+                      <replaceregex flags="g" pattern="(\[|(?:\]\(|src(?:set)?=&quot;)(?:\.\./)*)results/(?:README\.md[^)\]]*)?" replace="\1published/"/>
                       <replaceregex flags="g" replace="\1 (`\2` in the source tree)"
                           pattern="\[([^\]]+)\]\(\.\./\.\./(?!published/|benchmarks/src/main/resources/examples)([^/)]+/[^)]+)\)"/>
                       <replacestring from="benchmarks/target/benchmarks.jar" to="lib/benchmarks.jar"/>

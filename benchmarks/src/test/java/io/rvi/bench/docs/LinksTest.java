@@ -77,9 +77,14 @@ final class LinksTest {
             # The `run` command, again
             [ok](#the-run-command-again) [ok](a.md#the-run-command-again-1) `[code](c.md)`
             [anchor](a.md#other) [file](b.md) ![image](b.svg)
+
+            <picture>
+              <source srcset="c.svg"><img src="d.svg">
+            </picture>
             """);
 
-    assertThat(brokenLinks(Page.read(file))).containsExactly("a.md#other", "b.md", "b.svg");
+    assertThat(brokenLinks(Page.read(file)))
+        .containsExactly("a.md#other", "b.md", "b.svg", "c.svg", "d.svg");
   }
 
   private static List<String> brokenLinks(Page page) throws IOException {

@@ -17,11 +17,13 @@ import java.util.stream.Stream;
 import org.commonmark.node.Code;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
+import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
+import org.jsoup.Jsoup;
 
 /** A Markdown file of the repository. */
 public record Page(Path file, String text) {
@@ -89,9 +91,13 @@ public record Page(Path file, String text) {
   }
 
   List<String> links() {
-    return Stream.concat(
+    return Stream.of(
             nodes(Link.class).map(Link::getDestination),
-            nodes(Image.class).map(Image::getDestination))
+            nodes(Image.class).map(Image::getDestination),
+            nodes(HtmlBlock.class)
+                .flatMap(html -> Jsoup.parse(html.getLiteral()).select("img, source").stream())
+                .map(image -> image.attr(image.hasAttr("src") ? "src" : "srcset")))
+        .flatMap(links -> links)
         .toList();
   }
 

@@ -128,10 +128,9 @@ final class PublishedReviewTest {
         .contains("prefers-color-scheme: dark", "{ fill: #17171b }")
         .containsOnlyOnce(">What each replica count survives and costs")
         .contains(
-            "raft-n5-group-1024/LatencyByReplicas.p99",
+            "raft-n5-group-1024/LatencyByReplicas.p50",
             "isr-n4-m2-none-1024/FailuresTolerated.writesResumeAfter")
-        .contains(
-            "isr-n5-m2-none-1024/LatencyByReplicas.floor.p50", "A single replica has min ISR 1");
+        .contains("min.insync.replicas=2");
     assertThat(Jsoup.parse(PublishedReview.PAGE).select(".finding [data-bundle] svg")).isNotEmpty();
     for (String page : List.of("../README.md", "../docs/results.md")) {
       assertThat(Files.readString(Path.of(page)).split("\n## ", 2)[0]).contains(chart);

@@ -32,7 +32,7 @@ public record Chart(
 
   /** The chart as a standalone SVG file, on white. */
   public String svg() {
-    return file(standalone());
+    return file(standalone(FILE_WIDTH));
   }
 
   /**
@@ -40,13 +40,22 @@ public record Chart(
    * Markdown viewer may use one.
    */
   public String adaptiveSvg() {
-    Element svg = standalone();
+    return adaptiveSvg(FILE_WIDTH);
+  }
+
+  /** Like {@link #adaptiveSvg}, but laid out for a phone, which would shrink that file's text. */
+  public String narrowSvg() {
+    return adaptiveSvg(PHONE_WIDTH);
+  }
+
+  private String adaptiveSvg(int width) {
+    Element svg = standalone(width);
     svg.prependElement("style").text(Assets.darkChartStyle());
     return file(svg);
   }
 
-  private Element standalone() {
-    Canvas canvas = new Canvas(FILE_WIDTH, true, plot);
+  private Element standalone(int width) {
+    Canvas canvas = new Canvas(width, true, plot);
     canvas.paragraph("ink", Font.HEADLINE, finding.text());
     canvas.grow(4);
     canvas.paragraph("soft", Font.PLAIN, subtitle());

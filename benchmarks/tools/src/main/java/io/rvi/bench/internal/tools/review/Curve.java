@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.tools.review;
 
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.documents.render.LinePlot;
 import io.rvi.bench.internal.documents.render.Plot;
 import java.util.List;
@@ -20,14 +19,6 @@ record Curve(
     String name,
     int line,
     List<Map.Entry<Integer, Reading>> readings) {
-  /**
-   * Returns a design's line style. The line is solid if the design is the usual one for its
-   * protocol: Raft with fsync, or ISR without it.
-   */
-  static int lineOf(Cell cell) {
-    return Family.isAsDeployed(cell) ? 0 : 1;
-  }
-
   static Stream<Reading> readings(List<Curve> curves) {
     return curves.stream().flatMap(curve -> curve.readings.stream()).map(Map.Entry::getValue);
   }

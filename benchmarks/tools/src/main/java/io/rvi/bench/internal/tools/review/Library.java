@@ -137,7 +137,7 @@ final class Library {
             source ->
                 Stream.concat(
                     source.read(Subject.FAILURE_COUNTS, metric).stream(),
-                    source.read(Subject.JMH, score).stream()));
+                    source.readJmhCount(score).stream()));
   }
 
   /**

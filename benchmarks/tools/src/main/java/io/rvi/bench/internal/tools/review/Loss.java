@@ -44,7 +44,7 @@ record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
     Stream.of(
             source.read(Subject.FAILURE_COUNTS, "acked.lost"),
             source.read(Subject.FAILURE_COUNTS, "colocated.lost.measured"),
-            source.read(Subject.JMH, "FailuresTolerated.lost"))
+            source.readJmhCount("FailuresTolerated.lost"))
         .flatMap(List::stream)
         .forEach(one -> all.add(new Loss(one, "in crash trials")));
     Stream.of("permanent-loss.lost", "permanent-loss-full.lost")

@@ -7,14 +7,12 @@ import io.rvi.bench.internal.documents.render.Chart;
 import io.rvi.bench.internal.documents.render.LinePlot;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.Groups;
-import io.rvi.bench.internal.figures.description.Figures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -25,10 +23,14 @@ final class ReplicaChart {
   private static final String ID = "replicas";
   private static final String TITLE = "What each replica count survives and costs";
   private static final String CRASHES = "Crashes survived";
-  private static final String TAILS = "Our backends: p99";
+  private static final String MEDIANS = "Median latency";
 
-  /** The number of designs: two protocols, each with and without fsync. */
-  private static final int DESIGNS = 4;
+  /** The number of designs: two protocols, each with and without fsync, and Kafka. */
+  private static final int DESIGNS = 5;
+
+  private static final int SOLID = 0;
+  private static final int DASHED = 1;
+  private static final int DOTTED = 2;
 
   private final Network timed;
   private final List<Curve> counts = new ArrayList<>();
@@ -36,12 +38,10 @@ final class ReplicaChart {
 
   private ReplicaChart(Library library, Network timed) {
     this.timed = timed;
-    addCrashes(library, Family.RAFT, 0, 0);
-    addCrashes(library, Family.ISR, 2, 0);
-    addCrashes(library, Family.ISR, 1, 2);
-    addTimes("Protocol alone: median", timed.baselineMedians(), ReplicaChart::rule);
-    addTimes("Our backends: median", timed.read("p50"), ReplicaChart::design);
-    addTimes(TAILS, timed.read("p99"), ReplicaChart::design);
+    addCrashes(library, Family.RAFT, 0, SOLID);
+    addCrashes(library, Family.ISR, 2, SOLID);
+    addCrashes(library, Family.ISR, 1, DOTTED);
+    addMedians();
   }
 
   /**
@@ -81,47 +81,30 @@ final class ReplicaChart {
         .toList();
   }
 
-  private void addTimes(String panel, List<Reading> readings, Function<Cell, String> name) {
-    List<Reading> own =
-        readings.stream()
-            .filter(one -> one.hasValue() && Family.isOwn(one.cell()))
+  private void addMedians() {
+    List<Reading> medians =
+        timed.read("p50").stream()
+            .filter(one -> one.hasValue() && Library.isCompared(one.cell()))
             .sorted(
                 Comparator.comparing((Reading one) -> !Family.RAFT.includes(one.cell()))
-                    .thenComparingInt(one -> Curve.lineOf(one.cell()))
+                    .thenComparing(one -> !Family.isOwn(one.cell()))
+                    .thenComparing(one -> !Family.syncs(one.cell()))
                     .thenComparingInt(one -> one.cell().replicas()))
             .toList();
     for (List<Reading> design :
-        Groups.by(own, one -> List.of(one.cell().backend(), one.cell().flush()))) {
+        Groups.by(medians, one -> List.of(one.cell().backend(), one.cell().flush()))) {
       Cell widest =
           Collections.max(design, Comparator.comparingInt(one -> one.cell().replicas())).cell();
+      // A run may vary min ISR or the record size, but each line shows one design.
       List<Map.Entry<Integer, Reading>> points =
           design.stream()
-              .filter(one -> isOnLineOf(one.cell(), widest))
+              .filter(one -> one.cell().recordBytes() == widest.recordBytes())
+              .filter(one -> one.cell().minInSync() == widest.minInSync())
               .map(one -> Map.entry(one.cell().replicas(), one))
               .toList();
-      times.add(
-          new Curve(panel, widest.backend(), name.apply(widest), Curve.lineOf(widest), points));
+      int line = Family.syncs(widest) ? SOLID : DASHED;
+      times.add(new Curve(MEDIANS, widest.backend(), Words.design(widest), line, points));
     }
-  }
-
-  /**
-   * Whether a cell belongs on the same chart line as {@code widest}, the cell with the most
-   * replicas. A run may vary min ISR or the record size, but each line shows one design.
-   */
-  private static boolean isOnLineOf(Cell cell, Cell widest) {
-    return cell.recordBytes() == widest.recordBytes()
-        && cell.minInSync() == Math.min(widest.minInSync(), cell.replicas());
-  }
-
-  private static String rule(Cell cell) {
-    return (Family.RAFT.includes(cell) ? "Waiting for a majority, " : "Waiting for all, ")
-        + Figures.flush(cell.flush());
-  }
-
-  private static String design(Cell cell) {
-    return Family.RAFT.includes(cell)
-        ? Words.design(cell)
-        : "ISR " + Figures.flush(cell.flush()) + ", min ISR " + cell.minInSync();
   }
 
   Stream<Reading> readings() {
@@ -146,24 +129,14 @@ final class ReplicaChart {
                     Words.transport(Curve.readings(times))));
     LinePlot plot = Curve.plot(Stream.concat(counts.stream(), times.stream()).toList(), across);
     plot.axis(CRASHES, new LinePlot.Axis("", false));
-    // Give the p99s a separate axis. On a shared axis, one wide p99 interval would flatten the
-    // curves of the medians.
-    plot.axis(TAILS, new LinePlot.Axis("ms", true));
     plot.allowCurves(DESIGNS);
-    plot.colourAs(List.of(Family.ISR.key, Family.RAFT.key));
+    plot.colourAs(List.of(Family.ISR.key, Family.RAFT.key, Family.ISR.product));
     List<String> counted =
         Curve.readings(counts).map(one -> one.source().key()).distinct().toList();
     List<String> footer = new ArrayList<>(ofTimes.footer());
-    footer.add(
-        0,
-        "Solid lines are the usual settings. The protocol alone is a baseline on bare sockets and files.");
-    if (Curve.readings(times).anyMatch(one -> one.cell().replicas() == 1)
-        && Curve.readings(times).anyMatch(one -> one.cell().minInSync() > 1)) {
-      footer.set(0, footer.get(0) + " A single replica has min ISR 1.");
-    }
     if (!counted.isEmpty()) {
       footer.add(
-          "ISR survives its crashes only while ZooKeeper stays up. Counts: "
+          "The crashes survived do not depend on fsync, but ISR's need ZooKeeper to stay up. Counts: "
               + String.join(", ", counted));
     }
     return new Conclusion(

@@ -20,16 +20,19 @@ import java.util.stream.Stream;
 record ReplicaTable(Library library) {
   private static final int REPLICAS_MAX = 5;
 
+  /** A column of times, with its heading. */
+  private record Column(String title, String label, List<Reading> readings) {}
+
   /**
-   * Returns a protocol's median latencies from the preferred run that measured several replica
+   * Returns a backend's median latencies from the preferred run that measured several replica
    * counts. Uses the flush class that was measured at the most replica counts. A tie goes to the
    * class with which the protocol is usually deployed.
    */
-  private List<Reading> medians(Family family) {
+  private List<Reading> medians(String backend) {
     List<Reading> own =
         library.byReplicas().stream()
             .flatMap(network -> network.read("p50").stream())
-            .filter(one -> one.cell().backend().equals(family.key))
+            .filter(one -> one.cell().backend().equals(backend))
             .toList();
     return Groups.by(own, one -> one.cell().flush()).stream()
         .max(
@@ -40,9 +43,34 @@ record ReplicaTable(Library library) {
         .orElse(List.of());
   }
 
-  /** Returns the latency columns of the table, one for each protocol that has measurements. */
+  /** Returns the medians of each backend that has measurements. */
   private List<List<Reading>> medians() {
-    return Stream.of(Family.values()).map(this::medians).filter(own -> !own.isEmpty()).toList();
+    return Stream.of(Family.RAFT.key, Family.ISR.key, Family.ISR.product)
+        .map(this::medians)
+        .filter(own -> !own.isEmpty())
+        .toList();
+  }
+
+  /**
+   * Returns a column for each backend. Each of rvi's own is followed by its baseline, if measured.
+   */
+  private List<Column> columns() {
+    List<Column> columns = new ArrayList<>();
+    for (List<Reading> own : medians()) {
+      Cell first = own.get(0).cell();
+      String flush = Family.syncs(first) ? "fsync" : "no fsync";
+      columns.add(new Column(Words.backend(first), "median, " + flush, own));
+      List<Reading> baselines =
+          library.byReplicas().stream()
+              .flatMap(network -> network.baselineMedians().stream())
+              .filter(one -> own.stream().anyMatch(median -> median.cell().equals(one.cell())))
+              .toList();
+      if (Family.isOwn(first) && !baselines.isEmpty()) {
+        String rule = Family.RAFT.includes(first) ? "majority, " : "all replicas, ";
+        columns.add(new Column("Protocol alone", rule + flush, baselines));
+      }
+    }
+    return columns;
   }
 
   String note() {
@@ -64,7 +92,7 @@ record ReplicaTable(Library library) {
   }
 
   Matrix table() {
-    List<List<Reading>> medians = medians();
+    List<Column> columns = columns();
     List<Sentence> head =
         new ArrayList<>(
             List.of(
@@ -72,19 +100,15 @@ record ReplicaTable(Library library) {
                 Sentence.of("Raft").label("crashes survived", "crashes survived"),
                 Sentence.of("Min ISR 2").label("crashes survived", "crashes survived"),
                 Sentence.of("Min ISR 1").label("crashes survived", "crashes survived")));
-    for (List<Reading> own : medians) {
-      Cell cell = own.get(0).cell();
-      String label = Family.syncs(cell) ? "median, fsync" : "median, no fsync";
-      head.add(Sentence.of(Words.backend(cell)).label(label, label));
-    }
+    columns.forEach(one -> head.add(Sentence.of(one.title).label(one.label, one.label)));
     List<List<Sentence>> rows =
         IntStream.rangeClosed(1, REPLICAS_MAX)
-            .mapToObj(replicas -> row(replicas, medians))
+            .mapToObj(replicas -> row(replicas, columns))
             .toList();
     return new Matrix("By replica count", head, rows);
   }
 
-  private List<Sentence> row(int replicas, List<List<Reading>> medians) {
+  private List<Sentence> row(int replicas, List<Column> columns) {
     List<Sentence> row =
         new ArrayList<>(
             List.of(
@@ -92,9 +116,9 @@ record ReplicaTable(Library library) {
                 crashes(Family.RAFT, replicas, replicas / 2 + 1),
                 crashes(Family.ISR, replicas, 2),
                 crashes(Family.ISR, replicas, 1)));
-    for (List<Reading> own : medians) {
+    for (Column column : columns) {
       row.add(
-          own.stream()
+          column.readings.stream()
               .filter(one -> one.cell().replicas() == replicas)
               .findFirst()
               .map(ReplicaTable::median)

@@ -38,11 +38,15 @@ public final class Review {
   public static final String MARKDOWN = "review.md";
   public static final String APPENDIX = "review-appendix.md";
 
-  private static final String REPLICAS_CHART = PublishedReports.DIRECTORY + "/replicas.svg";
-  private static final String RATES_CHART = PublishedReports.DIRECTORY + "/rates.svg";
+  private static final String REPLICAS_CHART = PublishedReports.DIRECTORY + "/replicas";
+  private static final String RATES_CHART = PublishedReports.DIRECTORY + "/rates";
+  private static final String WIDE = ".svg";
+  private static final String NARROW = "-narrow.svg";
 
   /** The paths that {@link #indexCharts} can return. */
-  public static final List<String> INDEX_CHARTS = List.of(REPLICAS_CHART, RATES_CHART);
+  public static final List<String> INDEX_CHARTS =
+      List.of(
+          REPLICAS_CHART + WIDE, REPLICAS_CHART + NARROW, RATES_CHART + WIDE, RATES_CHART + NARROW);
 
   private static final String CHART = "recommended";
   private static final String TITLE = "Design review: log replication";
@@ -172,11 +176,14 @@ public final class Review {
    */
   public Map<String, String> indexCharts() {
     Map<String, String> files = new LinkedHashMap<>();
-    ReplicaChart.of(library)
-        .ifPresent(one -> files.put(REPLICAS_CHART, one.chart().chart().adaptiveSvg()));
-    RateChart.of(library)
-        .ifPresent(one -> files.put(RATES_CHART, one.chart().chart().adaptiveSvg()));
+    ReplicaChart.of(library).ifPresent(one -> addBothWidths(REPLICAS_CHART, one.chart(), files));
+    RateChart.of(library).ifPresent(one -> addBothWidths(RATES_CHART, one.chart(), files));
     return files;
+  }
+
+  private static void addBothWidths(String name, Conclusion chart, Map<String, String> files) {
+    files.put(name + WIDE, chart.chart().adaptiveSvg());
+    files.put(name + NARROW, chart.chart().narrowSvg());
   }
 
   private static Sentence link(Source source) {

@@ -20,7 +20,8 @@ import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.SettingType;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +52,7 @@ public final class Source {
   private final boolean hasSimulatedDisk;
   private final Details details;
   private final RecordedConditions conditions;
-  private final Map<List<String>, List<Reading>> readings = new HashMap<>();
+  private final Map<List<String>, List<Reading>> readings = new LinkedHashMap<>();
 
   /**
    * Creates a source.
@@ -164,6 +165,19 @@ public final class Source {
 
   List<Reading> read(Subject subject, String metric) {
     return read(experiment(subject), metric);
+  }
+
+  /**
+   * Returns a JMH count for every value of the parameters that the command varied, such as a list
+   * of min ISR values. A cell can then have several counts, of which the lowest comes first.
+   */
+  List<Reading> readJmhCount(String score) {
+    return readings.entrySet().stream()
+        .filter(one -> one.getKey().get(0).equals(experiment(Subject.JMH)))
+        .filter(one -> (one.getKey().get(1) + ".").startsWith(score + "."))
+        .flatMap(one -> one.getValue().stream())
+        .sorted(Comparator.comparingInt(Reading::count))
+        .toList();
   }
 
   List<Reading> read(String experiment, String metric) {

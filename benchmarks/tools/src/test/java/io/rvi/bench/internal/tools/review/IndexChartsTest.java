@@ -4,9 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.result.ResultId;
 import java.util.List;
 import java.util.Map;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the charts at the top of the results page. */
 final class IndexChartsTest {
@@ -24,24 +31,82 @@ final class IndexChartsTest {
     return run;
   }
 
+  @ParameterizedTest
+  @CsvSource({"reports/replicas.svg, 800", "reports/replicas-narrow.svg, 360"})
+  void shouldDrawOnlyCrashesAndMedians(String file, String width) {
+    Element svg =
+        Jsoup.parse(charts(byReplicas('a', 3, 5)).getOrDefault(file, "")).expectFirst("svg");
+
+    assertThat(svg.attr("width")).isEqualTo(width);
+    assertThat(svg.select("[data-id]").eachAttr("data-id"))
+        .containsExactlyInAnyOrder(
+            "tolerance/raft-n3-group-1024/writes-resume.measured",
+            "tolerance/raft-n5-group-1024/writes-resume.measured",
+            "latency/raft-n3-group-1024/append.response.p50",
+            "latency/raft-n5-group-1024/append.response.p50");
+  }
+
   @Test
-  void shouldDrawCrashesAndBothPercentilesWithTheBaseline() {
+  void shouldDashExactlyTheMediansWithoutFsync() {
     MadeUpRun run = new MadeUpRun('a');
     for (int replicas : List.of(3, 5)) {
-      Cell raft = MadeUpRun.cell("raft", replicas, 0, Flush.GROUP);
-      run.latency(raft, 8)
-          .time(raft, "floor", "floor.response.p50", 1)
-          .total(
-              raft, "tolerance", "writes-resume.measured", Math.floorDiv(replicas, 2), "crashes");
+      for (Flush flush : List.of(Flush.NONE, Flush.GROUP)) {
+        run.latency(MadeUpRun.cell("raft", replicas, 0, flush), 8)
+            .latency(MadeUpRun.cell("isr", replicas, 2, flush), 6);
+      }
+      run.latency(MadeUpRun.cell("kafka", replicas, 2, Flush.NONE), 7);
     }
 
-    assertThat(charts(run)).containsOnlyKeys("reports/replicas.svg");
-    assertThat(charts(run).get("reports/replicas.svg"))
-        .contains(
-            "tolerance/raft-n5-group-1024/writes-resume.measured",
-            "floor/raft-n3-group-1024/floor.response.p50")
-        .contains(
-            "latency/raft-n5-group-1024/append.response.p99", "Waiting for a majority, with fsync");
+    Element svg = Jsoup.parse(charts(run).getOrDefault("reports/replicas.svg", ""));
+
+    assertThat(svg.select(".key:has([stroke-dasharray~=\\d])").eachText())
+        .containsExactly("Raft without fsync", "rvi's ISR without fsync", "Kafka without fsync");
+    assertThat(svg.select(".key:not(:has([stroke-dasharray~=\\d]))").eachText())
+        .containsExactly("Raft with fsync", "rvi's ISR with fsync");
+  }
+
+  @Test
+  void shouldDrawTheLowestCountsOfACommandThatComparedSettings() {
+    String score = "FailuresTolerated.writesResumeAfter.settings=";
+    MadeUpRun counts =
+        new MadeUpRun('b')
+            .total(MadeUpRun.cell("isr", 5, 1, Flush.NONE), "jmh", score + "1a", 4, "crashes")
+            .total(MadeUpRun.cell("isr", 5, 2, Flush.NONE), "jmh", score + "2b", 3, "crashes")
+            .total(MadeUpRun.cell("raft", 5, 0, Flush.NONE), "jmh", score + "1a", 2, "crashes")
+            .total(MadeUpRun.cell("raft", 5, 0, Flush.NONE), "jmh", score + "2b", 1, "crashes");
+    MadeUpRun times =
+        new MadeUpRun('a')
+            .latency(MadeUpRun.RAFT, 8)
+            .latency(MadeUpRun.cell("raft", 5, 0, Flush.GROUP), 9);
+
+    assertThat(
+            new Review(List.of(times.published(), counts.published()))
+                .indexCharts()
+                .get("reports/replicas.svg"))
+        .contains("isr-n5-none-1024/" + score + "1a", "isr-n5-m2-none-1024/" + score + "2b")
+        .contains("raft-n5-none-1024/" + score + "2b")
+        .doesNotContain("raft-n5-none-1024/" + score + "1a");
+  }
+
+  @Test
+  void shouldPutEachBaselineBesideTheBackendWithItsFsyncSetting() {
+    MadeUpRun run = new MadeUpRun('a');
+    for (int replicas : List.of(3, 5)) {
+      Cell synced = MadeUpRun.cell("raft", replicas, 0, Flush.GROUP);
+      Cell unsynced = MadeUpRun.cell("raft", replicas, 0, Flush.NONE);
+      run.latency(unsynced, 6).time(unsynced, "floor", "floor.response.p50", 1);
+      run.latency(synced, 8).time(synced, "floor", "floor.response.p50", 2);
+      run.latency(MadeUpRun.cell("kafka", replicas, 2, Flush.NONE), 10);
+    }
+
+    Block.Matrix table = new ReplicaTable(new Library(List.of(run.published()))).table();
+
+    assertThat(table.rows().get(2).stream().flatMap(Sentence::resultIds))
+        .map(id -> ResultId.parse(id).figure().toString())
+        .containsExactly(
+            "latency/raft-n3-group-1024/append.response.p50",
+            "floor/raft-n3-group-1024/floor.response.p50",
+            "latency/kafka-n3-m2-none-1024/append.response.p50");
   }
 
   @Test
