@@ -99,7 +99,7 @@ final class TrialRun {
       runner.finish();
       Findings findings = runner.findings();
       Files.writeString(directory.resolve(TrialScores.PLAN), RunFiles.write(plan));
-      Files.writeString(directory.resolve(TrialScores.FINDINGS), RunFiles.write(findings));
+      Files.writeString(directory.resolve(TrialScores.FINDINGS), RunFiles.writeCompact(findings));
       ForkFiles.keep(directory, onlyCell);
       requireSuccess(findings.cells());
       findings.floors().stream()
@@ -114,7 +114,7 @@ final class TrialRun {
   private static void keepUnfinished(TrialRunner runner, Path directory) {
     try {
       Findings findings = runner.interrupt(line -> System.out.printf("%n# %s%n", line)).findings();
-      Files.writeString(directory.resolve(TrialScores.FINDINGS), RunFiles.write(findings));
+      Files.writeString(directory.resolve(TrialScores.FINDINGS), RunFiles.writeCompact(findings));
     } catch (IOException e) {
       System.out.printf("%n# could not store the unfinished loads: %s%n", e.getMessage());
     }

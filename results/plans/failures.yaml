@@ -1,0 +1,12 @@
+# What do crashes, disk losses and power losses cost Raft, ISR and Kafka on one partition? Needs root.
+preset: designs
+experiment: tolerance, outage, durability
+# The second trial of a count kills the nodes in another order.
+repetitions: 2
+# ZooKeeper then also crashes with the replicas, as it would on shared machines.
+colocatedReplicas: 3
+outageTrials: 12
+durabilityEvents: acker-with-laggards, acker-last, ack-set
+durabilityTrials: 3
+# The period decides how many records are lost, but not whether any are.
+writeBack: 2s

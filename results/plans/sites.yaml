@@ -1,0 +1,4 @@
+# What do distant sites and one distant follower cost Raft, ISR and Kafka?
+preset: designs-network
+experiment: distance
+repetitions: 5

@@ -1,0 +1,9 @@
+# Which stalls of the sweep's first rate remain without a disk? The script puts the nodes' data on tmpfs.
+preset: designs
+experiment: rate
+# An fsync would cost nothing there.
+flush: none
+batchBytes: 512KiB
+rates: 12000
+rateTime: 30s
+rateSteps: 0
