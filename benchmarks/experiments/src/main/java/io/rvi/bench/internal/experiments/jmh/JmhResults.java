@@ -263,7 +263,10 @@ public final class JmhResults {
       if (entry.combination().params().containsKey("seconds")
           && entry.combination().params().containsKey("ratePerSecond")
           && scoresOf(entry, pooled).noneMatch(score -> score.main().equals(MainFigure.P99))) {
-        notes.add("There were too few operations for a p99.");
+        boolean hasMedian =
+            scoresOf(entry, pooled).anyMatch(score -> score.main().equals(MainFigure.P50));
+        notes.add(
+            "There were too few operations for " + (hasMedian ? "a p99." : "a median or a p99."));
       }
     }
     return notes.stream().<Block>map(Block.Paragraph::new).toList();

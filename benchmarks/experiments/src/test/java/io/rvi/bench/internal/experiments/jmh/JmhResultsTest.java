@@ -94,6 +94,8 @@ final class JmhResultsTest {
             "OpenLoopLatency: p50 time to a consumer|3 ms*†",
             "OpenLoopLatency: 250 appends/s, 2 consumers, measured for 1 s, linger=1ms.",
             "There were too few operations for a p99.");
+    assertThat(table(load, Map.of("floor.p50", List.of(1.0))))
+        .contains("There were too few operations for a median or a p99.");
   }
 
   @Test
