@@ -5,8 +5,11 @@ experiment: tolerance, outage, durability
 repetitions: 2
 # ZooKeeper then also crashes with the replicas, as it would on shared machines.
 colocatedReplicas: 3
+outageEvents: none, leader-kill, follower-kill
+# Five trials each. Kafka's run with default timers has this event too.
+outageMinorEvents: leader-paused
 outageTrials: 12
-durabilityEvents: acker-with-laggards, acker-last, ack-set
+durabilityEvents: acker-with-laggards, acker-last, ack-set, all
 durabilityTrials: 3
 # The period decides how many records are lost, but not whether any are.
 writeBack: 2s

@@ -1,7 +1,7 @@
-# Which stalls of the sweep's first rate remain without a disk? The script puts the nodes' data on tmpfs.
+# Which stalls of the sweep's second rate remain without a disk? The script puts the nodes' data on tmpfs.
 preset: designs
 experiment: rate
-# An fsync would cost nothing there.
+# An fsync would cost nothing there, so Raft differs from the sweep's in this setting too.
 flush: none
 batchBytes: 512KiB
 rates: 12000

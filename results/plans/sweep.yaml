@@ -2,9 +2,9 @@
 preset: designs
 experiment: rate
 deployments: isr/none, raft/group, kafka/none
-# Five such requests hold 25 ms of the highest rate, so the client's window is not the limit.
+# Five such requests hold over 50 ms of the highest rate, so the client's window is not the limit.
 batchBytes: 512KiB
-# Up to 10,000 a second, the bundle would store every append's time.
-rates: 12000, 36000, 100000
+# Up to 10,000 a second, the bundle stores every append's time, which takes megabytes per rate.
+rates: 1000, 12000, 24000, 48000
 rateTime: 30s
 rateSteps: 0

@@ -102,7 +102,12 @@ final class ReplicaChart {
               .filter(one -> one.cell().minInSync() == widest.minInSync())
               .map(one -> Map.entry(one.cell().replicas(), one))
               .toList();
-      int line = Family.syncs(widest) ? SOLID : DASHED;
+      int line =
+          switch (widest.flush()) {
+            case GROUP -> SOLID;
+            case NONE -> DASHED;
+            case EACH -> DOTTED;
+          };
       times.add(new Curve(MEDIANS, widest.backend(), Words.design(widest), line, points));
     }
   }
