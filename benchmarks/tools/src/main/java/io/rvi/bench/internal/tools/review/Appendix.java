@@ -29,7 +29,7 @@ final class Appendix {
   private final FigureTable figures;
   private final Sentence losses;
   private final String countsNote;
-  private final Matrix byCount;
+  private final List<Matrix> byCount;
 
   Appendix(Library library, Requirements wanted) {
     this.library = library;
@@ -37,7 +37,7 @@ final class Appendix {
     losses = Loss.summary(library.losses);
     ReplicaTable counts = new ReplicaTable(library);
     countsNote = counts.note();
-    byCount = counts.table();
+    byCount = counts.tables();
   }
 
   Block losses() {
@@ -49,7 +49,10 @@ final class Appendix {
   }
 
   Stream<Sentence> cited() {
-    return Stream.of(List.of(List.of(losses)), byCount.rows(), figures.table().rows())
+    return Stream.of(
+            List.of(List.of(losses)),
+            byCount.stream().flatMap(one -> one.rows().stream()).toList(),
+            figures.table().rows())
         .flatMap(List::stream)
         .flatMap(List::stream);
   }
@@ -58,7 +61,9 @@ final class Appendix {
     List<Block> blocks = new ArrayList<>();
     blocks.add(
         Section.of(
-            "By replica count", new Paragraph(Style.SOFT, countsNote), Group.of("table", byCount)));
+            "By replica count",
+            new Paragraph(Style.SOFT, countsNote),
+            new Group("table", List.copyOf(byCount))));
     if (!figures.designs().isEmpty()) {
       Sentence legend =
           Sentence.of("Times are comparable only within one run.")

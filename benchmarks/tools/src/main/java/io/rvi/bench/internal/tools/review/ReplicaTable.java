@@ -10,18 +10,27 @@ import io.rvi.bench.model.internal.Sizing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A table that shows, for each replica count, the number of crashes survived and the median
- * latency. A number of crashes that no run measured is taken from theory.
+ * Tables that show, for each replica count, the number of crashes survived and the median latency.
+ * A number of crashes that no run measured is taken from theory.
  */
 record ReplicaTable(Library library) {
   private static final int REPLICAS_MAX = 5;
 
   /** A column of times, with its heading. */
-  private record Column(String title, String label, List<Reading> readings) {}
+  private record Column(String title, String label, List<Reading> readings) {
+    Sentence at(int replicas) {
+      return readings.stream()
+          .filter(one -> one.cell().replicas() == replicas)
+          .findFirst()
+          .map(ReplicaTable::median)
+          .orElseGet(FigureTable::missing);
+    }
+  }
 
   /**
    * Returns a backend's median latencies from the preferred run that measured several replica
@@ -91,40 +100,46 @@ record ReplicaTable(Library library) {
             .orElse("");
   }
 
-  Matrix table() {
+  /**
+   * Returns the table of crashes and that of medians, if any. Together they would not fit a phone.
+   */
+  List<Matrix> tables() {
     List<Column> columns = columns();
-    List<Sentence> head =
-        new ArrayList<>(
-            List.of(
-                new Sentence(),
-                Sentence.of("Raft").label("crashes survived", "crashes survived"),
-                Sentence.of("Min ISR 2").label("crashes survived", "crashes survived"),
-                Sentence.of("Min ISR 1").label("crashes survived", "crashes survived")));
-    columns.forEach(one -> head.add(Sentence.of(one.title).label(one.label, one.label)));
-    List<List<Sentence>> rows =
-        IntStream.rangeClosed(1, REPLICAS_MAX)
-            .mapToObj(replicas -> row(replicas, columns))
-            .toList();
-    return new Matrix("By replica count", head, rows);
+    return columns.isEmpty() ? List.of(crashes()) : List.of(crashes(), times(columns));
   }
 
-  private List<Sentence> row(int replicas, List<Column> columns) {
-    List<Sentence> row =
-        new ArrayList<>(
-            List.of(
-                Sentence.of(Figures.count(replicas, "replica", "replicas")),
+  private Matrix crashes() {
+    return matrix(
+        "Crashes survived by replica count",
+        Stream.of("Raft", "Min ISR 2", "Min ISR 1")
+            .map(name -> Sentence.of(name).label("crashes survived", "crashes survived")),
+        replicas ->
+            Stream.of(
                 crashes(Family.RAFT, replicas, replicas / 2 + 1),
                 crashes(Family.ISR, replicas, 2),
                 crashes(Family.ISR, replicas, 1)));
-    for (Column column : columns) {
-      row.add(
-          column.readings.stream()
-              .filter(one -> one.cell().replicas() == replicas)
-              .findFirst()
-              .map(ReplicaTable::median)
-              .orElseGet(FigureTable::missing));
-    }
-    return row;
+  }
+
+  private static Matrix times(List<Column> columns) {
+    return matrix(
+        "Median latency by replica count",
+        columns.stream().map(one -> Sentence.of(one.title).label(one.label, one.label)),
+        replicas -> columns.stream().map(one -> one.at(replicas)));
+  }
+
+  private static Matrix matrix(
+      String title, Stream<Sentence> head, IntFunction<Stream<Sentence>> cells) {
+    return new Matrix(
+        title,
+        Stream.concat(Stream.of(new Sentence()), head).toList(),
+        IntStream.rangeClosed(1, REPLICAS_MAX)
+            .mapToObj(
+                replicas ->
+                    Stream.concat(
+                            Stream.of(Sentence.of(Figures.count(replicas, "replica", "replicas"))),
+                            cells.apply(replicas))
+                        .toList())
+            .toList());
   }
 
   private static Sentence median(Reading reading) {

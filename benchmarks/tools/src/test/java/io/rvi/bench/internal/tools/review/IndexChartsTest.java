@@ -99,7 +99,7 @@ final class IndexChartsTest {
       run.latency(MadeUpRun.cell("kafka", replicas, 2, Flush.NONE), 10);
     }
 
-    Block.Matrix table = new ReplicaTable(new Library(List.of(run.published()))).table();
+    Block.Matrix table = new ReplicaTable(new Library(List.of(run.published()))).tables().get(1);
 
     assertThat(table.rows().get(2).stream().flatMap(Sentence::resultIds))
         .map(id -> ResultId.parse(id).figure().toString())
