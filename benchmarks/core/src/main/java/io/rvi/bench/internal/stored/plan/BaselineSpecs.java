@@ -34,6 +34,12 @@ public final class BaselineSpecs {
    */
   public static final String OWN_JITTER = "this ratio follows from this setup's own jitter";
 
+  /**
+   * The highest rate of a baseline beside a long load. The baseline does not batch, so on two cores
+   * it misses rates that the backends sustain for hours.
+   */
+  private static final int LONG_LOAD_RATE_MAX = 5_000;
+
   private BaselineSpecs() {}
 
   /** Returns why a plan's loads have no baseline, as the end of a sentence, or empty if they do. */
@@ -41,7 +47,15 @@ public final class BaselineSpecs {
     if (!Layouts.isSingle(plan.shape())) {
       return Optional.of(Layouts.SINGLE_ONLY);
     }
-    return Rules.of(plan).takesLongLoads() && plan.shape().ratePerSecond() > Loads.RECORDED_RATE_MAX
+    Rules rules = Rules.of(plan);
+    double rate = plan.shape().ratePerSecond();
+    if (rules.sparesBaselineOfLongLoads()
+        && Loads.isLong(plan.shape())
+        && rate > LONG_LOAD_RATE_MAX) {
+      return Optional.of(
+          "sends at most " + LONG_LOAD_RATE_MAX + " appends a second beside a long load");
+    }
+    return rules.takesLongLoads() && rate > Loads.RECORDED_RATE_MAX
         ? Optional.of("sends at most " + Loads.RECORDED_RATE_MAX + " appends a second")
         : Optional.empty();
   }

@@ -262,6 +262,11 @@ public record Rules(int version) {
     return version >= 17;
   }
 
+  /** Whether a long load at a rate that a small machine's baseline would miss goes without one. */
+  public boolean sparesBaselineOfLongLoads() {
+    return version >= 18;
+  }
+
   /** Whether node processes run with G1 where latency is measured. */
   public boolean shortensPauses() {
     return version >= 17;

@@ -24,6 +24,7 @@ import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.FindingsLog;
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -114,6 +116,24 @@ final class LatencyRunTest {
 
     assertThat(plan.withRules(6).steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(1);
     assertThat(plan.withRules(4).steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5000, 1800, 18, true",
+    "5001, 1800, 18, false",
+    "20000, 10, 18, true",
+    "20001, 10, 18, false",
+    "20000, 1800, 17, true",
+    "20001, 10, 17, false"
+  })
+  void shouldPlanNoBaselineBesideAFastLongLoad(int rate, int seconds, int rules, boolean hasOne) {
+    Shape shape = Loads.withMeasured(Loads.withRate(SHAPE, rate), Duration.ofSeconds(seconds));
+
+    Plan plan = Plan.of("test", 1, 1, shape, List.of(cell("isr", 3, Map.of())), null);
+
+    assertThat(plan.withRules(rules).steps().stream().anyMatch(Step.FloorStep.class::isInstance))
+        .isEqualTo(hasOne);
   }
 
   @Test
