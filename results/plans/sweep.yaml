@@ -2,7 +2,7 @@
 preset: designs
 experiment: rate
 deployments: isr/none, raft/group, kafka/none
-# Five such requests hold over 50 ms of the highest rate, so the client's window is not the limit.
+# Five such requests hold over 50 ms of the highest rate, so the client's window fills only in a longer stall.
 batchBytes: 512KiB
 # Up to 10,000 a second, the bundle stores every append's time, which takes megabytes per rate.
 rates: 1000, 12000, 24000, 48000

@@ -37,6 +37,8 @@ final class IndexChartsTest {
     Element svg =
         Jsoup.parse(charts(byReplicas('a', 3, 5)).getOrDefault(file, "")).expectFirst("svg");
 
+    assertThat(charts(byReplicas('a', 3, 5)))
+        .containsOnlyKeys("reports/replicas.svg", "reports/replicas-narrow.svg");
     assertThat(svg.attr("width")).isEqualTo(width);
     assertThat(svg.select("[data-id]").eachAttr("data-id"))
         .containsExactlyInAnyOrder(
