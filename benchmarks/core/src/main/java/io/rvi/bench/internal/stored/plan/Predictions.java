@@ -14,6 +14,7 @@ import io.rvi.bench.model.Outlook;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.Scenario;
 import io.rvi.bench.model.Tolerance;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -102,6 +103,13 @@ public final class Predictions {
       predictions.add(new Prediction(cell.name(), "p99", digits(latency.p99Ms()), "ms", basis));
     }
     return predictions;
+  }
+
+  /** Predicts the latency of evenly spaced appends to one partition, without delayed links. */
+  public static List<Prediction> latency(Cell cell, double ratePerSecond, Calibration found) {
+    // The prediction needs a load, but does not depend on its length.
+    Duration any = Duration.ofSeconds(1);
+    return latency(cell, new Shape(ratePerSecond, any, any, Duration.ZERO, any, null), found);
   }
 
   /**

@@ -14,12 +14,12 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Reads each cell's overhead from a bundle's stored figures, without reading its raw files. */
-record Overheads(Plan plan, JsonNode parity) {
+record Overheads(List<Prediction> predictions, JsonNode parity) {
   /**
    * Returns the overheads in the order of the table's rows. Cells to which the model does not apply
    * are skipped, because the plan has no latency predictions for them.
    */
-  List<Overhead> of(DecisionTable table) {
+  List<Overhead> of(Plan plan, DecisionTable table) {
     if (Loads.delay(plan.shape()).isPresent() || Pairing.isInOneJvm(plan)) {
       return List.of();
     }
@@ -29,19 +29,19 @@ record Overheads(Plan plan, JsonNode parity) {
                 plan.cells().stream()
                     .filter(cell -> cell.name().equals(row.cell()))
                     .limit(1)
-                    .flatMap(cell -> of(cell, row.load()).stream()))
+                    .flatMap(cell -> of(cell, row.load().p50(), row.load().p99()).stream()))
         .toList();
   }
 
-  private Optional<Overhead> of(Cell cell, DecisionTable.Load load) {
-    Optional<Double> p50 = beyondTheory(cell, "p50", load.p50());
-    Optional<Double> p99 = beyondTheory(cell, "p99", load.p99());
+  Optional<Overhead> of(Cell cell, Figure measuredP50, Figure measuredP99) {
+    Optional<Double> p50 = beyondTheory(cell, "p50", measuredP50);
+    Optional<Double> p99 = beyondTheory(cell, "p99", measuredP99);
     if (p50.isEmpty() || p99.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
         new Overhead(
-            cell, load.p50(), load.p99(), p50.get(), p99.get(), window(cell), inFlight(cell)));
+            cell, measuredP50, measuredP99, p50.get(), p99.get(), window(cell), inFlight(cell)));
   }
 
   /**
@@ -54,7 +54,7 @@ record Overheads(Plan plan, JsonNode parity) {
     if (value == null || measured.atLeast()) {
       return Optional.empty();
     }
-    return plan.predictions().stream()
+    return predictions.stream()
         .filter(one -> one.cell().equals(cell.name()) && one.metric().equals(metric))
         .findFirst()
         .map(Prediction::value)
