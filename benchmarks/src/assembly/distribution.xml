@@ -31,28 +31,23 @@
         <include>index.html</include>
         <include>reports/**</include>
         <include>20261228T180013Z-21d4c0a3/**</include>
-        <include>20261229T021101Z-02299a9a/**</include>
         <include>20261229T061925Z-f856886d/**</include>
         <include>20261229T095548Z-5abcfcdc/**</include>
-        <include>20261230T062655Z-fd431d2f/**</include>
         <include>20261230T092018Z-1ff1ca29/**</include>
         <include>20261230T113431Z-e9a96d9b/**</include>
         <include>20261230T131025Z-7753e709/**</include>
-        <include>20261230T135159Z-61d5a8ac/**</include>
         <include>20261231T225634Z-198fbcda/**</include>
-        <include>20261231T231118Z-aedca3a7/**</include>
-        <include>20261231T232713Z-2d34be9a/**</include>
         <include>20261231T234455Z-d4d7edb4/**</include>
         <include>20270101T003230Z-1d65b61e/**</include>
         <include>20270101T004551Z-385bd3f5/**</include>
-        <include>20270101T163305Z-95a98518/**</include>
-        <include>20270101T173250Z-249dc64a/**</include>
         <include>20270101T201247Z-337b879f/**</include>
         <include>20270101T214428Z-08a2eedb/**</include>
         <include>20270101T212013Z-d6fd957d/**</include>
-        <include>20270102T055847Z-28e0fa75/**</include>
         <include>20270102T000150Z-2231ac3c/**</include>
         <include>20270102T003537Z-588735bb/**</include>
+        <include>20270103T053615Z-3a9ae349/**</include>
+        <include>20270103T055124Z-71e485e1/**</include>
+        <include>20270103T071451Z-96032e63/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

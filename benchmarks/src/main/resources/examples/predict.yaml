@@ -1,5 +1,5 @@
 # What theory expects with one's own round trips, fsync times and failure rates; no cluster is started:
-#   ./rvi predict benchmarks/src/main/resources/examples/predict.yaml --from standard
+#   ./rvi predict benchmarks/src/main/resources/examples/predict.yaml --from LatencyByReplicas
 # Units: us, ms, s, min, h, d, y; B, KiB, MiB, GiB. Keys that are left out are listed as assumed.
 replicas: [1, 2, 3, 5, 7, 9]
 minInSync: 1                   # of ISR; or majority

@@ -87,7 +87,7 @@ final class ForecastText {
           "The waits, in ms, are for networks and disks. They omit each implementation's own cost,"
               + " which decides within a data",
           "centre, so they do not say which backend is faster. To compare latencies, add --from"
-              + " standard.");
+              + " LatencyByReplicas.");
 
   private static final List<String> MARKS =
       List.of(

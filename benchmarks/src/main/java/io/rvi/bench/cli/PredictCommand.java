@@ -59,7 +59,8 @@ final class PredictCommand implements Callable<Integer> {
   @Option(
       names = "--from",
       paramLabel = "BUNDLE",
-      description = "Add each backend's overhead as measured in this bundle, such as standard.")
+      description =
+          "Add each backend's overhead as measured in this bundle, such as LatencyByReplicas.")
   private @Nullable String from;
 
   @Option(names = "--json", description = "Print JSON.")
@@ -149,8 +150,8 @@ final class PredictCommand implements Callable<Integer> {
       throw new CliException(
           ExitCode.USAGE,
           ("bundle " + bundle.id() + " has no median and p99 of appends to one partition,")
-              + " from separate processes and without added delay; use --from standard, or a run"
-              + " of --preset parity");
+              + " from separate processes and without added delay; use --from LatencyByReplicas,"
+              + " or a run of --preset parity");
     }
     FittedLatency fitted = FittedLatency.of(model.get(), given);
     if (fitted.latencies().isEmpty()) {

@@ -39,7 +39,6 @@ final class ExamplesTest {
       strings = {
         "between-sites",
         "bytes",
-        "raft-failures",
         "data-centre",
         "data-centre-disk",
         "kafka-timeouts",
@@ -47,7 +46,6 @@ final class ExamplesTest {
         "restarts",
         "kafka-one-request",
         "kafka-zones",
-        "power-loss",
         "ratis",
         "ratis-settings",
         "replicas",

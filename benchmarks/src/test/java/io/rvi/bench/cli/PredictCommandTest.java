@@ -15,6 +15,7 @@ import io.rvi.bench.internal.tools.predict.Extrapolation;
 import io.rvi.bench.internal.tools.predict.LatencyModel;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.testing.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URL;
@@ -35,7 +36,7 @@ import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 final class PredictCommandTest {
-  private static final String STANDARD = "../results/20261229T021101Z-02299a9a";
+  private static final String STANDARD = Checkout.bundle("20261229T021101Z-02299a9a").toString();
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -295,7 +296,7 @@ final class PredictCommandTest {
   void shouldSayThatTheoryAloneNamesNoWinner() throws Exception {
     assertThat(predict("replicas: 3"))
         .startsWith("The waits")
-        .contains("omit each implementation's own cost", "--from standard")
+        .contains("omit each implementation's own cost", "--from LatencyByReplicas")
         .contains("one can lose records under Raft")
         .doesNotContain("p50 ms");
   }
@@ -345,7 +346,8 @@ final class PredictCommandTest {
     assertThat(rvi("predict", file, "--from", STANDARD)).isEqualTo(ExitCode.USAGE);
     assertThat(rvi("predict", file, "--from", "../results/20261228T180013Z-21d4c0a3"))
         .isEqualTo(ExitCode.USAGE);
-    assertThat(err.toString(UTF_8)).contains("-P replicas=7 -P flush=none", "use --from standard");
+    assertThat(err.toString(UTF_8))
+        .contains("-P replicas=7 -P flush=none", "use --from LatencyByReplicas");
   }
 
   @ParameterizedTest

@@ -99,12 +99,12 @@ final class ReviewAnswersTest {
           --survive crashes=2           | 5, or 9 with separate controllers, as Kafka advises
           --survive crashes=2,disks=0   | 1 disk or power loss can lose records
           --survive zone                | measured on Kafka: a zone (controllers stayed up)
-          --survive power=one           | Kafka without fsync lost 585 of 1738 records
+          --survive power=one           | Kafka without fsync lost 329 of 1030 records
           --survive power=one           | when all replicas were down and the last to fail lost power
           --survive power=one           | log.flush.interval.messages=1
           --survive power=one           | Kafka 4.4.0 with KRaft, unmodified.
           --survive zone                | The p99 of rvi's ISR without fsync was 6.70 ms at 100 appends/s (3 replicas, same run)
-          --stall 2s                    | Kafka with failure detection 600ms met the stall limit (974 ms
+          --stall 2s                    | Kafka with failure detection 600ms met the stall limit (931 ms
           --survive disks=2             | Writing after 2 disk losses needs 5 replicas.
           --survive crashes=2,power=one | durabilityEvents=acker-last
           --fsync 2ms                   | simulated fsync
@@ -123,8 +123,8 @@ final class ReviewAnswersTest {
           --survive power=all --round-trip 20ms | ISR: A write takes at least 20 ms. No run measured its p99
           --stall 15s                   | request.timeout.ms
           --stall 100ms                 | leader's crash can stall writes for 400 ms
-          --p99 10ms                    | 7.06 ms at 100 appends/s
-          --p99 10ms                    | fsync 0.36 ms
+          --p99 10ms                    | 12.4 ms (unreliable) at 200 appends/s
+          --p99 10ms                    | fsync 0.17 ms
           --p99 100ms --round-trip 20ms | max.in.flight.requests.per.connection=1 gave 61.5 ms
           --survive zone+1,power=all --stall 3s | Raft needs 9 replicas with fsync. ISR needs 6 replicas with fsync and 9 controllers.
           --zones 3 --survive crashes=2 | A zone loss or 2 disk or power losses can lose records
@@ -132,17 +132,16 @@ final class ReviewAnswersTest {
           --zones 2 --survive crashes=1 | So can a zone loss.
           --survive zone,crashes=2 --round-trip 50ms | Raft: A write takes at least 50 ms, assuming equal distances. No run measured
           --survive power=one --fsync 2ms | with injected stalls: 2ms + 30ms at 0.5%
-          --survive crashes=2           | The p99 of Kafka without fsync was 7.40 ms at 100 appends/s (3 replicas, same run)
+          --survive crashes=2           | The p99 of Kafka without fsync was 31.8 ms (unreliable) at 200 appends/s (4 replicas, same run)
           --survive zone                | 3, or 6 with separate controllers, as Kafka advises
-          --stall 2s                    | A cautious choice is an election timeout of 500 ms. After a leader crash, Raft on gRPC with failure detection 600ms met the stall limit (1097 ms
-          --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft on gRPC with failure detection 600ms missed
+          --stall 2s                    | A cautious choice is an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1026 ms
+          --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft on framed TCP with failure detection 600ms missed
           --survive zone --stall 1s     | which no run confirms. After a crash, Raft on gRPC with failure detection 600ms missed
           --survive zone --stall 2s     | After a zone loss, rvi's ISR with failure detection 600ms met
           --survive zone --fsync 2ms    | Raft: A write takes at least 2 ms. No run measured its p99
           --zones 2 --survive crashes=1 --round-trip 50ms | Raft: A leader in the larger zone needs no round trip.
           --zones 2 --survive crashes=1 --round-trip 70ms --stall 900ms | Raft: A leader in the larger zone needs no round trip. No run measured its p99 on a similar system. A cautious choice for the stall limit is an election timeout of 210 ms
           --p99 10ms                    | Neither is confirmed to meet the limits; that takes a run on the target machines.
-          --rate 2500                   | was 32.6 ms (unreliable) at 2000 appends/s
           --rate 40000                  | To keep writing while any 1 machine is down
           --rate 40000                  | Load 40000 records/s of 1024 B the same Leaders send
           --rate 40000 --p99 10ms       | under a lighter load than yours, which cannot confirm the p99 limit

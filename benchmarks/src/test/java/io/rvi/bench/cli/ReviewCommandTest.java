@@ -58,6 +58,25 @@ final class ReviewCommandTest {
   }
 
   @Test
+  void shouldQuoteTheSecondRateOfARunForAHigherLoad() {
+    String verdict =
+        rvi.run(0, "review", Checkout.bundle("20261230T062655Z-fd431d2f"), "--rate", "2500");
+
+    assertThat(verdict.replaceAll("\\s+", " "))
+        .contains("was 32.6 ms (unreliable) at 2000 appends/s");
+  }
+
+  @Test
+  void shouldListPlannedRestartsAndFalseFailovers() {
+    rvi.run(0, "review", Checkout.bundle("20261231T232713Z-2d34be9a"), "--to", temp);
+
+    assertThat(temp.resolve("review.html"))
+        .content()
+        .contains("rolling restart", "pauses of 500ms", "15 trials on 1 cluster")
+        .contains("Raft on gRPC, run restarts");
+  }
+
+  @Test
   void shouldCiteKafkaWithItsVersionAndProducer() {
     String id = "rvi:831fa4dd2a93#latency/kafka-n3-m2-none-1024/append.response.p50";
 

@@ -96,7 +96,7 @@ final class PublishedReviewTest {
   void shouldNotOpenAReportWithEqualBars() throws IOException {
     String report =
         Files.readString(
-            PublishedReview.RESULTS.resolve("reports/20261230T062655Z-fd431d2f/report.md"));
+            PublishedReview.RESULTS.resolve("reports/20270103T071451Z-96032e63/report.md"));
 
     assertThat(report).containsSubsequence("figures/outage.svg", "figures/tolerance.svg");
   }
@@ -150,11 +150,10 @@ final class PublishedReviewTest {
         .allMatch(cell -> cell.is(":has(.fails)"));
     assertThat(page.select(".table th").text())
         .contains("Machines", "Cross-zone traffic", "slow follower", "leader falls silent")
-        .contains("rolling restart", "pauses of 500ms", "p99 on a slower disk", "simulated")
-        .contains("one request in flight", "Raft on gRPC, run designs");
-    assertThat(page.select(".table td").text())
-        .contains("and stayed offline", "15 trials on 1 cluster");
-    assertThat(page.expectFirst(".table").text()).contains("no fsync", "min ISR 1");
+        .contains("p99 on a slower disk", "simulated")
+        .contains("one request in flight", "Raft on framed TCP, run failures");
+    assertThat(page.select(".table td").text()).contains("and stayed offline");
+    assertThat(page.expectFirst(".table").text()).contains("no fsync", "Min ISR 1", "min ISR 2");
   }
 
   @Test
@@ -197,8 +196,8 @@ final class PublishedReviewTest {
                     .doesNotContain("/kafka-"));
     assertThat(files.get(Review.APPENDIX))
         .contains("(figures/append-latency.svg)", "(figures/stalls.svg)", "Raft without fsync lost")
-        .contains("rvi's ISR without fsync lost 2937 of 4070 records and stayed offline")
-        .containsPattern("Longest stall if the leader crashes .failure detection 600ms.* 1097 ms")
+        .contains("rvi's ISR without fsync lost 2061 of 3212 records and stayed offline")
+        .containsPattern("Longest stall if the leader crashes .failure detection 600ms.* 1026 ms")
         .containsPattern("Longest stall if the leader crashes .Kafka's default timers.* 10640 ms")
         .doesNotContain("8563ms", "ratis-settings");
     assertThat(files).containsKey("figures/stalls.svg");

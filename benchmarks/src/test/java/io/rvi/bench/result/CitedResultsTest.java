@@ -4,10 +4,10 @@ import static io.rvi.bench.docs.Page.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.Page;
+import io.rvi.bench.docs.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,10 +29,7 @@ final class CitedResultsTest {
   private static final long FILE_MAX = 2 << 20;
   private static final long PAGE_MAX = 3 << 20;
   private static final long BUNDLE_MAX = 30 << 20;
-  private static final long PRESETS_MAX = 40 << 20;
-
-  /** Matches a row in the results page's table of bundles, if that bundle was run with a preset. */
-  private static final Pattern PRESET_ROW = Pattern.compile("(rvi:[0-9a-f]{12}).*--preset");
+  private static final long EDITION_MAX = 25 << 20;
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
 
@@ -67,19 +64,16 @@ final class CitedResultsTest {
   }
 
   @Test
-  void shouldKeepTheBundlesOfThePresetsSmallTogether() throws Exception {
-    String page = Files.readString(ROOT.resolve("docs/results.md"));
-    List<String> digests = PRESET_ROW.matcher(page).results().map(row -> row.group(1)).toList();
+  void shouldKeepTheEditionSmall() throws Exception {
     long bytes = 0;
-    for (String digest : digests) {
-      Path directory = shelf.find(digest).directory();
+    for (Question question : Question.published()) {
+      Path directory = question.bundle().directory();
       for (String path : BundleFile.list(directory)) {
         bytes += Files.size(directory.resolve(path));
       }
     }
 
-    assertThat(digests).hasSize(5);
-    assertThat(bytes).isLessThan(PRESETS_MAX);
+    assertThat(bytes).isPositive().isLessThan(EDITION_MAX);
   }
 
   @Test

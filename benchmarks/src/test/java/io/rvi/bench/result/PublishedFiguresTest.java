@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -69,7 +72,7 @@ final class PublishedFiguresTest {
 
   @Test
   void shouldNameTheKafkaVersionThatWasMeasured() throws Exception {
-    Path report = shelf.find("rvi:831fa4dd2a93").directory().resolve("report/report.md");
+    Path report = shelf.find("rvi:384362187d25").directory().resolve("report/report.md");
 
     assertThat(findings).contains(KAFKA);
     assertThat(Files.readString(report)).contains(KAFKA);
@@ -85,7 +88,7 @@ final class PublishedFiguresTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"README.md", "docs/results.md"})
-  void shouldCiteOnlyCurrentValidBundles(String page) throws Exception {
+  void shouldCiteOnlyCurrentBundlesAndNameTheirProblems(String page) throws Exception {
     String text = Files.readString(ROOT.resolve(page));
     List<String> digests =
         DIGEST.matcher(text).results().map(MatchResult::group).distinct().toList();
@@ -93,9 +96,24 @@ final class PublishedFiguresTest {
     assertThat(digests).isNotEmpty();
     for (String digest : digests) {
       Bundle bundle = shelf.find(digest);
-      assertThat(bundle.validity()).as(digest).isEqualTo(Validity.VALID);
+      assertThat(bundle.validity()).as(digest).isIn(Validity.VALID, Validity.DEGRADED);
       assertThat(bundle.supersededBy()).as(digest).isEmpty();
+      if (bundle.validity() == Validity.DEGRADED) {
+        assertThat(text).as(digest).contains("DEGRADED").contains(problemsOfCells(bundle));
+      }
     }
+  }
+
+  /**
+   * Returns the labels of the problems that degrade a run. Such a run is published, because
+   * repeating it until it is VALID would select its figures. Each problem must concern one cell.
+   */
+  private static List<String> problemsOfCells(Bundle bundle) throws BundleException {
+    List<Problem> problems = MeaningFiles.problems(bundle);
+    assertThat(problems)
+        .isNotEmpty()
+        .allMatch(one -> one.severity() == Severity.DEGRADED && !one.scope().cell().isEmpty());
+    return problems.stream().map(Problem::label).toList();
   }
 
   @Test

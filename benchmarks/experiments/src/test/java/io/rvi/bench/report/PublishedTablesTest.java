@@ -70,9 +70,9 @@ final class PublishedTablesTest {
     assertThat(quotation(DESIGNS).lines().filter(line -> line.contains("†")))
         .satisfiesExactly(
             row -> assertThat(row).contains("Records lost when", "3425 of 10638†"),
-            footnote -> assertThat(footnote).contains("cite the run power-loss"));
+            footnote -> assertThat(footnote).contains("cite the run failures"));
     assertThat(caveats(DESIGNS, "durability/kafka-n3-m2-none-1024/acker-with-laggards.lost"))
-        .contains("superseded by the run power-loss (do not cite)");
+        .contains("superseded by the run failures (do not cite)");
     assertThat(quotation(POWER_LOSS)).contains("simulated write-back every 2s").doesNotContain("†");
   }
 

@@ -22,7 +22,7 @@ final class SharedRuns {
 
   static final String DEFAULT = "20261225T044204Z-aeca36ea";
 
-  /** The id of the current bundle of the preset {@code standard}. */
+  /** The id of the latest bundle of the preset {@code standard}. */
   static final String HEADLINE = "20261229T021101Z-02299a9a";
 
   /**

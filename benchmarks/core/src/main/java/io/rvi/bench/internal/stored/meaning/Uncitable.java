@@ -4,8 +4,7 @@ package io.rvi.bench.internal.stored.meaning;
 public enum Uncitable {
   INVALID_RUN("invalid run", "the run is invalid"),
   SUPERSEDED(
-      "superseded by the run power-loss",
-      "chance ordered these failures, so cite the run power-loss"),
+      "superseded by the run failures", "chance ordered these failures, so cite the run failures"),
   PREVIEW("preview", "under five measurements, or one cluster"),
   ONE_JVM("ONE JVM", "all nodes in one JVM"),
   COLD_JVMS("cold JVMs", "measured on cold JVMs"),

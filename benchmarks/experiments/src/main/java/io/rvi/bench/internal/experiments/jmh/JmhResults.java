@@ -145,7 +145,14 @@ public final class JmhResults {
     boolean areDistinct = all.stream().map(unshared).distinct().count() == all.size();
     List<String> shown =
         areDistinct ? unshared.apply(settings(combination)) : settings(combination);
-    return shown.isEmpty() ? "no further setting" : String.join("; ", shown);
+    return shown.isEmpty() ? "no further setting" : inWords(shown);
+  }
+
+  /** Writes each setting as a configuration file does, with a dot after its backend. */
+  private static String inWords(List<String> settings) {
+    return settings.stream()
+        .map(one -> one.replaceFirst("^([\\w-]+):", "$1."))
+        .collect(Collectors.joining("; "));
   }
 
   private static List<String> settings(Combination combination) {
@@ -245,7 +252,7 @@ public final class JmhResults {
       List<String> words = new ArrayList<>(List.of(ParameterWords.load(one)));
       words.addAll(ParameterWords.conditions(one, changed));
       entriesOf(one).stream().map(JmhEntry::iterations).distinct().forEach(words::add);
-      words.add(areSettingsStated ? "" : String.join("; ", settings(one)));
+      words.add(areSettingsStated ? "" : inWords(settings(one)));
       words.add(
           one.cells().get(0).topology() == Topology.EMBEDDED
               ? "all nodes in one JVM (do not cite its times)"

@@ -10,7 +10,9 @@ import io.rvi.bench.model.internal.Sizing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,12 +25,12 @@ record ReplicaTable(Library library) {
 
   /** A column of times, with its heading. */
   private record Column(String title, String label, List<Reading> readings) {
+    Optional<Reading> find(int replicas) {
+      return readings.stream().filter(one -> one.cell().replicas() == replicas).findFirst();
+    }
+
     Sentence at(int replicas) {
-      return readings.stream()
-          .filter(one -> one.cell().replicas() == replicas)
-          .findFirst()
-          .map(ReplicaTable::median)
-          .orElseGet(FigureTable::missing);
+      return find(replicas).map(ReplicaTable::median).orElseGet(FigureTable::missing);
     }
   }
 
@@ -113,6 +115,7 @@ record ReplicaTable(Library library) {
         "Crashes survived by replica count",
         Stream.of("Raft", "Min ISR 2", "Min ISR 1")
             .map(name -> Sentence.of(name).label("crashes survived", "crashes survived")),
+        replicas -> true,
         replicas ->
             Stream.of(
                 crashes(Family.RAFT, replicas, replicas / 2 + 1),
@@ -124,15 +127,20 @@ record ReplicaTable(Library library) {
     return matrix(
         "Median latency by replica count",
         columns.stream().map(one -> Sentence.of(one.title).label(one.label, one.label)),
+        replicas -> columns.stream().anyMatch(one -> one.find(replicas).isPresent()),
         replicas -> columns.stream().map(one -> one.at(replicas)));
   }
 
   private static Matrix matrix(
-      String title, Stream<Sentence> head, IntFunction<Stream<Sentence>> cells) {
+      String title,
+      Stream<Sentence> head,
+      IntPredicate hasRow,
+      IntFunction<Stream<Sentence>> cells) {
     return new Matrix(
         title,
         Stream.concat(Stream.of(new Sentence()), head).toList(),
         IntStream.rangeClosed(1, REPLICAS_MAX)
+            .filter(hasRow)
             .mapToObj(
                 replicas ->
                     Stream.concat(

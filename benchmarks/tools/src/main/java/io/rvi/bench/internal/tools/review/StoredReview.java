@@ -20,6 +20,7 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,19 +31,25 @@ import org.jspecify.annotations.Nullable;
  * prints.
  */
 public final class StoredReview {
+  /** A newer published run wins even if it is DEGRADED, because it measured newer backends. */
+  private static final Comparator<Catalog.Entry> PUBLISHED_BY_AGE =
+      Comparator.comparing(Catalog.Entry::isPublished)
+          .thenComparing(
+              entry -> entry.isPublished() ? entry.bundle().started().orElse("") : "",
+              Comparator.reverseOrder());
 
   private StoredReview() {}
 
   /**
    * Returns a review of the given bundles. Among equally good bundles, the earlier one is
-   * preferred.
+   * preferred, except that published ones are taken newest first.
    *
    * @throws BundleException if any file listed in a bundle's manifest has changed. Every file
    *     matters, because a citation vouches for the whole bundle.
    */
   public static Review of(List<Catalog.Entry> entries) throws BundleException {
     List<Source> sources = new ArrayList<>();
-    for (Catalog.Entry entry : entries) {
+    for (Catalog.Entry entry : entries.stream().sorted(PUBLISHED_BY_AGE).toList()) {
       Bundle bundle = entry.bundle();
       Integrity.check(bundle, Set.copyOf(bundle.files(""))::contains);
       if (bundle.has(RunFiles.TABLE)) {

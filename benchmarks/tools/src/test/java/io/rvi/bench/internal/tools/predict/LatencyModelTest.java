@@ -140,6 +140,26 @@ final class LatencyModelTest {
   }
 
   @Test
+  void shouldReproduceAJmhBundleOnThatBundlesHardware() throws BundleException {
+    LatencyModel jmh = LatencyModel.fit(published("20270103T055124Z-71e485e1")).orElseThrow();
+    Extrapolation fitted = new Extrapolation(jmh);
+
+    assertThat(jmh.ratePerSecond()).isEqualTo(200);
+    // Five designs ran at each of four replica counts.
+    assertThat(jmh.overheads())
+        .hasSize(20)
+        .allSatisfy(
+            one ->
+                assertThat(
+                        fitted
+                            .latency(Design.of(one.cell()), 0, fitted.measuredFsyncMs())
+                            .orElseThrow()
+                            .p50Ms())
+                    .isCloseTo(
+                        Objects.requireNonNull(one.measuredP50().value()), withinPercentage(2)));
+  }
+
+  @Test
   void shouldDependOnTheWindowButNotOnMinIsr() {
     Estimate oneFetch = extrapolation.latency(ISR, 20, 0).orElseThrow();
 

@@ -1,0 +1,87 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.docs.Question;
+import io.rvi.bench.internal.stored.LocalPaths;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Checks the bundles that the manual attributes to {@code results/reproduce}. The plans of its JMH
+ * lines are checked in {@code DocumentedJmhTest}.
+ */
+@Tag("slow")
+final class EditionTest {
+  static Stream<Question> runs() throws IOException {
+    return Question.published().stream().filter(question -> !question.isJmh());
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void shouldPlanWhatTheBundleRan(Question question) throws Exception {
+    String planned =
+        new Shell()
+            .run(
+                0,
+                Stream.concat(Stream.of("plan", "--json"), question.options().stream()).toArray());
+
+    assertThat(trials(planned)).isEqualTo(trials(question.bundle().read(RunFiles.PLAN)));
+  }
+
+  /** Predictions depend on the machine's calibration, and rules on the version that reads a run. */
+  private static JsonNode trials(String plan) {
+    return ((ObjectNode) Json.parse(plan)).without(List.of("predictions", "rules"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.rvi.bench.docs.Question#published")
+  void shouldComeFromACleanCommitAndNameNoLocalPath(Question question) throws Exception {
+    Bundle bundle = question.bundle();
+
+    assertThat(bundle.supersededBy()).isEmpty();
+    assertThat(environment(bundle).at("/source/modified")).hasToString("false");
+    assertThat(bundle.files(""))
+        .isNotEmpty()
+        .allSatisfy(
+            name -> {
+              Path file = bundle.directory().resolve(name);
+              byte[] content = Files.readAllBytes(file);
+              assertThat(Arrays.equals(LocalPaths.redact(file, content), content)).isTrue();
+            });
+  }
+
+  @Test
+  void shouldMeasureTheReadmeOnOneCommitAndMachine() throws Exception {
+    Set<List<JsonNode>> setups = new HashSet<>();
+    for (Question question : Question.ofReadme()) {
+      JsonNode recorded = environment(question.bundle());
+      setups.add(
+          Stream.of("/source", "/machine/processorModel", "/machine/processors", "/system", "/jvm")
+              .map(recorded::requiredAt)
+              .toList());
+    }
+
+    assertThat(setups).hasSize(1);
+  }
+
+  private static JsonNode environment(Bundle bundle) throws IOException {
+    return Json.parse(bundle.read(Conditions.ENV_PATH));
+  }
+}

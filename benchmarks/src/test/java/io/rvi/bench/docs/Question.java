@@ -1,0 +1,83 @@
+package io.rvi.bench.docs;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.testing.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One line of the script that repeats the published results.
+ *
+ * @param options the arguments after {@code run} or {@code jmh}, with absolute paths
+ */
+public record Question(String name, int minutes, boolean isJmh, List<String> options) {
+  public static final Path SCRIPT = Checkout.RESULTS.resolve("reproduce");
+
+  private static final Pattern LINE = Pattern.compile("(?m)^([a-z-]+) +(\\d+) +(run|jmh) (.+)$");
+
+  /** Matches a row of the manual's table of runs. */
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^\\| \\[`(rvi:\\w+)`].* \\| `results/reproduce ([a-z-]+)` \\|");
+
+  /** Returns the script's lines in order. */
+  public static List<Question> all() throws IOException {
+    return LINE.matcher(Files.readString(SCRIPT))
+        .results()
+        .map(
+            line ->
+                new Question(
+                    line.group(1),
+                    Integer.parseInt(line.group(2)),
+                    line.group(3).equals("jmh"),
+                    Stream.of(line.group(4).split(" ", -1))
+                        .map(word -> word.endsWith(".yaml") ? inCheckout(word) : word)
+                        .toList()))
+        .toList();
+  }
+
+  /** Returns the questions that the script asks if it is given none. */
+  public static List<Question> ofReadme() throws IOException {
+    String names = Files.readString(SCRIPT).replaceFirst("(?s).*''\\) set -- (.*?) ;;.*", "$1");
+    return named(List.of(names.split(" ", -1)));
+  }
+
+  /** Returns the questions for which the manual names a bundle. */
+  public static List<Question> published() throws IOException {
+    return named(bundles().keySet().stream().sorted().toList());
+  }
+
+  /** Opens the bundle that the manual names for this question. */
+  public Bundle bundle() throws IOException, NoSuchBundleException {
+    return new BundleShelf(Checkout.RESULTS)
+        .find(Objects.requireNonNull(bundles().get(name), name));
+  }
+
+  private static List<Question> named(List<String> names) throws IOException {
+    Map<String, Question> all = all().stream().collect(Collectors.toMap(Question::name, q -> q));
+    return names.stream().map(name -> Objects.requireNonNull(all.get(name), name)).toList();
+  }
+
+  private static Map<String, String> bundles() throws IOException {
+    return ROW.matcher(Files.readString(Checkout.ROOT.resolve("docs/results.md")))
+        .results()
+        .collect(Collectors.toMap(row -> row.group(2), row -> row.group(1)));
+  }
+
+  private static String inCheckout(String file) {
+    return Checkout.ROOT.resolve(file).toString();
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}
