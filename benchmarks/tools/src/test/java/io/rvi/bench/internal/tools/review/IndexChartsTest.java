@@ -103,7 +103,8 @@ final class IndexChartsTest {
 
     Block.Matrix table = new ReplicaTable(new Library(List.of(run.published()))).tables().get(1);
 
-    assertThat(table.rows().get(2).stream().flatMap(Sentence::resultIds))
+    assertThat(table.rows()).as("one row for each measured count").hasSize(2);
+    assertThat(table.rows().get(0).stream().flatMap(Sentence::resultIds))
         .map(id -> ResultId.parse(id).figure().toString())
         .containsExactly(
             "latency/raft-n3-group-1024/append.response.p50",
