@@ -64,7 +64,17 @@ public final class Harm {
    * @throws LabException when the cluster's connections do not go through proxies
    */
   public static Injected delayLinks(Cluster cluster, Delay delay) {
-    return SlowLinkFault.of("slow-link", cluster, cluster.nodes(), LinkShape.delayed(delay));
+    return delayLinks(cluster, cluster.nodes(), delay);
+  }
+
+  /**
+   * Adds a one-way delay to both directions of the links between these nodes and all others. The
+   * delay has taken effect once each of these nodes has sent and received delayed bytes.
+   *
+   * @throws LabException when the cluster's connections do not go through proxies
+   */
+  public static Injected delayLinks(Cluster cluster, List<NodeId> nodes, Delay delay) {
+    return SlowLinkFault.of("slow-link", cluster, nodes, LinkShape.delayed(delay));
   }
 
   /**

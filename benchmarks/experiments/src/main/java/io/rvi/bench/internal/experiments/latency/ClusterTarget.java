@@ -330,9 +330,23 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
           topic.trial().measureOwnTime();
         }
       }
-      clusters.forEach(cluster -> delayed.add(Harm.delayLinks(cluster, delay().get())));
+      for (List<CellTopic> own : Groups.by(topics, CellTopic::cluster)) {
+        delayReplicas(own.get(0));
+      }
     }
     warm(LoadLevel.BASE);
+  }
+
+  /**
+   * Delays the links of the nodes that hold a cluster's widest topic. A flush class can have fewer
+   * replicas than its cluster has nodes, and an idle node could not show that it was delayed.
+   */
+  private void delayReplicas(CellTopic widest) throws TrialException, InterruptedException {
+    Optional<Delay> delay = Loads.delay(shape, widest.cell());
+    if (delay.isPresent()) {
+      List<NodeId> replicas = Topics.placement(widest.client(), widest.clients().topic());
+      delayed.add(Harm.delayLinks(widest.cluster(), replicas, delay.get()));
+    }
   }
 
   private void warm(LoadLevel level) throws IOException, InterruptedException {
