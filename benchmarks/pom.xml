@@ -154,6 +154,7 @@
                   <fileset dir="${project.basedir}/.." includes="README.md CONTRIBUTING.md docs/**/*.md"/>
                   <filterchain>
                     <tokenfilter>
+                      <replaceregex flags="g" pattern="\[([^\]]+)\]\((?:\.\./)*results/reproduce\)" replace="\1 (in the source tree)"/>
                       <replaceregex flags="g" pattern="(\[|(?:\]\(|src(?:set)?=&quot;)(?:\.\./)*)results/(?:README\.md[^)\]]*)?" replace="\1published/"/>
                       <replaceregex flags="g" replace="\1 (`\2` in the source tree)"
                           pattern="\[([^\]]+)\]\(\.\./\.\./(?!published/|benchmarks/src/main/resources/examples)([^/)]+/[^)]+)\)"/>

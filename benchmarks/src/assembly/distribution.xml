@@ -23,20 +23,21 @@
     <fileSet><directory>kubernetes</directory><outputDirectory>kubernetes</outputDirectory></fileSet>
     <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory><excludes><exclude>**/*.md</exclude></excludes></fileSet>
     <fileSet><directory>${project.build.directory}/manual</directory><outputDirectory/></fileSet>
-    <!-- The current published bundles, whole, because cite and review check every file. Naming them keeps out superseded ones and a developer's own.
+    <!-- The published bundles, whole, because cite and review check every file. Naming the current ones keeps out a developer's own.
          They are not in results/, where a user's runs from this directory would pass for published ones. -->
     <fileSet>
       <directory>../results</directory><outputDirectory>published</outputDirectory>
       <includes>
+        <include>PUBLISHED</include>
+        <include>index.json</include>
         <include>index.html</include>
+        <include>superseded/**</include>
         <include>reports/**</include>
         <include>20261228T180013Z-21d4c0a3/**</include>
         <include>20261229T061925Z-f856886d/**</include>
         <include>20261229T095548Z-5abcfcdc/**</include>
         <include>20261230T092018Z-1ff1ca29/**</include>
         <include>20261230T113431Z-e9a96d9b/**</include>
-        <include>20261230T131025Z-7753e709/**</include>
-        <include>20261231T225634Z-198fbcda/**</include>
         <include>20261231T234455Z-d4d7edb4/**</include>
         <include>20270101T003230Z-1d65b61e/**</include>
         <include>20270101T004551Z-385bd3f5/**</include>
@@ -48,6 +49,7 @@
         <include>20270103T053615Z-3a9ae349/**</include>
         <include>20270103T055124Z-71e485e1/**</include>
         <include>20270103T071451Z-96032e63/**</include>
+        <include>20270103T093156Z-d551d7ca/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

@@ -50,7 +50,7 @@ final class ShowCommand implements Callable<Integer> {
       arity = "0..*",
       paramLabel = "ID|WORD",
       description =
-          "A bundle's name (such as three-zones or latest), directory or id; a figure's id, such as"
+          "A bundle's name (such as failures or latest), directory or id; a figure's id, such as"
               + " rvi:<hex>#experiment/cell/metric; or words to search for.")
   private List<String> names = List.of();
 

@@ -2,7 +2,6 @@ package io.rvi.bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.stored.Catalog;
@@ -141,18 +140,6 @@ final class FindingFiguresTest {
     assertThat(catalog.find("latest", notes::add).id()).isEqualTo(own.id());
     assertThat(new Catalog(shelf, shelf, notes::add).directories()).hasSize(4);
     assertThat(notes).isEmpty();
-  }
-
-  @Test
-  void shouldSayWhereAnInstalledArchiveLeftTheSupersededBundles() throws IOException {
-    Catalog catalog = new Catalog(elsewhere, shelf, note -> {});
-    assertThatThrownBy(() -> catalog.find("designs", note -> {}))
-        .hasMessageNotContaining("superseded");
-
-    Files.delete(shelf.resolve("PUBLISHED"));
-
-    assertThatThrownBy(() -> catalog.find("designs", note -> {}))
-        .hasMessageContaining("only in rvi's repository, under results/superseded");
   }
 
   @Test

@@ -103,7 +103,7 @@ final class ReviewAnswersTest {
           --survive power=one           | when all replicas were down and the last to fail lost power
           --survive power=one           | log.flush.interval.messages=1
           --survive power=one           | Kafka 4.4.0 with KRaft, unmodified.
-          --survive zone                | The p99 of rvi's ISR without fsync was 6.70 ms at 100 appends/s (3 replicas, same run)
+          --survive zone                | The p99 of rvi's ISR without fsync was 30.7 ms (unreliable) at 100 appends/s (3 replicas, same run)
           --stall 2s                    | Kafka with failure detection 600ms met the stall limit (931 ms
           --survive disks=2             | Writing after 2 disk losses needs 5 replicas.
           --survive crashes=2,power=one | durabilityEvents=acker-last
@@ -112,7 +112,7 @@ final class ReviewAnswersTest {
           --stall 2s                    | 3 replicas, controllers stayed up)
           --stall 2s                    | risk false failovers
           --stall 12s                   | controller.quorum.fetch.timeout.ms
-          --survive zone --stall 2s     | Raft on gRPC with failure detection 600ms missed the stall limit (2167 ms
+          --survive zone --stall 1400ms | Raft on framed TCP with failure detection 600ms missed the stall limit (1435 ms
           --survive zone --stall 15s    | 30 to 45 s when a zone falls silent
           --survive zone --stall 1s     | kafka.producer.request.timeout.ms=416
           --survive zone+1              | 9 (5 in five zones)
@@ -136,8 +136,8 @@ final class ReviewAnswersTest {
           --survive zone                | 3, or 6 with separate controllers, as Kafka advises
           --stall 2s                    | A cautious choice is an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1026 ms
           --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft on framed TCP with failure detection 600ms missed
-          --survive zone --stall 1s     | which no run confirms. After a crash, Raft on gRPC with failure detection 600ms missed
-          --survive zone --stall 2s     | After a zone loss, rvi's ISR with failure detection 600ms met
+          --survive zone --stall 1s     | which no run confirms. After a crash, Raft on framed TCP with failure detection 600ms missed
+          --survive zone --stall 2s     | After a zone loss, Kafka with failure detection 600ms met
           --survive zone --fsync 2ms    | Raft: A write takes at least 2 ms. No run measured its p99
           --zones 2 --survive crashes=1 --round-trip 50ms | Raft: A leader in the larger zone needs no round trip.
           --zones 2 --survive crashes=1 --round-trip 70ms --stall 900ms | Raft: A leader in the larger zone needs no round trip. No run measured its p99 on a similar system. A cautious choice for the stall limit is an election timeout of 210 ms
@@ -151,7 +151,7 @@ final class ReviewAnswersTest {
           --rate 40000                  | Kafka without fsync completed 12000 appends/s, but could not keep up with 36000 in 5 of 5 clusters (3 replicas, 1024 B records, one request in flight
           --rate 12000 --p99 20ms       | Raft on framed TCP with fsync was 176 ms at 12000 appends/s
           --rate 1000                   | Kafka without fsync was 9.65 ms at 1000 appends/s
-          --survive zone --p99 10ms     | The p99 of Raft on gRPC with fsync was 9.89 ms
+          --survive zone --p99 10ms     | The p99 of Raft on framed TCP with fsync was 112 ms (unreliable)
           --survive crashes=2           | 3 crashes can stop writes.
           --survive zone+1              | So can a zone plus 2 crashes.
           --survive zone+1 --stall 20s  | By theory, an election timeout of 3000 ms fits the stall limit.

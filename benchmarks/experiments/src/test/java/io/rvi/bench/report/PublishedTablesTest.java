@@ -62,7 +62,10 @@ final class PublishedTablesTest {
   void shouldNameTheSettingsThatDecideALatencyOverLongLinks() throws IOException {
     assertThat(quotation(NETWORK))
         .contains("isr 1, raft 8", "linger 0ms, 5 in flight")
-        .contains("requests queue at Kafka's broker", "waiting for all | 25.6 ms", "jitter chosen");
+        .contains(
+            "queue a producer's requests at Kafka's broker",
+            "waiting for all | 25.6 ms",
+            "jitter chosen");
   }
 
   @Test

@@ -198,7 +198,7 @@ public final class Catalog {
         found = newest(runsOf(name), "run of " + name, standIns);
       }
       if (found.isEmpty()) {
-        throw new NoSuchBundleException(e.getMessage() + omitted() + knownNames());
+        throw new NoSuchBundleException(e.getMessage() + knownNames());
       }
       return found.get().bundle();
     }
@@ -268,13 +268,6 @@ public final class Catalog {
     } catch (IOException | IllegalArgumentException e) {
       return true; // describe() reports the error.
     }
-  }
-
-  /** An installed archive holds only the current bundles, and lacks the mark of a checkout. */
-  private String omitted() {
-    return installed == null || ResultsLayout.isPublished(installed)
-        ? ""
-        : "; superseded bundles are only in rvi's repository, under results/superseded";
   }
 
   private String knownNames() throws BundleException {

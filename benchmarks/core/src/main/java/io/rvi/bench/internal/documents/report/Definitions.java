@@ -25,7 +25,7 @@ record Definitions(Summary summary) {
       return "The protocol alone ran on bare sockets.";
     }
     return summary.shows(Kind.LATENCY, Kind.QUEUED_LATENCY)
-        ? "Latency reflects code as well as protocol; this run did not measure the protocol alone."
+        ? "Latency reflects both code and protocol, which this run did not separate."
         : "";
   }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -180,7 +181,7 @@ record TableConditions(ReportData data, Summary summary) {
                             + ".")
                 .orElse(""),
             canQueue() && isPipelined
-                ? "On slow links or at high rates, a producer's requests queue at Kafka's broker."
+                ? "Slow links or high rates queue a producer's requests at Kafka's broker."
                 : ""));
   }
 
@@ -197,9 +198,12 @@ record TableConditions(ReportData data, Summary summary) {
         data.backends().containsAll(List.of("raft", "ratis"))
             && !hasJmhSettings()
             && new SettingPhrases(data.conditions(), data.backends()).of("ratis").isEmpty();
+    List<ParityRow> limits =
+        data.parity().stream().filter(row -> row.isProductsLimit() && decides(row)).toList();
+    Predicate<ParityRow> isPlacement = row -> row.key().equals(ParityItem.LEADER_PLACEMENT.key());
     String unmatched =
-        data.parity().stream()
-            .filter(row -> row.isProductsLimit() && decides(row))
+        limits.stream()
+            .filter(isPlacement.negate())
             .map(row -> row.key() + " " + row.withExceptions())
             .collect(Collectors.joining(", "));
     return sentences(
@@ -221,6 +225,9 @@ record TableConditions(ReportData data, Summary summary) {
                 ? about(
                     products.stream().filter(name -> !data.has(name, Cell.Trait.FIXED_DETECTION)),
                     "Unlisted timeouts of %s are rvi's, not the defaults.")
+                : "",
+            limits.stream().anyMatch(isPlacement)
+                ? about(products.stream(), "Leaders of %s may be unbalanced.")
                 : "",
             unmatched.isEmpty() ? "" : "Settings differ: " + unmatched + ".",
             about(having(Cell.Trait.NOTICES_KILLS), "Without a timer, %s can notice a kill."),
@@ -269,10 +276,10 @@ record TableConditions(ReportData data, Summary summary) {
     }
     boolean lostOneNode =
         data.cells().stream().anyMatch(cell -> !data.rules().losesWholeZone(cell.replicas()));
-    return "A zone loss pauses rvi's own ZooKeeper server in that zone, but no controller or external ZooKeeper."
+    return "A zone loss pauses rvi's ZooKeeper there, but no other coordinator."
         + (data.rules().separatesDeploymentFailures()
                 && data.cells().stream().noneMatch(cell -> cell.topology() == Topology.EMBEDDED)
-            ? " Failures hit nodes that ran without the optimizing compiler."
+            ? " Failures hit nodes without the optimizing compiler."
             : "")
         + (lostOneNode
             ? " Each node had a zone of its own, so a zone loss took only one replica."

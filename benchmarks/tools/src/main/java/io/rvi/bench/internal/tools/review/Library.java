@@ -77,15 +77,14 @@ final class Library {
 
   /**
    * Returns the same figure as {@code beside} from a published run that measured only Kafka. Such a
-   * run repeats the zones or distances of another published run, in which Kafka was absent or used
-   * its default producer settings. It is used only if both runs had the same links, disk and load,
-   * and always as a run of its own.
+   * run repeats the distances of another published run, in which Kafka used its default producer
+   * settings. It is used only if both runs had the same links, disk and load, and always as a run
+   * of its own.
    */
   Optional<Reading> ofKafkaAlone(Reading beside) {
     FigureId id = beside.figure().id();
-    return Stream.of(Subject.ZONES, Subject.ROUND_TRIPS)
-        .filter(subject -> experiment(subject).equals(id.experiment()))
-        .flatMap(subject -> read(subject, id.metric()))
+    return read(Subject.ROUND_TRIPS, id.metric())
+        .filter(one -> one.figure().id().experiment().equals(id.experiment()))
         .filter(one -> one.source().isPublished() && beside.source().isPublished())
         .filter(one -> one.hasValue() && !one.source().equals(beside.source()))
         .filter(one -> one.source().data().cells().stream().allMatch(Family.ISR::isProduct))

@@ -131,7 +131,7 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
       return "records were lost after the restart";
     }
     return sibling("permanent-loss.served").filter(served -> served.count() == 0).isPresent()
-        ? "records survived, but the log stayed offline"
+        ? "records kept, log stayed offline"
         : "";
   }
 

@@ -363,7 +363,7 @@ final class ReviewTest {
         .total(KAFKA, "tolerance", "permanent-loss.served", 0, "");
 
     assertThat(text(Requirements.USUAL, run.own()))
-        .contains("on Kafka: 1 disk loss (records survived, but the log stayed offline)");
+        .contains("on Kafka: 1 disk loss (records kept, log stayed offline)");
   }
 
   private static Source randomRun(char digit, Random random) {
@@ -391,12 +391,12 @@ final class ReviewTest {
 
   @Test
   void shouldGiveKafkaAloneItsOwnRowAndKeepItOutOfTheReadersOwnTimes() {
-    run.time(RAFT, "deployment", "zone-loss.led", 900)
-        .time(ISR, "deployment", "zone-loss.led", 800);
+    run.time(RAFT, "distance", "follower-40ms.p50", 900)
+        .time(ISR, "distance", "follower-40ms.p50", 800);
     Source kafka =
         new MadeUpRun('b')
             .setting("preset", "alone")
-            .time(KAFKA, "deployment", "zone-loss.led", 700)
+            .time(KAFKA, "distance", "follower-40ms.p50", 700)
             .published();
 
     assertThat(files(run.published(), kafka).get(Review.APPENDIX))
@@ -419,11 +419,11 @@ final class ReviewTest {
   })
   void shouldSetKafkaAloneOnlyBesideARunWithItsLinksDiskAndLoad(
       String key, String value, boolean counts) {
-    Source both = run.time(RAFT, "deployment", "zone-loss.led", 900).published();
+    Source both = run.time(RAFT, "distance", "follower-40ms.p50", 900).published();
     Source kafka =
         new MadeUpRun('b')
             .setting(key, value)
-            .time(KAFKA, "deployment", "zone-loss.led", 700)
+            .time(KAFKA, "distance", "follower-40ms.p50", 700)
             .published();
 
     assertThat(kafkaBeside(both, kafka).isPresent()).isEqualTo(counts);
@@ -431,7 +431,7 @@ final class ReviewTest {
 
   private static Optional<Reading> kafkaBeside(Source run, Source kafka) {
     return new Library(List.of(run, kafka))
-        .ofKafkaAlone(run.read(Subject.ZONES, "zone-loss.led").get(0));
+        .ofKafkaAlone(run.read(Subject.ROUND_TRIPS, "follower-40ms.p50").get(0));
   }
 
   @ParameterizedTest
