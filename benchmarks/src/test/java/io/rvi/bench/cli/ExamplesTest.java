@@ -39,6 +39,7 @@ final class ExamplesTest {
       strings = {
         "between-sites",
         "bytes",
+        "raft-failures",
         "data-centre",
         "data-centre-disk",
         "kafka-timeouts",
@@ -46,6 +47,7 @@ final class ExamplesTest {
         "restarts",
         "kafka-one-request",
         "kafka-zones",
+        "power-loss",
         "ratis",
         "ratis-settings",
         "replicas",
