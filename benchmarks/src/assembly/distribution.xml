@@ -33,23 +33,20 @@
         <include>index.html</include>
         <include>superseded/**</include>
         <include>reports/**</include>
-        <include>20261228T180013Z-21d4c0a3/**</include>
         <include>20261229T061925Z-f856886d/**</include>
         <include>20261229T095548Z-5abcfcdc/**</include>
-        <include>20261230T092018Z-1ff1ca29/**</include>
         <include>20261230T113431Z-e9a96d9b/**</include>
-        <include>20261231T234455Z-d4d7edb4/**</include>
         <include>20270101T003230Z-1d65b61e/**</include>
         <include>20270101T004551Z-385bd3f5/**</include>
         <include>20270101T201247Z-337b879f/**</include>
-        <include>20270101T214428Z-08a2eedb/**</include>
-        <include>20270101T212013Z-d6fd957d/**</include>
         <include>20270102T000150Z-2231ac3c/**</include>
-        <include>20270102T003537Z-588735bb/**</include>
         <include>20270103T053615Z-3a9ae349/**</include>
         <include>20270103T055124Z-71e485e1/**</include>
         <include>20270103T071451Z-96032e63/**</include>
         <include>20270103T093156Z-d551d7ca/**</include>
+        <include>20270103T131855Z-278e7827/**</include>
+        <include>20270103T142217Z-a742cb66/**</include>
+        <include>20270103T150346Z-7c4105a0/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

@@ -187,7 +187,7 @@ final class ForecastText {
             + (fitted.processor().isEmpty() ? " on its hosts" : " on " + fitted.processor())
             + " at "
             + format("%.0f appends a second.", fitted.ratePerSecond())
-            + " On short links the p99 can be far too low; docs/reference/predict.md gives the"
+            + " On short links the p99 can be far off; docs/reference/predict.md gives the"
             + " error.");
     if (fitted.latencies().stream().anyMatch(FittedLatency.Row::atLeast)) {
       notes.add(

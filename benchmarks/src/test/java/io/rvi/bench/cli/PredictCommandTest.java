@@ -344,7 +344,7 @@ final class PredictCommandTest {
 
     String file = Files.writeString(temp.resolve("b.yaml"), "{replicas: 7}").toString();
     assertThat(rvi("predict", file, "--from", STANDARD)).isEqualTo(ExitCode.USAGE);
-    assertThat(rvi("predict", file, "--from", "../results/20261228T180013Z-21d4c0a3"))
+    assertThat(rvi("predict", file, "--from", "../results/20270103T131855Z-278e7827"))
         .isEqualTo(ExitCode.USAGE);
     assertThat(err.toString(UTF_8))
         .contains("-P replicas=7 -P flush=none", "use --from LatencyByReplicas");

@@ -157,7 +157,7 @@ final class ReviewAnswersTest {
           --survive zone+1 --stall 20s  | By theory, an election timeout of 3000 ms fits the stall limit.
           --survive zone+1 --stall 20s  | ISR is not confirmed to meet the limits
           --survive crashes=0,disks=2   | 3, or 4 with separate controllers fsync
-          --survive zone --round-trip 30ms | took 1.1 round trips for Raft on gRPC with fsync and 6.9 round trips for Kafka
+          --survive zone --round-trip 30ms | took 1.1 round trips for Raft on framed TCP with fsync and 6.9 round trips for Kafka
           --survive zone --round-trip 20ms --p99 15ms | If only one site is far, give --round-trip NEAR,FAR.
           --round-trip 3ms,20ms --p99 15ms | Raft ISR, as in Kafka (ruled out)
           --round-trip 3ms,20ms --p99 15ms | at least 3 ms if a near site leads, and 20 ms while one is down

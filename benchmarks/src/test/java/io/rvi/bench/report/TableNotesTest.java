@@ -52,8 +52,8 @@ final class TableNotesTest {
   @ParameterizedTest
   @CsvSource({
     "rates, Highest rate that every cluster completed",
-    "bytes, Bytes sent between nodes",
-    "data-centre, Median latency",
+    "sites, Median latency with 2 ms added",
+    "round-trip, Median latency",
     "LatencyByReplicas, Median latency",
     "FailuresTolerated, Crashes survived"
   })

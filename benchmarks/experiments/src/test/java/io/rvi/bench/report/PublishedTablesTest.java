@@ -2,6 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.documents.report.FirstScreen;
@@ -26,7 +27,16 @@ final class PublishedTablesTest {
   private static final String JMH_LATENCY = "20261230T135718Z-61dee558";
   private static final String JMH_FAILURES = "20261230T135159Z-61d5a8ac";
   private static final String POWER_LOSS = "20261231T231118Z-aedca3a7";
+  private static final String BYTES = "20270102T003537Z-588735bb";
   private static final String RESTARTS = "20261231T232713Z-2d34be9a";
+
+  @Test
+  void shouldOpenARunThatCountsBytesWithThem() throws IOException {
+    assertThat(
+            new FirstScreen(RunReport.reports(), StoredReport.summary(SharedRuns.committed(BYTES)))
+                .quotation(""))
+        .contains(":-- |\n| Bytes sent between nodes");
+  }
 
   @Test
   void shouldTellTheTwoRunsOfRatisApart() throws IOException {

@@ -29,9 +29,8 @@ import tools.jackson.databind.JsonNode;
  *   <li>replica counts and flush classes that the bundle did not measure, which get no estimate.
  * </ul>
  *
- * <p>On short links, the p99 can be far too low; {@code docs/reference/predict.md} gives the
- * errors. The effect of the fsync time comes from theory and has not been checked against
- * measurements.
+ * <p>On short links, the p99 can be far off; {@code docs/reference/predict.md} gives the errors.
+ * The effect of the fsync time comes from theory and has not been checked against measurements.
  *
  * @param ratePerSecond the append rate at which the overheads were measured, and for which the
  *     estimates are valid

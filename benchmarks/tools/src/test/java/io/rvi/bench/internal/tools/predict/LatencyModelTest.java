@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Tests the latency model. It is fitted to the published loopback run and checked against the
- * published run of the distance experiment.
+ * Tests the latency model. Its errors come from the fit that {@code predict --from
+ * LatencyByReplicas} uses, compared with the published run over delayed links.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LatencyModelTest {
@@ -35,41 +35,33 @@ final class LatencyModelTest {
 
   private final Bundle distance;
   private final LatencyModel model;
+  private final LatencyModel jmh;
   private final Extrapolation extrapolation;
-  private final List<ModelError> errors;
+  private final List<ModelError> errors = new ArrayList<>();
 
   LatencyModelTest() throws BundleException {
-    distance = published("20261228T180013Z-21d4c0a3");
+    distance = published("20270103T131855Z-278e7827");
     model = LatencyModel.fit(published("20261229T021101Z-02299a9a")).orElseThrow();
+    jmh = LatencyModel.fit(published("20270103T055124Z-71e485e1")).orElseThrow();
     extrapolation = new Extrapolation(model);
     Plan plan = RunFiles.plan(distance.read(RunFiles.PLAN));
     FigureIndex figures = new FigureIndex(distance.figures());
-    List<Observation> observations = new ArrayList<>();
+    // Like predict, keep the overheads and compute the waits for the other run's rate.
+    Extrapolation fitted =
+        new Extrapolation(
+            new LatencyModel(jmh.bundle(), plan.shape().ratePerSecond(), jmh.overheads()));
     for (Cell cell : plan.extras().stream().map(Plan.Extra::cell).distinct().toList()) {
-      for (String ms : List.of("0.5", "2", "20")) {
-        observations.add(
-            new Observation(
-                cell,
-                plan.shape().ratePerSecond(),
-                Double.parseDouble(ms),
-                measured(figures, cell, ms + "ms.p50"),
-                measured(figures, cell, ms + "ms.p99")));
+      for (int ms : List.of(2, 20)) {
+        errors.add(
+            new ModelError(
+                new Observation(
+                    cell,
+                    ms,
+                    measured(figures, cell, ms + "ms.p50"),
+                    measured(figures, cell, ms + "ms.p99")),
+                fitted.latency(Design.of(cell), ms, fitted.measuredFsyncMs()).orElseThrow()));
       }
     }
-    assertThat(observations).allMatch(seen -> seen.ratePerSecond() == model.ratePerSecond());
-    errors =
-        observations.stream()
-            .map(
-                seen ->
-                    new ModelError(
-                        seen,
-                        extrapolation
-                            .latency(
-                                Design.of(seen.cell()),
-                                seen.roundTripMs(),
-                                extrapolation.measuredFsyncMs())
-                            .orElseThrow()))
-            .toList();
   }
 
   private static double measured(FigureIndex figures, Cell cell, String metric) {
@@ -79,18 +71,29 @@ final class LatencyModelTest {
 
   @Test
   void shouldBeWithinThirtyPercentOfEveryMeasuredMedian() {
-    assertThat(errors).hasSize(6).allSatisfy(one -> assertThat(one.ofP50()).isBetween(-0.3, 0.3));
+    assertThat(errors)
+        .filteredOn(one -> !one.modelled().atLeast())
+        .hasSize(5)
+        .allSatisfy(one -> assertThat(one.ofP50()).isBetween(-0.3, 0.3));
+  }
+
+  @Test
+  void shouldStayBelowTheMeasuredMedianWhereItGivesALowerBound() {
+    assertThat(errors)
+        .filteredOn(one -> one.modelled().atLeast())
+        .singleElement()
+        .satisfies(one -> assertThat(one.ofP50()).isNegative());
   }
 
   @Test
   void shouldNameTheMeasuredWinnerAtEveryDistance() {
     assertThat(Groups.by(errors, one -> one.measured().roundTripMs()))
-        .hasSize(3)
+        .hasSize(2)
         .allSatisfy(
-            both ->
-                assertThat(Collections.min(both, Comparator.comparing(a -> a.modelled().p50Ms())))
+            all ->
+                assertThat(Collections.min(all, Comparator.comparing(a -> a.modelled().p50Ms())))
                     .isEqualTo(
-                        Collections.min(both, Comparator.comparing(a -> a.measured().p50Ms()))));
+                        Collections.min(all, Comparator.comparing(a -> a.measured().p50Ms()))));
   }
 
   @Test
@@ -104,21 +107,22 @@ final class LatencyModelTest {
             .map(LatencyModelTest::row)
             .toList();
 
-    assertThat(page).contains(key(model.bundle()), key(distance));
+    assertThat(page).contains(key(jmh.bundle()), key(distance));
     assertThat(page.lines().filter(line -> line.matches("\\| [\\d.]+ ms \\|.*")))
         .containsExactlyElementsOf(rows);
   }
 
   private static String row(ModelError one) {
+    String bound = one.modelled().atLeast() ? ">" : "";
     return String.format(
         Locale.ROOT,
         "| %s ms | `%s` | %s | %s | %+.0f%% | %s | %s | %+.0f%% |",
         BigDecimal.valueOf(one.measured().roundTripMs()).stripTrailingZeros().toPlainString(),
         one.measured().cell().backend(),
-        threeDigits(one.modelled().p50Ms()),
+        bound + threeDigits(one.modelled().p50Ms()),
         threeDigits(one.measured().p50Ms()),
         100 * one.ofP50(),
-        threeDigits(one.modelled().p99Ms()),
+        bound + threeDigits(one.modelled().p99Ms()),
         threeDigits(one.measured().p99Ms()),
         100 * one.ofP99());
   }
@@ -141,7 +145,6 @@ final class LatencyModelTest {
 
   @Test
   void shouldReproduceAJmhBundleOnThatBundlesHardware() throws BundleException {
-    LatencyModel jmh = LatencyModel.fit(published("20270103T055124Z-71e485e1")).orElseThrow();
     Extrapolation fitted = new Extrapolation(jmh);
 
     assertThat(jmh.ratePerSecond()).isEqualTo(200);
