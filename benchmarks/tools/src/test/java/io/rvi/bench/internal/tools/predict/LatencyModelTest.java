@@ -37,31 +37,39 @@ final class LatencyModelTest {
   private final LatencyModel model;
   private final LatencyModel jmh;
   private final Extrapolation extrapolation;
-  private final List<ModelError> errors = new ArrayList<>();
+  private final List<ModelError> errors;
 
   LatencyModelTest() throws BundleException {
     distance = published("20270103T131855Z-278e7827");
     model = LatencyModel.fit(published("20261229T021101Z-02299a9a")).orElseThrow();
     jmh = LatencyModel.fit(published("20270103T055124Z-71e485e1")).orElseThrow();
     extrapolation = new Extrapolation(model);
-    Plan plan = RunFiles.plan(distance.read(RunFiles.PLAN));
-    FigureIndex figures = new FigureIndex(distance.figures());
+    errors = errors(jmh, distance, "2", "20");
+  }
+
+  private static List<ModelError> errors(LatencyModel fit, Bundle run, String... roundTripsMs)
+      throws BundleException {
+    Plan plan = RunFiles.plan(run.read(RunFiles.PLAN));
+    FigureIndex figures = new FigureIndex(run.figures());
     // Like predict, keep the overheads and compute the waits for the other run's rate.
     Extrapolation fitted =
         new Extrapolation(
-            new LatencyModel(jmh.bundle(), plan.shape().ratePerSecond(), jmh.overheads()));
+            new LatencyModel(fit.bundle(), plan.shape().ratePerSecond(), fit.overheads()));
+    List<ModelError> found = new ArrayList<>();
     for (Cell cell : plan.extras().stream().map(Plan.Extra::cell).distinct().toList()) {
-      for (int ms : List.of(2, 20)) {
-        errors.add(
+      for (String ms : roundTripsMs) {
+        double tripMs = Double.parseDouble(ms);
+        found.add(
             new ModelError(
                 new Observation(
                     cell,
-                    ms,
+                    tripMs,
                     measured(figures, cell, ms + "ms.p50"),
                     measured(figures, cell, ms + "ms.p99")),
-                fitted.latency(Design.of(cell), ms, fitted.measuredFsyncMs()).orElseThrow()));
+                fitted.latency(Design.of(cell), tripMs, fitted.measuredFsyncMs()).orElseThrow()));
       }
     }
+    return found;
   }
 
   private static double measured(FigureIndex figures, Cell cell, String metric) {
@@ -78,17 +86,31 @@ final class LatencyModelTest {
   }
 
   @Test
-  void shouldStayBelowTheMeasuredMedianWhereItGivesALowerBound() {
+  void shouldStayBelowTheMeasurementWhereItGivesALowerBound() {
     assertThat(errors)
         .filteredOn(one -> one.modelled().atLeast())
         .singleElement()
-        .satisfies(one -> assertThat(one.ofP50()).isNegative());
+        .satisfies(one -> assertThat(Math.max(one.ofP50(), one.ofP99())).isNegative());
   }
 
   @Test
   void shouldNameTheMeasuredWinnerAtEveryDistance() {
-    assertThat(Groups.by(errors, one -> one.measured().roundTripMs()))
-        .hasSize(2)
+    assertSameWinners(errors, 2);
+  }
+
+  /** This pair of superseded runs adds a round trip below 2 ms, where the error is largest. */
+  @Test
+  void shouldAlsoHoldOverShortLinksOnAnotherMachine() throws BundleException {
+    List<ModelError> apart =
+        errors(model, published("20261228T180013Z-21d4c0a3"), "0.5", "2", "20");
+
+    assertThat(apart).hasSize(6).allSatisfy(one -> assertThat(one.ofP50()).isBetween(-0.3, 0.3));
+    assertSameWinners(apart, 3);
+  }
+
+  private static void assertSameWinners(List<ModelError> found, int distances) {
+    assertThat(Groups.by(found, one -> one.measured().roundTripMs()))
+        .hasSize(distances)
         .allSatisfy(
             all ->
                 assertThat(Collections.min(all, Comparator.comparing(a -> a.modelled().p50Ms())))
