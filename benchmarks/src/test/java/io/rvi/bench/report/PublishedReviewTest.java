@@ -157,6 +157,14 @@ final class PublishedReviewTest {
   }
 
   @Test
+  void shouldShowBothProtocolsOnTheSlowerDiskAndNameTheOtherMinIsr() throws IOException {
+    Element row = Jsoup.parse(PublishedReview.PAGE).expectFirst("tr:contains(Median on a slower)");
+
+    assertThat(row.text())
+        .containsSubsequence("3.82 ms", "3.55 ms", "min ISR 1", "0.668 ms", "min ISR 1");
+  }
+
+  @Test
   void shouldLinkEveryReportFromTheResultsPage() throws IOException {
     assertThat(Jsoup.parse(PublishedReview.PAGE).select(".runs a").eachAttr("href"))
         .isNotEmpty()

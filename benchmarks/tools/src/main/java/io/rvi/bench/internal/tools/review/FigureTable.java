@@ -231,15 +231,38 @@ final class FigureTable {
           .findFirst()
           .ifPresent(
               slow -> {
-                times("Median on a slower disk", slow.words(), shown(slow.read("p50").stream()));
-                times("p99 on a slower disk", slow.words(), shown(slow.read("p99").stream()));
+                times("Median on a slower disk", slow.words(), healthy(slow.read("p50")));
+                times("p99 on a slower disk", slow.words(), healthy(slow.read("p99")));
               });
     }
   }
 
   private static boolean isOf(Reading reading, Cell design) {
+    return isOfAtAnyMinIsr(reading, design) && reading.cell().minInSync() == design.minInSync();
+  }
+
+  private static boolean isOfAtAnyMinIsr(Reading reading, Cell design) {
     Cell cell = reading.cell();
-    return Design.of(cell).equals(Design.of(design)) && cell.recordBytes() == design.recordBytes();
+    return cell.backend().equals(design.backend())
+        && cell.replicas() == design.replicas()
+        && cell.flush() == design.flush()
+        && cell.recordBytes() == design.recordBytes()
+        && Design.of(cell).window() == Design.of(design).window();
+  }
+
+  /**
+   * Like {@link #shown}, but falls back to another min ISR, which changes no latency while all
+   * replicas are in sync.
+   */
+  private List<Reading> healthy(List<Reading> latencies) {
+    return designs.stream()
+        .flatMap(
+            design ->
+                latencies.stream()
+                    .filter(one -> isOfAtAnyMinIsr(one, design))
+                    .min(Comparator.comparing(one -> !isOf(one, design)))
+                    .stream())
+        .toList();
   }
 
   /** Returns the first reading of each design. Designs without a reading are skipped. */
@@ -295,9 +318,13 @@ final class FigureTable {
       List<Sentence> cells = new ArrayList<>(List.of(note(Sentence.of(title), conditions)));
       for (Cell design : designs) {
         Sentence cell = new Sentence();
-        readings.stream()
-            .filter(one -> isOf(one, design))
-            .forEach(one -> cell.separate("; ").append(text.apply(one)));
+        for (Reading one : readings) {
+          if (isOf(one, design)) {
+            cell.separate("; ").append(text.apply(one));
+          } else if (isOfAtAnyMinIsr(one, design)) {
+            cell.separate("; ").append(note(text.apply(one), Words.size(one.cell())));
+          }
+        }
         cells.add(cell.isEmpty() ? missing() : cell);
       }
       rows.add(cells);
