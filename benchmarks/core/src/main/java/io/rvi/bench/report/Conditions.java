@@ -55,6 +55,9 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
    */
   public static final String FSYNC = "median fsync";
 
+  /** The name of a fact that is present only if a node kept its data in memory, as on tmpfs. */
+  public static final String IN_MEMORY = "data in memory";
+
   /** The field of the environment that is true if rvi did not start the clusters. */
   public static final String ATTACHED = "attached";
 
@@ -148,6 +151,9 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     } else {
       facts.add(fact("disk", disk(env)));
     }
+    if (!isAttached && hasDataInMemory(env)) {
+      facts.add(fact(IN_MEMORY, "true"));
+    }
     facts.add(fact("jvm", text(env, "jvm", "name") + " " + text(env, "jvm", "version")));
     facts.add(fact("source", source(env.path("source"))));
     calibration(env.path("calibration"), env.has("hosts"), facts);
@@ -176,6 +182,14 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
             });
     return new Conditions(
         standing, facts, command.toString(), env.at("/machine/processors").asInt(0));
+  }
+
+  private static boolean hasDataInMemory(JsonNode env) {
+    return env.has("hosts")
+        ? env.at("/hosts/machines")
+            .valueStream()
+            .anyMatch(host -> hasDataInMemory(host.path("environment")))
+        : env.at("/disk/inMemory").asBoolean(false);
   }
 
   private static void hosts(JsonNode hosts, List<Fact> facts) {

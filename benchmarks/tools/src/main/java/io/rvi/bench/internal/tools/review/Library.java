@@ -51,9 +51,17 @@ final class Library {
   Library(List<Source> given) {
     sources = given.stream().sorted(PREFERRED).toList();
     networks = sources.stream().flatMap(source -> Network.of(source).stream()).toList();
-    sweeps = sources.stream().flatMap(Network::ofSweep).toList();
+    sweeps = sweepCandidates().flatMap(Network::ofSweep).toList();
     existing = ExistingCluster.of(sources);
     losses = sources.stream().flatMap(source -> Loss.of(source).stream()).toList();
+  }
+
+  /**
+   * Returns the sources whose rate sweeps may be shown. A published sweep in memory only isolates
+   * the disk's stalls, and resembles nobody's cluster.
+   */
+  Stream<Source> sweepCandidates() {
+    return sources.stream().filter(source -> !(source.isPublished() && source.hasDataInMemory()));
   }
 
   /** Whether a cell is evidence for one of the two protocols. */

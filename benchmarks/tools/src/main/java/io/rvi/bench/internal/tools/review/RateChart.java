@@ -27,7 +27,8 @@ record RateChart(Source run, List<Curve> curves) {
    * enough and some design sustained at least two of its rates.
    */
   static Optional<RateChart> of(Library library) {
-    return library.sources.stream()
+    return library
+        .sweepCandidates()
         .filter(source -> !source.hasSimulatedDisk() && source.data().hasLongRateSteps())
         .map(
             source ->

@@ -109,6 +109,10 @@ public final class Source {
     return hasSimulatedDisk;
   }
 
+  boolean hasDataInMemory() {
+    return data.conditions().value(Conditions.IN_MEMORY).isPresent();
+  }
+
   boolean isPublished() {
     return isPublished;
   }
@@ -233,13 +237,12 @@ public final class Source {
 
   String machines() {
     int processors = data.conditions().processors();
-    return data.conditions()
-        .value("placement")
-        .orElse(
-            ConditionsText.join(
-                "one host"
-                    + (processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs")),
-                conditions.processor()));
+    String cpus = processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs");
+    return ConditionsText.join(
+        data.conditions()
+            .value("placement")
+            .orElse(ConditionsText.join("one host" + cpus, conditions.processor())),
+        hasDataInMemory() ? "data in memory" : "");
   }
 
   /**

@@ -6,6 +6,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.ResultId;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +150,11 @@ final class IndexChartsTest {
     assertThat(charts(sweep("30s")).get("reports/rates.svg"))
         .contains("rate/raft-n3-group-1024/2000.p50", "rate/raft-n3-group-1024/2000.p99")
         .doesNotContain("8000.p50");
+  }
+
+  @Test
+  void shouldNotDrawAPublishedSweepInMemory() {
+    assertThat(charts(sweep("30s").setting(Conditions.IN_MEMORY, "true"))).isEmpty();
   }
 
   @Test

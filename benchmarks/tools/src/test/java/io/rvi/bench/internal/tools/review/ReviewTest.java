@@ -18,6 +18,7 @@ import io.rvi.bench.model.internal.Survival.ZoneLoss;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.CommonSettings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -490,6 +491,38 @@ final class ReviewTest {
 
     assertThat(status(Family.RAFT, wanted, run.own())).isEqualTo(status);
     assertThat(text(wanted, run.own()).contains("could not keep up")).isEqualTo(missed > 0);
+  }
+
+  @Test
+  void shouldSayIfAMissedRateHadOneRequestInFlight() {
+    Cell narrow =
+        new Cell(
+            RAFT.backend(),
+            RAFT.replicas(),
+            RAFT.flush(),
+            RAFT.recordBytes(),
+            RAFT.topology(),
+            Map.of(CommonSettings.IN_FLIGHT.key(), "1"),
+            false,
+            RAFT.declaration());
+    run.setting("rates", "12000")
+        .setting("rateTime", "30s")
+        .total(narrow, "rate", "12000.missed", 1, "trials");
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 20, 0, new Load(12_000, 1_024));
+
+    assertThat(text(wanted, run.own())).containsPattern("could not keep up.*one request in flight");
+  }
+
+  @Test
+  void shouldQuoteASweepInMemoryOnlyIfItIsTheReadersAndSayWhereTheDataWas() {
+    run.setting("rates", "12000").setting("rateTime", "30s").time(KAFKA, "rate", "12000.p99", 77);
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 20, 0, new Load(12_000, 1_024));
+    assertThat(text(wanted, run.published())).contains("77 ms").doesNotContain("in memory");
+
+    run.setting(Conditions.IN_MEMORY, "true");
+
+    assertThat(text(wanted, run.published())).doesNotContain("77 ms");
+    assertThat(text(wanted, run.own())).contains("77 ms", "data in memory");
   }
 
   @Test
