@@ -24,18 +24,25 @@ final class Panel {
   /** A label must be this many pixels closer to its own curve than to any other curve. */
   private static final int CLEARANCE = 4;
 
-  /** Candidate label offsets in order of preference: x in label widths, y in pixels. */
+  /**
+   * Candidate label offsets in order of preference: x in label widths, y in pixels, and a further x
+   * in pixels, which takes even a narrow label past the point's whisker.
+   */
   private static final double[][] PLACES = {
-    {0, -13},
-    {-0.3, -13},
-    {0, 14},
-    {0.3, 14},
-    {-0.55, -12},
-    {0.55, 13},
-    {-0.3, 14},
-    {0.3, -13},
-    {0.75, 0},
-    {-0.75, 0}
+    {0, -13, 0},
+    {-0.3, -13, 0},
+    {0, 14, 0},
+    {0.3, 14, 0},
+    {-0.55, -12, 0},
+    {0.55, 13, 0},
+    {-0.3, 14, 0},
+    {0.3, -13, 0},
+    {0.75, 0, 0},
+    {-0.75, 0, 0},
+    {0.5, 0, 6},
+    {-0.5, 0, -6},
+    {0.5, 10, 6},
+    {-0.5, -10, -6}
   };
 
   private final Canvas canvas;
@@ -43,6 +50,7 @@ final class Panel {
   private final Scale across;
   private final Scale up;
   private final List<Shape> taken = new ArrayList<>();
+  private final List<Rectangle2D> whiskers = new ArrayList<>();
   private final List<Rectangle2D> texts = new ArrayList<>();
   private final Map<LinePlot.Curve, List<Line2D>> segments = new LinkedHashMap<>();
 
@@ -113,7 +121,7 @@ final class Panel {
     Shapes mark = canvas.mark(curve.series(), figure, curve.panel() + ", " + curve.name());
     if (figure.low() != null && figure.high() != null) {
       mark.whisker(x, y(figure.low()), x, y(figure.high()), true, figure.intervalKind());
-      taken.add(
+      whiskers.add(
           new Rectangle2D.Double(
               x - 5, y(figure.high()) - 1, 10, y(figure.low()) - y(figure.high()) + 2));
     }
@@ -127,15 +135,15 @@ final class Panel {
     String value = Plot.label(label.figure());
     String letters = Mark.letters(label.figure().marks()).strip();
     Predicate<Rectangle2D> isFree = area -> texts.stream().noneMatch(area::intersects);
+    Predicate<Rectangle2D> isLegible =
+        isFree.and(area -> whiskers.stream().noneMatch(area::intersects));
+    Predicate<Rectangle2D> isOwn = area -> isNearest(label.curve(), area);
     Predicate<Rectangle2D> isClear =
-        isFree
-            .and(area -> taken.stream().noneMatch(shape -> shape.intersects(area)))
-            .and(area -> isNearest(label.curve(), area));
+        isLegible.and(area -> taken.stream().noneMatch(shape -> shape.intersects(area))).and(isOwn);
 
     if (!tryPlaces(label, value, isClear) && !letters.isEmpty()) {
       for (Predicate<Rectangle2D> accepts :
-          List.of(
-              isClear, isFree.and(area -> isNearest(label.curve(), area)), isFree, area -> true)) {
+          List.of(isClear, isLegible.and(isOwn), isLegible, isFree, area -> true)) {
         if (tryPlaces(label, letters, accepts)) {
           return;
         }
@@ -146,7 +154,7 @@ final class Panel {
   private boolean tryPlaces(Label label, String text, Predicate<Rectangle2D> accepts) {
     double width = Font.SMALL.width(text) + 2;
     for (double[] place : PLACES) {
-      double left = label.x() + (place[0] - 0.5) * width;
+      double left = label.x() + (place[0] - 0.5) * width + place[2];
       Rectangle2D area =
           new Rectangle2D.Double(
               Math.max(box.getMinX(), Math.min(left, box.getMaxX() + 8 - width)),
