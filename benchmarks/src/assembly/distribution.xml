@@ -34,11 +34,9 @@
         <include>superseded/**</include>
         <include>reports/**</include>
         <include>20261229T061925Z-f856886d/**</include>
-        <include>20261229T095548Z-5abcfcdc/**</include>
         <include>20261230T113431Z-e9a96d9b/**</include>
         <include>20270101T003230Z-1d65b61e/**</include>
         <include>20270101T004551Z-385bd3f5/**</include>
-        <include>20270101T201247Z-337b879f/**</include>
         <include>20270102T000150Z-2231ac3c/**</include>
         <include>20270103T053615Z-3a9ae349/**</include>
         <include>20270103T055124Z-71e485e1/**</include>
@@ -47,6 +45,9 @@
         <include>20270103T131855Z-278e7827/**</include>
         <include>20270103T142217Z-a742cb66/**</include>
         <include>20270103T150346Z-7c4105a0/**</include>
+        <include>20270104T005208Z-ef518b12/**</include>
+        <include>20270104T015655Z-8ee3c6eb/**</include>
+        <include>20270104T024002Z-ec60d2ef/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

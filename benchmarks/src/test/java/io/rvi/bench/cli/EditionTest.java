@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.Question;
+import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
@@ -65,6 +66,15 @@ final class EditionTest {
               byte[] content = Files.readAllBytes(file);
               assertThat(Arrays.equals(LocalPaths.redact(file, content), content)).isTrue();
             });
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void shouldSayIfTheDataWasInMemory(Question question) throws Exception {
+    Conditions conditions = StoredReport.summary(question.bundle()).conditions();
+
+    assertThat(conditions.value(Conditions.IN_MEMORY).isPresent())
+        .isEqualTo(question.name().equals("sweep-in-memory"));
   }
 
   @Test

@@ -148,9 +148,10 @@ final class ReviewAnswersTest {
           --rate 10 --record-bytes 4MiB --p99 10ms | under a lighter load than yours, which cannot confirm the p99 limit
           --rate 25000 --p99 10ms       | To time Raft on your hosts (about
           --rate 40000 --zones 3        | Raft: No run measured its p99 on a similar system at this load.
-          --rate 40000                  | Kafka without fsync completed 12000 appends/s, but could not keep up with 36000 in 5 of 5 clusters (3 replicas, 1024 B records, one request in flight
-          --rate 12000 --p99 20ms       | Raft on framed TCP with fsync was 176 ms at 12000 appends/s
-          --rate 1000                   | Kafka without fsync was 9.65 ms at 1000 appends/s
+          --rate 40000                  | Kafka without fsync completed 24000 appends/s, but could not keep up with 48000 in 2 of 5 clusters (3 replicas, 1024 B records, one host
+          --rate 40000                  | Raft on framed TCP with fsync was 461 ms (unreliable) at 48000 appends/s
+          --rate 12000 --p99 20ms       | Kafka without fsync was 37.1 ms at 12000 appends/s (3 replicas, same run)
+          --rate 1000                   | Kafka without fsync was 15.2 ms at 1000 appends/s (3 replicas, same run)
           --survive zone --p99 10ms     | The p99 of Raft on framed TCP with fsync was 112 ms (unreliable)
           --survive crashes=2           | 3 crashes can stop writes.
           --survive zone+1              | So can a zone plus 2 crashes.

@@ -9,6 +9,7 @@ import io.rvi.bench.internal.tools.review.Review;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import java.awt.geom.Line2D;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,19 +106,51 @@ final class PublishedReviewTest {
   void shouldShowTheLatencyOfEachRateBesideTheSustainedRate() throws IOException {
     String report =
         Files.readString(
-            PublishedReview.RESULTS.resolve("reports/20270101T201247Z-337b879f/report.md"));
+            PublishedReview.RESULTS.resolve("reports/20270104T005208Z-ef518b12/report.md"));
 
     assertThat(report)
         .containsSubsequence(
-            "Highest rate that every cluster completed | 36000 records/s",
-            "1000 records/s | 1000 records/s | none |",
-            "Clusters within the p99 limit (1000 appends/s) | 5 of 5 | 5 of 5 | 4 of 5",
+            "Highest rate that every cluster completed | 48000 records/s",
+            "| 24000 records/s",
+            "12000 records/s | 1000 records/s | none |",
+            "Clusters within the p99 limit (1000 appends/s) | 5 of 5 | 5 of 5 | 3 of 5",
             "Median latency at 12000 appends/s",
             "p99 latency at 12000 appends/s",
-            "Clusters that could not keep up (36000 appends/s) | 0 of 5 | 5 of 5 | 5 of 5")
-        .doesNotContain("latency at 100000", "failures under");
+            "Clusters that could not keep up (48000 appends/s) | 0 of 5 | 2 of 5 | 0 of 5")
+        .doesNotContain("failures under");
     assertThat(PublishedReview.get().indexCharts().get("reports/rates.svg"))
-        .contains("rate/isr-n3-m2-none-1024/36000.p99", "rate/kafka-n3-m2-none-1024/12000.p50");
+        .contains("rate/raft-n3-group-1024/48000.p99", "rate/kafka-n3-m2-none-1024/24000.p50")
+        .doesNotContain("rate/kafka-n3-m2-none-1024/48000");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"reports/rates.svg", "reports/rates-narrow.svg", "reports/replicas.svg"})
+  void shouldWriteNoLabelAcrossAWhisker(String chart) throws IOException {
+    Element svg = Jsoup.parse(PublishedReview.get().indexCharts().getOrDefault(chart, ""));
+    Pattern stem = Pattern.compile("M([\\d.]+) ([\\d.]+).*L([\\d.]+) ([\\d.]+)");
+    List<Line2D.Double> whiskers =
+        svg.select("path.ci").stream()
+            .flatMap(path -> stem.matcher(path.attr("d")).results())
+            .map(
+                ends ->
+                    new Line2D.Double(
+                        Double.parseDouble(ends.group(1)),
+                        Double.parseDouble(ends.group(2)),
+                        Double.parseDouble(ends.group(3)),
+                        Double.parseDouble(ends.group(4))))
+            .toList();
+
+    assertThat(whiskers).isNotEmpty();
+    assertThat(svg.select("[data-id] > text"))
+        .isNotEmpty()
+        .allSatisfy(
+            label -> {
+              // A lower bound for the glyphs' box, which is centred above the baseline.
+              double width = 4.0 * label.text().length();
+              double left = Double.parseDouble(label.attr("x")) - width / 2;
+              double top = Double.parseDouble(label.attr("y")) - 8;
+              assertThat(whiskers).noneMatch(line -> line.intersects(left, top, width, 8));
+            });
   }
 
   @Test
@@ -206,7 +239,7 @@ final class PublishedReviewTest {
         .contains("(figures/append-latency.svg)", "(figures/stalls.svg)", "Raft without fsync lost")
         .contains("rvi's ISR without fsync lost 2061 of 3212 records and stayed offline")
         .containsPattern("Longest stall if the leader crashes .failure detection 600ms.* 1026 ms")
-        .containsPattern("Longest stall if the leader crashes .Kafka's default timers.* 10640 ms")
+        .containsPattern("Longest stall if the leader crashes .Kafka's default timers.* 10761 ms")
         .doesNotContain("8563ms", "ratis-settings");
     assertThat(files).containsKey("figures/stalls.svg");
     assertThat(Jsoup.parse(Objects.requireNonNull(files.get(Review.HTML))).select("header + .lead"))

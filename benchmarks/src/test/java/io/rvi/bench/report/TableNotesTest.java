@@ -51,7 +51,7 @@ final class TableNotesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "rates, Highest rate that every cluster completed",
+    "sweep, Highest rate that every cluster completed",
     "sites, Median latency with 2 ms added",
     "round-trip, Median latency",
     "LatencyByReplicas, Median latency",

@@ -29,7 +29,9 @@ final class CitedResultsTest {
   private static final long FILE_MAX = 2 << 20;
   private static final long PAGE_MAX = 3 << 20;
   private static final long BUNDLE_MAX = 30 << 20;
-  private static final long EDITION_MAX = 25 << 20;
+
+  /** The raw samples of the two rate sweeps take about half of this. */
+  private static final long EDITION_MAX = 55 << 20;
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
 
