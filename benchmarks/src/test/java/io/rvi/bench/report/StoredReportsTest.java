@@ -131,7 +131,7 @@ final class StoredReportsTest {
     int losses = 0;
     for (String id : new BundleIndex(Checkout.RESULTS).published().orElseThrow()) {
       Bundle bundle = SharedRuns.committed(id);
-      ReportData data = StoredReport.summary(bundle);
+      ReportData data = StoredReport.data(bundle);
       List<String> lost =
           data.book().all().stream()
               .filter(
