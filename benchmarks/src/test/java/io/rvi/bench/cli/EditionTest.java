@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -70,11 +71,18 @@ final class EditionTest {
 
   @ParameterizedTest
   @MethodSource("runs")
-  void shouldSayIfTheDataWasInMemory(Question question) throws Exception {
-    Conditions conditions = StoredReport.summary(question.bundle()).conditions();
+  void shouldSayIfTheDataWasInMemoryHereOrOnAnyHost(Question question) throws Exception {
+    Bundle bundle = question.bundle();
+    Conditions local = StoredReport.summary(bundle).conditions();
+    ObjectNode fleet = Json.object();
+    ArrayNode hosts = fleet.putObject("hosts").putArray("machines");
+    hosts.addObject().putObject("environment");
+    hosts.addObject().set("environment", environment(bundle));
+    Conditions remote =
+        Conditions.of(local.standing(), bundle.read(Conditions.CONFIG_PATH), fleet.toString());
 
-    assertThat(conditions.value(Conditions.IN_MEMORY).isPresent())
-        .isEqualTo(question.name().equals("sweep-in-memory"));
+    assertThat(Stream.of(local, remote).map(one -> one.value(Conditions.IN_MEMORY).isPresent()))
+        .containsOnly(question.name().equals("sweep-in-memory"));
   }
 
   @Test

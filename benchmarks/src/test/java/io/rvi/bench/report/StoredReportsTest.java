@@ -131,7 +131,7 @@ final class StoredReportsTest {
     int losses = 0;
     for (String id : new BundleIndex(Checkout.RESULTS).published().orElseThrow()) {
       Bundle bundle = SharedRuns.committed(id);
-      ReportData data = StoredReport.data(bundle);
+      ReportData data = StoredReport.summary(bundle);
       List<String> lost =
           data.book().all().stream()
               .filter(
@@ -147,7 +147,9 @@ final class StoredReportsTest {
                   .flatMap(page -> page.select("a.figure").eachAttr("data-id").stream()))
           .containsAll(lost);
       // The filter skips three charts that only the first release drew.
-      assertThat(ReportFiles.of(data).keySet().stream().map(name -> "report/" + name))
+      assertThat(
+              ReportFiles.of(StoredReport.data(bundle)).keySet().stream()
+                  .map(name -> "report/" + name))
           .containsAll(
               bundle.files("report/").stream()
                   .filter(name -> !name.matches(".*/(baseline|cost|timeline)\\..*"))

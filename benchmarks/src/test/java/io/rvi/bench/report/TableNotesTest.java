@@ -6,6 +6,8 @@ import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.report.FirstScreen;
 import io.rvi.bench.internal.stored.Catalog;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,6 +49,15 @@ final class TableNotesTest {
                       "JIT|turns per|bisection|window|isr:|\\) \\((range )?\\d+(\\.\\d+)? to");
               assertThat(text.contains("also leads")).isFalse();
             });
+  }
+
+  @Test
+  void shouldShowNoLatencyRowForARateThatEveryDesignMissed() throws IOException {
+    Bundle bundle = Bundle.open(Checkout.bundle("20270101T201247Z-337b879f"));
+
+    assertThat(new FirstScreen(RunReport.reports(), StoredReport.summary(bundle)).quotation(""))
+        .contains("latency at 36000")
+        .doesNotContain("latency at 100000");
   }
 
   @ParameterizedTest

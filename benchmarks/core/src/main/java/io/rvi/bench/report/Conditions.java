@@ -299,9 +299,8 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   }
 
   private static String disk(JsonNode env) {
-    boolean isInMemory = env.path("disk").path("inMemory").asBoolean(false);
     return text(env, "disk", "fileSystem")
-        + (isInMemory ? ", in memory: fsync costs nothing here" : "");
+        + (hasDataInMemory(env) ? ", in memory: fsync costs nothing here" : "");
   }
 
   private static String source(JsonNode source) {
