@@ -1,11 +1,9 @@
-# Do unmodified Ratis, etcd and ZooKeeper behave like our backends? Needs etcd.
+# Do etcd, ZooKeeper and MySQL behave like our backends? Needs etcd and mysqld.
 preset: reference
-backend: isr, raft, ratis, etcd, zookeeper
-experiment: latency, tolerance, outage
-# Ratis runs only with fsync.
-flush: none, group
+backend: isr, raft, etcd, zookeeper, mysql
+experiment: latency, outage
+# MySQL runs only without fsync.
+flush: none
 min.insync.replicas: 2
-minInSync: as-set
 saturation: 0ms
-outageFlush: every
 outageEvents: none, leader-kill, follower-kill

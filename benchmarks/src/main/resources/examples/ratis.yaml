@@ -1,6 +1,6 @@
 # How much faster is rvi's modified Ratis than unmodified Ratis, in the same turns?
 #   ./rvi run -c benchmarks/src/main/resources/examples/ratis.yaml
-# About 28 min.
+# About 22 min.
 backend: raft, ratis
 experiment: latency
 replicas: 3
