@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
@@ -24,12 +25,8 @@ final class Browser implements AutoCloseable {
     this.driver = driver;
   }
 
-  /**
-   * Starts the browser, or skips the calling test if no browser is installed.
-   *
-   * @param profile an empty directory for the browser's profile
-   */
-  static Browser start(Path profile) {
+  /** Starts the browser, or skips the calling test if no browser is installed. */
+  static Browser start() {
     Optional<Path> chromium = onPath("chromium", "chromium-browser", "google-chrome");
     Optional<Path> chromedriver = onPath("chromedriver");
     assumeTrue(
@@ -37,6 +34,8 @@ final class Browser implements AutoCloseable {
         "no chromium and chromedriver on this machine's PATH (Debian: chromium chromium-driver)");
     ChromeOptions options = new ChromeOptions();
     options.setBinary(chromium.orElseThrow().toFile());
+    // ChromeDriver opens a blank page only in a profile of its own. In a given one, Chromium loads
+    // its start page, which would race with the first page of a test.
     options.addArguments(
         "--headless",
         "--no-sandbox",
@@ -49,8 +48,7 @@ final class Browser implements AutoCloseable {
         // One test changes the controls hundreds of times at once. Chromium would then ignore
         // changes of the address for seconds, and log a warning that other tests see.
         "--disable-ipc-flooding-protection",
-        "--window-size=1280,900",
-        "--user-data-dir=" + profile);
+        "--window-size=1280,900");
     LoggingPreferences logs = new LoggingPreferences();
     logs.enable(LogType.BROWSER, Level.ALL);
     logs.enable(LogType.PERFORMANCE, Level.ALL);
@@ -87,6 +85,7 @@ final class Browser implements AutoCloseable {
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", width < 600));
     driver.get(page.toUri().toString());
+    assertThat(driver.getCurrentUrl()).as("the page shown for %s", page).startsWith("file:");
   }
 
   @Override

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,15 +57,13 @@ final class ReportInBrowserTest {
       return poor;
       """;
 
-  @TempDir static Path temp;
-
   private static Bundle bundle;
   private static Path page;
   private static Browser browser;
 
   @BeforeAll
   static void open() throws IOException {
-    browser = Browser.start(temp.resolve("profile"));
+    browser = Browser.start();
     bundle = SharedRuns.of(10);
     page = bundle.directory().resolve("report/report.html");
   }

@@ -116,7 +116,7 @@ final class ReportLayoutTest {
 
   @BeforeAll
   static void start() {
-    browser = Browser.start(temp.resolve("profile"));
+    browser = Browser.start();
   }
 
   @AfterAll

@@ -75,7 +75,7 @@ final class ReviewInBrowserTest {
 
   @BeforeAll
   static void start() {
-    browser = Browser.start(temp.resolve("profile"));
+    browser = Browser.start();
   }
 
   @AfterAll
