@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.documents;
 
+import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.lab.internal.backend.SyncLimit;
@@ -43,16 +44,22 @@ public record ParityRow(
         .collect(Collectors.joining(", "));
   }
 
-  /** The most common value, then the others, such as {@code 5 (etcd: 1)}. */
+  /** The most common value, then the others, such as {@code 5 (etcd and mysql: 1)}. */
   public String withExceptions() {
     String usual =
         Collections.max(
             byBackend.values(),
             Comparator.comparingInt(value -> Collections.frequency(byBackend.values(), value)));
-    return byBackend.entrySet().stream()
-        .filter(one -> !one.getValue().equals(usual))
-        .map(one -> one.getKey() + ": " + one.getValue())
+    return byBackend.values().stream()
+        .distinct()
+        .filter(value -> !value.equals(usual))
+        .map(value -> backendsWith(value) + ": " + value)
         .collect(Collectors.joining("; ", usual + " (", ")"));
+  }
+
+  private String backendsWith(String value) {
+    return Sentence.names(
+        byBackend.keySet().stream().filter(backend -> value.equals(byBackend.get(backend))));
   }
 
   /**
