@@ -33,11 +33,7 @@
         <include>index.html</include>
         <include>superseded/**</include>
         <include>reports/**</include>
-        <include>20261229T061925Z-f856886d/**</include>
-        <include>20261230T113431Z-e9a96d9b/**</include>
         <include>20270101T003230Z-1d65b61e/**</include>
-        <include>20270101T004551Z-385bd3f5/**</include>
-        <include>20270102T000150Z-2231ac3c/**</include>
         <include>20270103T053615Z-3a9ae349/**</include>
         <include>20270103T055124Z-71e485e1/**</include>
         <include>20270103T071451Z-96032e63/**</include>
@@ -48,6 +44,8 @@
         <include>20270104T005208Z-ef518b12/**</include>
         <include>20270104T015655Z-8ee3c6eb/**</include>
         <include>20270104T024002Z-ec60d2ef/**</include>
+        <include>20270104T054304Z-2ecd843e/**</include>
+        <include>20270104T062716Z-7f1ba198/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

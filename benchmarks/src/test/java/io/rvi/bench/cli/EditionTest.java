@@ -2,20 +2,27 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.docs.Page;
 import io.rvi.bench.docs.Question;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.PublishedReview;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.result.ResultId;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,8 +38,49 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Tag("slow")
 final class EditionTest {
+  private static final Pattern KEY = Pattern.compile("rvi:\\p{XDigit}{12}");
+
   static Stream<Question> runs() throws IOException {
-    return Question.published().stream().filter(question -> !question.isJmh());
+    return Question.all().stream().filter(question -> !question.isJmh());
+  }
+
+  @Test
+  void shouldKeepOneCurrentBundleForEachLineOfTheScriptAndNoOther() throws Exception {
+    assertThat(PublishedReview.entries().stream().map(entry -> key(entry.bundle())))
+        .containsExactlyInAnyOrderElementsOf(edition());
+  }
+
+  @Test
+  void shouldQuoteOnlyTheEditionInTheManual() throws Exception {
+    List<String> edition = edition();
+
+    for (Page page : Page.all()) {
+      // This page also says what not to cite from the superseded bundles.
+      if (!page.file().equals(Checkout.RESULTS.resolve("README.md"))) {
+        assertThat(keys(page.text())).as("%s", page).isSubsetOf(edition);
+      }
+    }
+  }
+
+  @Test
+  void shouldQuoteOnlyTheEditionInTheReview() throws Exception {
+    assertThat(keys(PublishedReview.get().index())).containsExactlyInAnyOrderElementsOf(edition());
+  }
+
+  private static List<String> edition() throws Exception {
+    List<String> keys = new ArrayList<>();
+    for (Question question : Question.all()) {
+      keys.add(key(question.bundle()));
+    }
+    return keys;
+  }
+
+  private static String key(Bundle bundle) {
+    return "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
+  }
+
+  private static List<String> keys(String text) {
+    return KEY.matcher(text).results().map(MatchResult::group).distinct().toList();
   }
 
   @ParameterizedTest
@@ -53,7 +101,7 @@ final class EditionTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.rvi.bench.docs.Question#published")
+  @MethodSource("io.rvi.bench.docs.Question#all")
   void shouldComeFromACleanCommitAndNameNoLocalPath(Question question) throws Exception {
     Bundle bundle = question.bundle();
 

@@ -47,23 +47,16 @@ public record Question(String name, int minutes, boolean isJmh, List<String> opt
   /** Returns the questions that the script asks if it is given none. */
   public static List<Question> ofReadme() throws IOException {
     String names = Files.readString(SCRIPT).replaceFirst("(?s).*''\\) set -- (.*?) ;;.*", "$1");
-    return named(List.of(names.split(" ", -1)));
-  }
-
-  /** Returns the questions for which the manual names a bundle. */
-  public static List<Question> published() throws IOException {
-    return named(bundles().keySet().stream().sorted().toList());
+    Map<String, Question> all = all().stream().collect(Collectors.toMap(Question::name, q -> q));
+    return Stream.of(names.split(" ", -1))
+        .map(name -> Objects.requireNonNull(all.get(name), name))
+        .toList();
   }
 
   /** Opens the bundle that the manual names for this question. */
   public Bundle bundle() throws IOException, NoSuchBundleException {
     return new BundleShelf(Checkout.RESULTS)
         .find(Objects.requireNonNull(bundles().get(name), name));
-  }
-
-  private static List<Question> named(List<String> names) throws IOException {
-    Map<String, Question> all = all().stream().collect(Collectors.toMap(Question::name, q -> q));
-    return names.stream().map(name -> Objects.requireNonNull(all.get(name), name)).toList();
   }
 
   private static Map<String, String> bundles() throws IOException {

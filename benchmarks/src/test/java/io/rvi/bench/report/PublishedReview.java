@@ -24,7 +24,7 @@ public final class PublishedReview {
    * Returns the current published bundles. A developer's local runs in the same directory are left
    * out.
    */
-  static List<Catalog.Entry> entries() throws BundleException {
+  public static List<Catalog.Entry> entries() throws BundleException {
     return new Catalog(RESULTS, null, note -> {})
         .current().stream().filter(Catalog.Entry::isPublished).toList();
   }

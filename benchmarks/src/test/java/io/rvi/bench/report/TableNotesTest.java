@@ -52,6 +52,12 @@ final class TableNotesTest {
   }
 
   @Test
+  void shouldStateASettingOnceForAllBackendsThatShareIt() {
+    assertThat(TABLES.get("other-systems 20270104T054304Z-2ecd843e"))
+        .contains("inFlight 1 (isr and raft: 5)", "600ms (mysql: 5500ms; zookeeper: 600ms for");
+  }
+
+  @Test
   void shouldShowNoLatencyRowForARateThatEveryDesignMissed() throws IOException {
     Bundle bundle = Bundle.open(Checkout.bundle("20270101T201247Z-337b879f"));
 

@@ -21,7 +21,7 @@ final class CitedConditionsTest {
 
   private static final Pattern DESIGN =
       Pattern.compile(
-          "(?:for|relative to) (a baseline|\\w+)((?: \\((?:[^()]|\\(ZAB\\))*\\)| of bare sockets [a-z ]+)?),"
+          "(?:for|relative to) (a baseline|\\w+)((?: \\((?:[^()]|\\((?:ZAB|Multi-Paxos)\\))*\\)| of bare sockets [a-z ]+)?),"
               + " (\\d+) replicas?, (with(?:out)?) fsync");
 
   @Test

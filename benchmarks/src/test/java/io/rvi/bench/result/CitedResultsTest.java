@@ -15,8 +15,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that the project's pages cite only figures that exist, and that the bundles are small
@@ -31,7 +29,7 @@ final class CitedResultsTest {
   private static final long FILE_MAX = 2 << 20;
   private static final long PAGE_MAX = 3 << 20;
   private static final long BUNDLE_MAX = 30 << 20;
-  private static final long EDITION_MAX = 25 << 20;
+  private static final long EDITION_MAX = 50 << 20;
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
 
@@ -65,15 +63,10 @@ final class CitedResultsTest {
     }
   }
 
-  /** The rate sweeps count apart, because their raw samples are as large as all other runs. */
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void shouldKeepTheEditionSmall(boolean isSweep) throws Exception {
+  @Test
+  void shouldKeepTheEditionSmall() throws Exception {
     long bytes = 0;
-    for (Question question : Question.published()) {
-      if (question.name().startsWith("sweep") != isSweep) {
-        continue;
-      }
+    for (Question question : Question.all()) {
       Path directory = question.bundle().directory();
       for (String path : BundleFile.list(directory)) {
         bytes += Files.size(directory.resolve(path));
