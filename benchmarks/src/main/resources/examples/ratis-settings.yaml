@@ -28,6 +28,7 @@ ratis:
   raft.server.log.write.buffer.size: 2112KB
   raft.server.log.force.sync.num: 4096
   raft.server.log.queue.element-limit: 16384
+  raft.server.log.preallocated.size: 256KB
   raft.server.log.segment.size.max: 16MB
   raft.server.log.segment.cache.num.max: 1
   raft.server.log.segment.cache.size.max: 64MB
