@@ -4,6 +4,7 @@ import static io.rvi.raft.DataDirs.deleteTree;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
@@ -11,8 +12,7 @@ import io.rvi.api.LogException;
 import io.rvi.api.NodeId;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
-import io.rvi.raft.storage.SegmentFile;
-import io.rvi.raft.storage.SegmentScanner;
+import io.rvi.raft.storage.StoredLog;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
@@ -22,11 +22,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,7 +94,7 @@ final class EmptiedCatalogTest {
 
     // and the emptied node becomes a voter again, so it can be part of the next majority
     for (NodeId node : List.of(emptied, behind)) {
-      await(node + " to hear that all have votes", () -> voters(node).size() == 3);
+      await(node + " to hear that all have votes", () -> hasVoters(node, 3));
     }
     cluster.kill(whole);
     client.createTopic("decided", 1, 1).get();
@@ -106,7 +107,7 @@ final class EmptiedCatalogTest {
     NodeId other = cluster.nodes().get(0);
     NodeId wiped = cluster.nodes().get(2);
     Path home = cluster.dataDir(wiped);
-    await("the first configuration", () -> voters(wiped).size() == 3);
+    await("the first configuration", () -> hasVoters(wiped, 3));
     cluster.kill(wiped);
     Path prefix = Files.move(home, home.resolveSibling("prefix"));
     CodeInjectionForTesting.put(
@@ -125,7 +126,7 @@ final class EmptiedCatalogTest {
     CodeInjectionForTesting.remove(ON_APPEND);
     deleteTree(home);
     Files.move(prefix, home);
-    assertThat(voters(other)).hasSize(2);
+    assertThat(hasVoters(other, 2)).as("the removal is complete").isTrue();
 
     // when
     for (NodeId node : cluster.nodes()) {
@@ -133,8 +134,76 @@ final class EmptiedCatalogTest {
     }
 
     // then
-    await("its vote", () -> voters(other).size() == 3);
+    await("its vote", () -> hasVoters(other, 3));
     assertThat(cluster.status(wiped).state()).isEqualTo(NodeStatus.State.RUNNING);
+  }
+
+  /**
+   * A rejoin passes through a joint configuration, in which an election needs a majority of the
+   * previous voters too. Two of three nodes are then not enough, if one of them is the wiped node.
+   */
+  @Test
+  void shouldNameThePreviousVoterThatAnUnfinishedRejoinNeeds() throws Exception {
+    // given a rejoin whose last configuration entry only the leader has
+    NodeId wiped = cluster.nodes().get(2);
+    List<NodeId> previous = cluster.nodes().subList(0, 2);
+    await("the first configuration", () -> hasVoters(wiped, 3));
+    cluster.kill(wiped);
+    deleteTree(cluster.dataDir(wiped));
+    keepFollowersInJointConfiguration(wiped);
+    cluster.start(wiped);
+    await("the joint configuration", () -> isJoining(wiped));
+    await("the last configuration", () -> previous.stream().anyMatch(node -> hasVoters(node, 3)));
+    NodeId leader = previous.stream().filter(node -> hasVoters(node, 3)).findAny().orElseThrow();
+    NodeId survivor = previous.get(1 - previous.indexOf(leader));
+
+    // when
+    cluster.kill(leader);
+    CodeInjectionForTesting.remove(ON_APPEND);
+
+    // then the status and the client's error name the missing node
+    String cause =
+        "a voter change is unfinished, and the previous voters [n1, n2] lack a majority:"
+            + " no response from ["
+            + leader
+            + "] (start them";
+    await(cause, () -> cluster.status(survivor).detail().contains(cause));
+    LogClient hasty = cluster.connect("hasty", Map.of("request.deadline", "4s"));
+    assertThatThrownBy(() -> hasty.createTopic("undecided", 1, 1).get())
+        .hasMessageContaining(cause)
+        .hasMessageNotContaining("elects nobody");
+
+    // and starting that node completes the rejoin
+    cluster.start(leader);
+    for (NodeId node : cluster.nodes()) {
+      await(node + " to hear that all have votes", () -> hasVoters(node, 3));
+    }
+    client.createTopic("decided", 1, 3).get();
+  }
+
+  /**
+   * Lets both followers store the joint configuration that adds the wiped node, but not the
+   * configuration that ends it. The wiped node gets its entry first, because otherwise the leader
+   * could send it both entries in one request.
+   */
+  private void keepFollowersInJointConfiguration(NodeId wiped) {
+    AtomicLong jointIndex = new AtomicLong(Long.MAX_VALUE);
+    CodeInjectionForTesting.put(
+        ON_APPEND,
+        (local, remote, arguments) -> {
+          for (LogEntryProto entry : ((AppendEntriesRequestProto) arguments[1]).getEntriesList()) {
+            RaftConfigurationProto voters = entry.getConfigurationEntry();
+            if (addsThirdVoter(voters)) {
+              jointIndex.accumulateAndGet(entry.getIndex(), Math::min);
+              if (!local.equals(Names.peer(wiped)) && !isJoining(wiped)) {
+                throw new IllegalStateException("the wiped node goes first");
+              }
+            } else if (entry.hasConfigurationEntry() && entry.getIndex() > jointIndex.get()) {
+              throw new IllegalStateException("the last configuration is dropped");
+            }
+          }
+          return true;
+        });
   }
 
   /**
@@ -157,29 +226,34 @@ final class EmptiedCatalogTest {
     }
   }
 
-  /** The voters of the newest configuration in a node's catalog. */
-  private Set<String> voters(NodeId node) {
+  /**
+   * Whether a node's catalog has the given number of voters. A joint configuration does not count,
+   * because it still depends on the previous voters.
+   */
+  private boolean hasVoters(NodeId node, int count) {
+    return configuration(node)
+        .filter(voters -> voters.getPeersCount() == count && voters.getOldPeersCount() == 0)
+        .isPresent();
+  }
+
+  private boolean isJoining(NodeId node) {
+    return configuration(node).filter(EmptiedCatalogTest::addsThirdVoter).isPresent();
+  }
+
+  private static boolean addsThirdVoter(RaftConfigurationProto voters) {
+    return voters.getOldPeersCount() == 2 && voters.getPeersCount() == 3;
+  }
+
+  /** The newest configuration in a node's catalog. */
+  private Optional<RaftConfigurationProto> configuration(NodeId node) {
     Path data = cluster.dataDir(node);
-    Set<String> voters = new TreeSet<>();
     try {
       List<String> identity = Files.readAllLines(data.resolve("identity"));
       String name = identity.get(identity.size() - 1).split(" ", -1)[1];
       String group = Names.catalog(name).getUuid().toString();
-      for (SegmentFile file : SegmentFile.of(data.resolve("groups").resolve(group))) {
-        SegmentScanner scanner = SegmentScanner.open(file);
-        for (Optional<LogEntryProto> e = scanner.next(); e.isPresent(); e = scanner.next()) {
-          if (e.get().hasConfigurationEntry()) {
-            voters.clear();
-            e.get()
-                .getConfigurationEntry()
-                .getPeersList()
-                .forEach(peer -> voters.add(peer.getId().toStringUtf8()));
-          }
-        }
-      }
+      return new StoredLog(data.resolve("groups").resolve(group)).lastConfiguration();
     } catch (IOException e) {
-      voters.clear(); // A file is being renamed. The next call will find it.
+      return Optional.empty(); // A file is being renamed. The next call will find it.
     }
-    return voters;
   }
 }

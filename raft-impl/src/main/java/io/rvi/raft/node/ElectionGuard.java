@@ -274,7 +274,7 @@ final class ElectionGuard {
         || !voters(replica).contains(Names.node(replica.getId()))) {
       return Role.NON_VOTER;
     }
-    Set<NodeId> previous = Names.nodes(replica.getRaftConf().getPreviousPeers());
+    Set<NodeId> previous = previousVoters(replica);
     if (previous.isEmpty()) {
       return Role.VOTER;
     }
@@ -284,6 +284,10 @@ final class ElectionGuard {
 
   private static Set<NodeId> voters(RaftServer.Division replica) {
     return Names.nodes(replica.getRaftConf().getCurrentPeers());
+  }
+
+  private static Set<NodeId> previousVoters(RaftServer.Division replica) {
+    return Names.nodes(replica.getRaftConf().getPreviousPeers());
   }
 
   private synchronized PeerLogs peerLogs(RaftServer.Division replica) {
@@ -350,7 +354,11 @@ final class ElectionGuard {
                 ? spec.id()
                     + " has won, but a majority has yet to store its log; wait, or check their links and disks"
                 : peerLogs(replica.get())
-                    .explain(standing(replica.get()).last(), voters(replica.get()), now);
+                    .explain(
+                        standing(replica.get()).last(),
+                        voters(replica.get()),
+                        previousVoters(replica.get()),
+                        now);
         String repair = "electing a leader of " + entry.name();
         obstacles.put(group, obstacle);
         repairs.blocked(repair, obstacle, now);

@@ -440,17 +440,45 @@ final class PeerLogs {
   /**
    * Explains why the given voters, which include the local replica, have no leader, and gives the
    * remedy.
+   *
+   * @param previous the voters before an unfinished change, of which an election also needs a
+   *     majority; empty if no change is under way
    */
-  synchronized String explain(TermIndex last, Set<NodeId> voters, long nowNanos) {
-    List<NodeId> others = peers.stream().filter(voters::contains).toList();
+  synchronized String explain(
+      TermIndex last, Set<NodeId> voters, Set<NodeId> previous, long nowNanos) {
+    List<String> shortages = new ArrayList<>();
+    shortage(voters, voters).ifPresent(text -> shortages.add("the voters " + text));
+    if (!previous.isEmpty()) {
+      shortage(previous, voters)
+          .ifPresent(
+              text ->
+                  shortages.add("a voter change is unfinished, and the previous voters " + text));
+    }
+    if (!shortages.isEmpty()) {
+      return String.join("; ", shortages);
+    }
+    return toLog(last, voters, nowNanos)
+        .map(Objection::text)
+        .orElse(
+            "a majority responds but elects nobody; check their links and disks, or raise failureDetection");
+  }
+
+  /** Says why no majority of the given nodes can vote. The result is empty if one can. */
+  private Optional<String> shortage(Set<NodeId> nodes, Set<NodeId> voters) {
+    List<NodeId> others = peers.stream().filter(nodes::contains).toList();
     List<NodeId> silent = others.stream().filter(peer -> !reports.containsKey(peer)).toList();
-    List<NodeId> without = having(others, Set.of(Role.ABSENT, Role.NON_VOTER));
+    // A replica that is being removed reports itself as a non-voter, but still votes.
+    List<NodeId> leaving =
+        having(others, Set.of(Role.NON_VOTER)).stream()
+            .filter(peer -> !voters.contains(peer))
+            .toList();
+    List<NodeId> without =
+        having(others, Set.of(Role.ABSENT, Role.NON_VOTER)).stream()
+            .filter(peer -> !leaving.contains(peer))
+            .toList();
     List<NodeId> opening = having(others, Set.of(Role.PLANNED, Role.OPENING));
-    if (2 * (voters.size() - silent.size() - without.size() - opening.size()) > voters.size()) {
-      return toLog(last, voters, nowNanos)
-          .map(Objection::text)
-          .orElse(
-              "a majority responds but elects nobody; check their links and disks, or raise failureDetection");
+    if (2 * (nodes.size() - silent.size() - without.size() - opening.size()) > nodes.size()) {
+      return Optional.empty();
     }
     List<String> causes = new ArrayList<>();
     if (!silent.isEmpty()) {
@@ -463,10 +491,7 @@ final class PeerLogs {
       causes.add(
           "no voting replica on " + without + " (see their status; restore lost data directories)");
     }
-    return "the voters "
-        + new TreeSet<>(voters)
-        + " lack a majority: "
-        + String.join(", and ", causes);
+    return Optional.of(new TreeSet<>(nodes) + " lack a majority: " + String.join(", and ", causes));
   }
 
   private List<NodeId> having(List<NodeId> nodes, Set<Role> roles) {

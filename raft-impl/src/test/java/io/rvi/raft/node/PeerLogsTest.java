@@ -17,9 +17,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * older copy.
  */
 final class PeerLogsTest {
+  private static final NodeId SELF = new NodeId(1);
   private static final NodeId A = new NodeId(2);
   private static final NodeId B = new NodeId(3);
-  private static final Set<NodeId> VOTERS = Set.of(new NodeId(1), A, B);
+  private static final Set<NodeId> VOTERS = Set.of(SELF, A, B);
   private static final long LATE = PeerLogs.PATIENCE.toNanos() + 1;
   private static final long LIMIT = PeerLogs.PATIENCE.toNanos();
   private static final long ROUND = LIMIT / 6;
@@ -273,9 +274,48 @@ final class PeerLogsTest {
     peerLogs.heard(A, Standing.PLANNED, 0);
     peerLogs.heard(B, Standing.OPENING, 0);
     assertThat(peerLogs.awaited(0)).containsExactly(B);
-    assertThat(peerLogs.explain(OLD.last(), VOTERS, 0))
+    assertThat(peerLogs.explain(OLD.last(), VOTERS, Set.of(), 0))
         .contains(List.of(A, B) + " are not open yet")
         .doesNotContain("restore");
+  }
+
+  @Test
+  void shouldNameASilentNodeThatOnlyThePreviousVotersNeed() {
+    peerLogs.heard(A, new Standing(Role.JOINT_VOTER, 1, 1, 5), 0);
+    peerLogs.unanswered(B, LATE);
+
+    assertThat(peerLogs.explain(OLD.last(), VOTERS, Set.of(), LATE))
+        .startsWith("a majority responds");
+    // The local node is the joining one in the first set, and a previous voter in the second.
+    assertThat(peerLogs.explain(OLD.last(), VOTERS, Set.of(A, B), LATE))
+        .isEqualTo(
+            "a voter change is unfinished, and the previous voters [n2, n3] lack a majority:"
+                + " no response from [n3] (start them, or repair the links)");
+    assertThat(peerLogs.explain(OLD.last(), VOTERS, Set.of(SELF, B), LATE))
+        .contains("the previous voters [n1, n3] lack a majority: no response from [n3]");
+  }
+
+  @Test
+  void shouldCountALeavingReplicaAmongThePreviousVotersWhileItExists() {
+    Set<NodeId> alone = Set.of(SELF);
+    Set<NodeId> previous = Set.of(SELF, A);
+    peerLogs.heard(B, Standing.ABSENT, 0);
+
+    peerLogs.heard(A, new Standing(Role.NON_VOTER, 1, 1, 5), 0);
+    assertThat(peerLogs.explain(OLD.last(), alone, previous, 0)).startsWith("a majority responds");
+
+    peerLogs.heard(A, Standing.ABSENT, 0);
+    assertThat(peerLogs.explain(OLD.last(), alone, previous, 0))
+        .contains("the previous voters [n1, n2] lack a majority: no voting replica on [n2]");
+  }
+
+  @Test
+  void shouldNameBothSetsOfVotersIfBothLackAMajority() {
+    peerLogs.heard(A, new Standing(Role.NON_VOTER, 1, 1, 5), 0);
+
+    assertThat(peerLogs.explain(OLD.last(), VOTERS, Set.of(SELF, B), 0))
+        .startsWith("the voters [n1, n2, n3] lack a majority: no response from [n3]")
+        .contains("no voting replica on [n2]", "the previous voters [n1, n3] lack a majority");
   }
 
   /**
