@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -241,6 +242,7 @@ final class Campaign {
       outages.awaitRestarts();
       load.awaitProgress();
       replication.awaitFullWithout(Quorums.down(outages.inEffect()));
+      awaitVoterChanges(load);
       quorums.repaired();
       load.diskIsFull(false);
     } else {
@@ -284,9 +286,25 @@ final class Campaign {
   private void awaitRecovery(Load load) throws Exception {
     load.awaitProgress();
     TopicDescription topic = replication.awaitFull();
+    awaitVoterChanges(load);
     note("recovered", topic);
     moves.startFrom(topic);
     quorums.recovered(topic);
+  }
+
+  /**
+   * Waits until the voters that Raft has just reported are committed. Raft reports a new voter as
+   * soon as the joint configuration is in the leader's log, when a majority of the previous voters
+   * is still needed. The first append is committed after that configuration, and the second after
+   * the one that ends it.
+   */
+  private static void awaitVoterChanges(Load load) throws Exception {
+    for (int append = 0; append < 2; append++) {
+      long sinceNs = System.nanoTime();
+      Waits.until(
+          "an append to every partition",
+          () -> IntStream.range(0, Layout.PARTITIONS).allMatch(i -> load.probe(i, sinceNs, false)));
+    }
   }
 
   private void note(String state, TopicDescription topic) {
