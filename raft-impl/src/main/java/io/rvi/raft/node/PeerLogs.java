@@ -463,7 +463,12 @@ final class PeerLogs {
             "a majority responds but elects nobody; check their links and disks, or raise failureDetection");
   }
 
-  /** Says why no majority of the given nodes can vote. The result is empty if one can. */
+  /**
+   * Says why no majority of {@code nodes} can vote. The result is empty if one can.
+   *
+   * @param nodes the current voters or the previous ones
+   * @param voters the current voters
+   */
   private Optional<String> shortage(Set<NodeId> nodes, Set<NodeId> voters) {
     List<NodeId> others = peers.stream().filter(nodes::contains).toList();
     List<NodeId> silent = others.stream().filter(peer -> !reports.containsKey(peer)).toList();

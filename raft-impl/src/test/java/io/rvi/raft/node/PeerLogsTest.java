@@ -286,11 +286,12 @@ final class PeerLogsTest {
 
     assertThat(peerLogs.explain(OLD.last(), VOTERS, Set.of(), LATE))
         .startsWith("a majority responds");
-    // The local node is the joining one in the first set, and a previous voter in the second.
+    // The local node is joining.
     assertThat(peerLogs.explain(OLD.last(), VOTERS, Set.of(A, B), LATE))
         .isEqualTo(
             "a voter change is unfinished, and the previous voters [n2, n3] lack a majority:"
                 + " no response from [n3] (start them, or repair the links)");
+    // The other responsive node is joining.
     assertThat(peerLogs.explain(OLD.last(), VOTERS, Set.of(SELF, B), LATE))
         .contains("the previous voters [n1, n3] lack a majority: no response from [n3]");
   }
