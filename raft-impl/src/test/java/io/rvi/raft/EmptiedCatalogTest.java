@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
  * noticed. No other group remembers that for the catalog itself.
  */
 @Tag("slow")
+@SuppressWarnings("NullAway.Init") // Each test starts its own cluster.
 final class EmptiedCatalogTest {
   private static final int PARTITIONS = 3;
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
@@ -172,12 +173,14 @@ final class EmptiedCatalogTest {
     LogClient hasty = cluster.connect("hasty", Map.of("request.deadline", "4s"));
     await(
         cause,
-        () ->
-            assertThatExceptionOfType(ExecutionException.class)
-                .isThrownBy(() -> hasty.createTopic("undecided", 1, 1).get())
-                .actual()
-                .toString()
-                .contains(cause));
+        () -> {
+          String error =
+              assertThatExceptionOfType(ExecutionException.class)
+                  .isThrownBy(() -> hasty.createTopic("undecided", 1, 1).get())
+                  .actual()
+                  .toString();
+          return error.contains(cause) && !error.contains("elects nobody");
+        });
 
     // and starting that node completes the rejoin
     CodeInjectionForTesting.remove(ON_APPEND);

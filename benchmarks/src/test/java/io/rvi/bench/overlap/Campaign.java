@@ -301,9 +301,14 @@ final class Campaign {
   private static void awaitVoterChanges(Load load) throws Exception {
     for (int append = 0; append < 2; append++) {
       long sinceNs = System.nanoTime();
-      Waits.until(
+      // Count, because allMatch would probe the partitions one after another.
+      Polls.until(
           "an append to every partition",
-          () -> IntStream.range(0, Layout.PARTITIONS).allMatch(i -> load.probe(i, sinceNs, false)));
+          () ->
+              IntStream.range(0, Layout.PARTITIONS)
+                      .filter(i -> load.probe(i, sinceNs, false))
+                      .count()
+                  == Layout.PARTITIONS);
     }
   }
 
