@@ -299,16 +299,12 @@ final class Campaign {
    * the one that ends it.
    */
   private static void awaitVoterChanges(Load load) throws Exception {
+    List<Integer> all = IntStream.range(0, Layout.PARTITIONS).boxed().toList();
     for (int append = 0; append < 2; append++) {
       long sinceNs = System.nanoTime();
-      // Count, because allMatch would probe the partitions one after another.
       Polls.until(
           "an append to every partition",
-          () ->
-              IntStream.range(0, Layout.PARTITIONS)
-                      .filter(i -> load.probe(i, sinceNs, false))
-                      .count()
-                  == Layout.PARTITIONS);
+          () -> Progress.stalled(load, all, sinceNs, false).isEmpty());
     }
   }
 

@@ -48,8 +48,7 @@ final class Progress {
     waitsMs.computeIfAbsent(outage.kind(), kind -> new LongSummaryStatistics()).accept(waitMs);
   }
 
-  private static List<Integer> stalled(
-      Load load, List<Integer> partitions, long sinceNs, boolean large) {
+  static List<Integer> stalled(Load load, List<Integer> partitions, long sinceNs, boolean large) {
     return partitions.stream().filter(partition -> !load.probe(partition, sinceNs, large)).toList();
   }
 

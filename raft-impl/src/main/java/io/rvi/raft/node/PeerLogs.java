@@ -442,7 +442,7 @@ final class PeerLogs {
    * remedy.
    *
    * @param previous the voters before an unfinished change, of which an election also needs a
-   *     majority; empty if no change is under way
+   *     majority; empty if no change is in progress
    */
   synchronized String explain(
       TermIndex last, Set<NodeId> voters, Set<NodeId> previous, long nowNanos) {
