@@ -8,6 +8,7 @@ import io.rvi.api.UnknownOutcomeException;
 import io.rvi.raft.wire.AppendReply;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Records wait in a queue until they are sent in a batch. Sent batches stay in a window, in
  * sequence order, until they complete. After a leader failure the whole window is resent in order,
  * and the producer table discards duplicates. A batch whose records have all expired is abandoned
- * with an unknown outcome. Each batch carries a floor: the lowest sequence number that the client
- * still awaits. The floor prevents an abandoned batch from being stored after later ones.
+ * with an unknown outcome, and is not resent. It keeps its place in the window and its budget until
+ * it is answered or its connection is closed, because it loads the cluster until then. Each batch
+ * carries a floor: the lowest sequence number in the window. The floor prevents an abandoned batch
+ * from being stored after later ones.
  *
  * <p>All mutable state is confined to the mailbox, a serial executor. Records are sent when the
  * mailbox drains or a batch is full. The appends of a burst therefore share one request. Such a
@@ -31,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class PartitionAppender {
   private static final Duration PAUSE_STEP = Duration.ofMillis(5);
   private static final int PAUSE_STEPS_MAX = 20;
+
+  /** Under overload, records expire so often that a tick must handle several. */
+  private static final Duration TICK_MIN = Duration.ofMillis(1);
 
   private final String name;
   private final ClientLimits limits;
@@ -198,6 +204,9 @@ final class PartitionAppender {
     if (!window.contains(batch)) {
       return;
     }
+    if (from.equals(route)) {
+      batch.answered();
+    }
     Exception refusal = reply == null ? null : reply.getStateMachineException();
     if (refusal != null && refusal.getCause() instanceof ResourceUnavailableException full) {
       failWithoutRetry(batch, String.valueOf(full.getMessage()));
@@ -207,6 +216,7 @@ final class PartitionAppender {
       AttemptFailure attempt = AttemptFailure.of(reply, failure);
       if (attempt.handsOver()) {
         refused(from, attempt);
+        forgetAbandoned();
       } else {
         lost(from, attempt);
       }
@@ -272,7 +282,21 @@ final class PartitionAppender {
       clock.after(PAUSE_STEP, () -> mailbox.execute(() -> awaitSuccessor(from, until)));
     } else { // No successor appeared, so the old leader may still lead.
       leaving = null;
-      window.forEach(batch -> send(batch, from));
+      resend(from);
+    }
+  }
+
+  private void resend(Route to) {
+    window.stream().filter(batch -> !batch.ended()).forEach(batch -> send(batch, to));
+  }
+
+  private void forgetAbandoned() {
+    for (Iterator<SentBatch> batches = window.iterator(); batches.hasNext(); ) {
+      SentBatch batch = batches.next();
+      if (!batch.isInFlight() && batch.ended()) {
+        batches.remove();
+        batch.records().forEach(PendingRecord::release);
+      }
     }
   }
 
@@ -305,6 +329,8 @@ final class PartitionAppender {
     route = null;
     if (old != null) {
       routes.drop(old);
+      window.forEach(SentBatch::disconnected);
+      forgetAbandoned();
     }
   }
 
@@ -326,9 +352,7 @@ final class PartitionAppender {
       routes.drop(found);
     } else {
       route = found;
-      for (SentBatch batch : List.copyOf(window)) {
-        send(batch, found);
-      }
+      resend(found);
     }
   }
 
@@ -359,13 +383,23 @@ final class PartitionAppender {
       return;
     }
     ticking = true;
-    PendingRecord oldest = window.isEmpty() ? queue.first() : window.getFirst().records().get(0);
-    Duration left = limits.deadline().minusNanos(clock.now() - oldest.arrived());
+    Duration left = limits.deadline().minusNanos(longestWaitNanos());
     // Tick within leaderCheckDelay even if the window is empty, because a batch may be sent at any
     // moment.
     Duration wait =
         left.compareTo(limits.leaderCheckDelay()) < 0 ? left : limits.leaderCheckDelay();
-    clock.after(wait.isNegative() ? PAUSE_STEP : wait, () -> mailbox.execute(this::tick));
+    clock.after(wait.compareTo(TICK_MIN) < 0 ? TICK_MIN : wait, () -> mailbox.execute(this::tick));
+  }
+
+  private long longestWaitNanos() {
+    for (SentBatch batch : window) {
+      for (PendingRecord record : batch.records()) {
+        if (!record.ended()) {
+          return clock.now() - record.arrived();
+        }
+      }
+    }
+    return queue.isEmpty() ? 0 : clock.now() - queue.first().arrived();
   }
 
   private void tick() {
@@ -378,11 +412,14 @@ final class PartitionAppender {
     for (SentBatch batch : window) {
       for (PendingRecord record : batch.records()) {
         if (!record.ended() && record.arrived() - oldest <= 0) {
-          record.fail(new UnknownOutcomeException(lateCode(), lateText("was sent")));
+          if (!batch.isInFlight()) {
+            record.release();
+          }
+          record.abandon(new UnknownOutcomeException(lateCode(), lateText("was sent")));
         }
       }
     }
-    window.removeIf(SentBatch::ended);
+    forgetAbandoned();
     checkLeader(now);
   }
 

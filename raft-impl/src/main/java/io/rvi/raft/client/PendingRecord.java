@@ -13,6 +13,7 @@ final class PendingRecord {
   private final PendingBudget budget;
   private final CompletableFuture<Appended> future = new CompletableFuture<>();
   private boolean ended;
+  private boolean released;
 
   PendingRecord(byte[] payload, long arrived, PendingBudget budget) {
     this.payload = payload;
@@ -37,26 +38,30 @@ final class PendingRecord {
     return ended;
   }
 
-  /** Completes the append and releases its budget, unless the append is already complete. */
+  /** Releases the append's budget, and completes the append unless it is already complete. */
   void succeed(Appended appended) {
-    if (end()) {
-      future.complete(appended);
-    }
-  }
-
-  /** Fails the append and releases its budget, unless the append is already complete. */
-  void fail(RuntimeException outcome) {
-    if (end()) {
-      future.completeExceptionally(outcome);
-    }
-  }
-
-  private boolean end() {
-    if (ended) {
-      return false;
-    }
+    release();
     ended = true;
-    budget.give(payload.length);
-    return true;
+    future.complete(appended);
+  }
+
+  /** Releases the append's budget, and fails the append unless it is already complete. */
+  void fail(RuntimeException outcome) {
+    release();
+    abandon(outcome);
+  }
+
+  /** Fails the append, but keeps its budget until {@link #release}. */
+  void abandon(RuntimeException outcome) {
+    ended = true;
+    future.completeExceptionally(outcome);
+  }
+
+  /** Releasing again has no effect. */
+  void release() {
+    if (!released) {
+      released = true;
+      budget.give(payload.length);
+    }
   }
 }

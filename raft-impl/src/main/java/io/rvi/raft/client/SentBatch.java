@@ -14,6 +14,9 @@ final class SentBatch {
   private long sentAt;
   private long sends;
 
+  /** The attempts that the current connection has yet to answer. */
+  private int unanswered;
+
   SentBatch(UUID producer, long firstSequence, long floor, List<PendingRecord> records) {
     this.records = List.copyOf(records);
     this.firstSequence = firstSequence;
@@ -47,6 +50,7 @@ final class SentBatch {
     }
     sentAt = now;
     sends++;
+    unanswered++;
     return content;
   }
 
@@ -56,6 +60,21 @@ final class SentBatch {
    */
   boolean wasResent() {
     return sends > 1;
+  }
+
+  /** Records that an attempt on the current connection has ended. */
+  void answered() {
+    unanswered--;
+  }
+
+  /** Records that the current connection has been closed. */
+  void disconnected() {
+    unanswered = 0;
+  }
+
+  /** Whether the connection or the node may still be working on this batch. */
+  boolean isInFlight() {
+    return unanswered > 0;
   }
 
   /** Whether all records of this batch have completed. */
