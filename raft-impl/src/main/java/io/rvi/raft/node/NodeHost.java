@@ -283,7 +283,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
 
   @Override
   public void fellSilent(RaftPeerId peer) {
-    parts.get().silent().replaced(Names.node(peer), System.nanoTime());
+    parts.get().silent().fellSilent(Names.node(peer), System.nanoTime());
   }
 
   @Override

@@ -240,13 +240,14 @@ public final class RaftNode implements LogNode {
           e);
     }
     if (Transport.requiredBy(server.getProperties()).orElseThrow() == Transport.GRPC) {
-      heartbeats.start(); // The TCP transport has its own timer.
+      // The TCP transport has its own timer, and replaces its own connections.
+      heartbeats.start();
+      reconnector.start();
     }
     localReplicas.introduceAll();
     // Read the logs only after the port is open, because peers wait longer for a node that responds
     // than for a silent one.
     localReplicas.loadCommitPoints();
-    reconnector.start();
     commits.start();
     elections.start();
     unreadable.start();

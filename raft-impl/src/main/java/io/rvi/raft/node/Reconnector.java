@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the connections to a peer that was unreachable, as soon as it is reachable again.
+ * Replaces the gRPC connections to a peer that was unreachable, as soon as it is reachable again.
  *
  * <p>While packets are lost, TCP doubles the pause between retransmissions, up to two minutes.
  * After the network recovers, an old connection therefore stays silent for about as long as the
@@ -53,6 +53,7 @@ final class Reconnector {
   private final Consumer<RaftPeerId> reconnect;
   private final Set<NodeId> suspects = ConcurrentHashMap.newKeySet();
   private final ScheduledThreadPoolExecutor threads;
+  private volatile boolean started;
 
   /**
    * Creates a reconnector that is idle until {@link #start}.
@@ -72,6 +73,7 @@ final class Reconnector {
   }
 
   void start() {
+    started = true;
     var unused =
         threads.scheduleWithFixedDelay(
             this::findSilentFollowers, SILENCE_MAX_MS, SILENCE_MAX_MS, TimeUnit.MILLISECONDS);
@@ -85,7 +87,7 @@ final class Reconnector {
   void suspect(RaftPeerId peer) {
     NodeId node = Names.node(peer);
     Endpoint endpoint = spec.peers().get(node);
-    if (endpoint != null && suspects.add(node)) {
+    if (started && endpoint != null && suspects.add(node)) {
       scheduleDial(node, endpoint, 0);
     }
   }

@@ -9,26 +9,22 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the peers whose connections were recently replaced for their silence. Thread-safe. */
+/** Reports the peers whose connections have recently been silent. Thread-safe. */
 final class SilentPeers {
   private static final Logger LOG = LoggerFactory.getLogger(SilentPeers.class);
 
-  /**
-   * With default settings, a peer that stays silent has its connections replaced more often than
-   * this, so it stays in the status.
-   */
   private static final Duration SHOWN_FOR = Duration.ofSeconds(45);
 
   private final NodeSpec spec;
-  private final Map<NodeId, Long> replacedNanos = new TreeMap<>();
+  private final Map<NodeId, Long> silentNanos = new TreeMap<>();
 
   SilentPeers(NodeSpec spec) {
     this.spec = spec;
   }
 
-  synchronized void replaced(NodeId peer, long nowNanos) {
+  synchronized void fellSilent(NodeId peer, long nowNanos) {
     forgetOld(nowNanos);
-    if (replacedNanos.put(peer, nowNanos) == null) {
+    if (silentNanos.put(peer, nowNanos) == null) {
       LOG.warn("{}: {}", spec.id(), describe(peer));
     }
   }
@@ -36,11 +32,11 @@ final class SilentPeers {
   /** Returns the text for the node's status, which is empty if no peer was silent. */
   synchronized String detail(long nowNanos) {
     forgetOld(nowNanos);
-    return replacedNanos.keySet().stream().map(this::describe).collect(Collectors.joining("; "));
+    return silentNanos.keySet().stream().map(this::describe).collect(Collectors.joining("; "));
   }
 
   private void forgetOld(long nowNanos) {
-    replacedNanos.values().removeIf(since -> nowNanos - since > SHOWN_FOR.toNanos());
+    silentNanos.values().removeIf(since -> nowNanos - since > SHOWN_FOR.toNanos());
   }
 
   private String describe(NodeId peer) {
@@ -48,7 +44,7 @@ final class SilentPeers {
         + peer
         + " at "
         + spec.peers().get(peer)
-        + " fell silent and was replaced; if this recurs, check whether that node pauses, or a"
+        + " fell silent; if this recurs, check whether that node pauses, or a"
         + " firewall or proxy drops connections";
   }
 }

@@ -51,7 +51,7 @@ public interface ReplicaChecks {
   /** Called when a request to a peer has failed, or its sender has stopped waiting for it. */
   default void unanswered(RaftPeerId peer) {}
 
-  /** Called when a connection to a peer is replaced, because it has owed a reply for too long. */
+  /** Called, perhaps repeatedly, while a connection to a peer has owed a reply for too long. */
   default void fellSilent(RaftPeerId peer) {}
 
   /** Whether a replica may accept a leadership transfer. */

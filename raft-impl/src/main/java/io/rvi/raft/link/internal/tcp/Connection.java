@@ -150,7 +150,7 @@ public final class Connection {
 
   /** Whether the peer has left a request unanswered. Must be called on the network thread. */
   public boolean owesReply() {
-    return connected && (timedOut || !pending.isEmpty());
+    return timedOut || !pending.isEmpty();
   }
 
   /** The bytes that have arrived. Must be called on the network thread. */
@@ -163,17 +163,6 @@ public final class Connection {
    */
   public long roundTripNanos() {
     return roundTripNanos;
-  }
-
-  /**
-   * The latest round trip, or the age of the oldest request if that is longer. Must be called on
-   * the network thread.
-   */
-  public long delayNanos() {
-    return pending.isEmpty()
-        ? roundTripNanos
-        : Math.max(
-            roundTripNanos, System.nanoTime() - pending.values().iterator().next().sentNanos());
   }
 
   /** Fails every request in flight, without waiting. */

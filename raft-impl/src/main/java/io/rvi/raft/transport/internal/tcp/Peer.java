@@ -22,9 +22,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
  * The two connections from a node to one peer, which all groups share. One carries entries. The
  * other carries heartbeats and votes, which therefore never queue behind entries.
  *
- * <p>If either connection ends or falls {@linkplain Silence silent}, both are replaced, because the
- * other has probably shared its fate and would notice only when it next owes a reply. The exception
- * is a connection that was heard during the silence. Thread-safe.
+ * <p>If either connection ends, both are replaced, because the other has probably shared its fate.
+ * One that is replaced for its {@link Silence} takes the other along only if that is idle and was
+ * as quiet, because an idle connection would not notice and has nothing to lose. Thread-safe.
  */
 final class Peer implements Connection.Listener {
   private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(20);
@@ -38,6 +38,7 @@ final class Peer implements Connection.Listener {
   private final Set<TcpAppender> appenders = ConcurrentHashMap.newKeySet();
   private final Line entries;
   private final Line control;
+  private final Probes probes;
 
   // The next two fields are accessed only on the network thread.
   private long keepAliveDueNanos = System.nanoTime() + KEEP_ALIVE_INTERVAL.toNanos();
@@ -50,22 +51,32 @@ final class Peer implements Connection.Listener {
         new Connection(network, endpoint, bodyBytesMax, Peer.this);
     private long receivedAtTick;
 
-    Line(long silenceMaxNanos) {
-      this.silence = new Silence(silenceMaxNanos);
+    Line(long periodNanos) {
+      this.silence = new Silence(periodNanos);
     }
 
-    /** Pings a connection that has been silent for a while. Returns whether it must be replaced. */
-    boolean isSilentAfter(long tickNanos, long queuedNanos) {
+    /** Looks after this connection for one tick. Returns whether it needs a probe. */
+    boolean tick(long tickNanos, Line other) {
       if (connection.receivedBytes() != receivedAtTick) {
         receivedAtTick = connection.receivedBytes();
         silence.heard(connection.roundTripNanos());
         return false;
       }
-      Silence.Step step = silence.passed(tickNanos, connection.owesReply(), queuedNanos);
+      Silence.Step step = silence.passed(tickNanos, connection.owesReply());
+      // On a slow link, heartbeats wait behind the entries that are still getting through.
+      boolean bothAreQuiet = other.silence.wasQuietDuring(silence);
+      if (step == Silence.Step.REPLACE || (silence.isLong() && bothAreQuiet)) {
+        checks.fellSilent(id);
+      }
       if (step == Silence.Step.PING) {
         connection.call(Frame.Kind.PING, Empty.getDefaultInstance(), null, (reply, failure) -> {});
+      } else if (step == Silence.Step.REPLACE) {
+        if (bothAreQuiet && !other.connection.owesReply()) {
+          other.replace().close();
+        }
+        replace().close();
       }
-      return step == Silence.Step.REPLACE;
+      return step == Silence.Step.PROBE;
     }
 
     /** Returns the old connection, which the caller must close. */
@@ -90,10 +101,17 @@ final class Peer implements Connection.Listener {
     this.endpoint = Addresses.parse(peer.getAddress());
     this.bodyBytesMax = Frame.bodyBytesMax(properties);
     this.checks = checks;
-    long silenceMaxNanos =
-        2 * RaftServerConfigKeys.Rpc.timeoutMax(properties).toLong(TimeUnit.NANOSECONDS);
-    this.entries = new Line(silenceMaxNanos);
-    this.control = new Line(silenceMaxNanos);
+    long periodNanos = RaftServerConfigKeys.Rpc.timeoutMax(properties).toLong(TimeUnit.NANOSECONDS);
+    this.entries = new Line(periodNanos);
+    this.control = new Line(periodNanos);
+    this.probes =
+        new Probes(
+            () -> new Connection(network, endpoint, bodyBytesMax, new Connection.Listener() {}),
+            periodNanos,
+            () -> {
+              entries.silence.reached();
+              control.silence.reached();
+            });
   }
 
   NetworkThread network() {
@@ -112,11 +130,6 @@ final class Peer implements Connection.Listener {
     return control.connection;
   }
 
-  /** Drops both connections. The next request dials again. */
-  void disconnect() {
-    control().close();
-  }
-
   /** Registers an appender, which then receives every timer tick until it stops. */
   void add(TcpAppender appender) {
     appenders.add(appender);
@@ -124,26 +137,15 @@ final class Peer implements Connection.Listener {
 
   /** Silence is counted in ticks, so that a pause of this node is not held against the peer. */
   void tick(long tickNanos) {
-    boolean entriesAreSilent = entries.isSilentAfter(tickNanos, 0);
-    // On a slow link, heartbeats wait behind the entries that are still getting through.
-    long queuedNanos = entries.silence.wasQuietDuring(control.silence) ? 0 : entries().delayNanos();
-    if (control.isSilentAfter(tickNanos, queuedNanos)) {
-      replaceSilent(control, entries, entriesAreSilent);
-    } else if (entriesAreSilent) {
-      replaceSilent(entries, control, false);
+    boolean entriesNeedProbe = entries.tick(tickNanos, control);
+    if (control.tick(tickNanos, entries) || entriesNeedProbe) {
+      probes.wanted(tickNanos);
+    } else {
+      probes.stop();
     }
     appenders.removeIf(appender -> !appender.isRunning());
     appenders.forEach(TcpAppender::tick);
     keepAlive(System.nanoTime());
-  }
-
-  private void replaceSilent(Line silent, Line other, boolean otherIsSilent) {
-    checks.fellSilent(id);
-    if (otherIsSilent || other.silence.wasQuietDuring(silent.silence)) {
-      replaceBoth();
-    } else {
-      silent.replace().close();
-    }
   }
 
   private void replaceBoth() {

@@ -1,69 +1,91 @@
 package io.rvi.raft.transport.internal.tcp;
 
 /**
- * Decides when a connection to a peer has owed a reply in silence for too long. One instance
+ * Decides what to do about a connection to a peer that owes a reply and is silent. One instance
  * follows a connection and its replacements. Not thread-safe.
  *
  * <p>A peer answers a ping whatever its disk does, and reports progress while a message is still
- * arriving, so neither a slow disk nor a slow link is silent. A paused peer or a long delay cannot
- * be told from a dead connection. The limit therefore doubles with each replacement, and then
- * follows the round trips.
+ * arriving, so neither a slow disk nor a slow link is silent. A paused peer or a stalled link is,
+ * and a replacement would only discard what the connection has already carried. A connection is
+ * therefore replaced only if it stays silent after the peer has answered on a fresh one.
  */
 final class Silence {
-  private static final int STRETCH_MAX = 32;
-  private static final int ROUND_TRIPS = 4;
+  /**
+   * TCP resumes an old connection later than it opens a new one, by up to the length of the stall.
+   * The grace therefore doubles with each replacement, up to this many periods.
+   */
+  private static final int GRACE_PERIODS_MAX = 8;
 
   /** What the connection needs now. */
   enum Step {
     NOTHING,
     PING,
+    /** Find out whether the peer answers on a fresh connection. */
+    PROBE,
     REPLACE
   }
 
-  private final long limitMinNanos;
+  private final long periodNanos;
 
-  /** Invariant: {@code limitMinNanos <= limitNanos <= STRETCH_MAX * limitMinNanos}. */
-  private long limitNanos;
+  /** Invariant: {@code periodNanos <= graceNanos <= GRACE_PERIODS_MAX * periodNanos}. */
+  private long graceNanos;
 
   private long owedNanos;
   private long quietNanos;
   private boolean pinged;
 
-  Silence(long limitMinNanos) {
-    this.limitMinNanos = limitMinNanos;
-    this.limitNanos = limitMinNanos;
+  /** The value of {@link #owedNanos} at which a fresh connection answered, or 0 if none has. */
+  private long reachedAtNanos;
+
+  Silence(long periodNanos) {
+    this.periodNanos = periodNanos;
+    this.graceNanos = periodNanos;
   }
 
   /**
-   * Records that bytes have arrived.
+   * Records that bytes have arrived. A quick reply shows that a replacement would discard little.
    *
    * @param roundTripNanos that of the connection's latest reply, or 0 if it has had none
    */
   void heard(long roundTripNanos) {
     restart();
-    if (roundTripNanos > 0) {
-      limitNanos = clamped(ROUND_TRIPS * roundTripNanos);
+    if (roundTripNanos > 0 && roundTripNanos < periodNanos) {
+      graceNanos = periodNanos;
     }
   }
 
-  /**
-   * Records a period in which nothing arrived.
-   *
-   * @param queuedNanos how long the link is known to delay a message now
-   */
-  Step passed(long nanos, boolean owesReply, long queuedNanos) {
+  /** Records that the peer has answered on a fresh connection. */
+  void reached() {
+    if (reachedAtNanos == 0 && owedNanos >= periodNanos) {
+      reachedAtNanos = owedNanos;
+    }
+  }
+
+  /** Records a time in which nothing arrived. */
+  Step passed(long nanos, boolean owesReply) {
     quietNanos += nanos;
-    owedNanos = owesReply ? owedNanos + nanos : 0;
-    pinged &= owesReply;
-    if (owedNanos > Math.max(limitNanos, clamped(2 * queuedNanos))) {
-      limitNanos = clamped(2 * limitNanos);
+    if (!owesReply) {
+      forgive();
+      return Step.NOTHING;
+    }
+    owedNanos += nanos;
+    if (reachedAtNanos > 0) {
+      if (owedNanos - reachedAtNanos < graceNanos) {
+        return Step.NOTHING;
+      }
+      graceNanos = Math.min(GRACE_PERIODS_MAX * periodNanos, 2 * graceNanos);
       return Step.REPLACE;
     }
-    if (owedNanos > limitNanos / 4 && !pinged) {
+    if (owedNanos >= periodNanos / 2 && !pinged) {
       pinged = true;
       return Step.PING;
     }
-    return Step.NOTHING;
+    return owedNanos >= periodNanos ? Step.PROBE : Step.NOTHING;
+  }
+
+  /** Whether the silence has outlasted a pause that an operator need not know of. */
+  boolean isLong() {
+    return owedNanos >= 2 * periodNanos;
   }
 
   /** Whether nothing has arrived here for as long as the other connection has owed a reply. */
@@ -73,12 +95,13 @@ final class Silence {
 
   /** Starts the count again, as for a new connection. */
   void restart() {
-    owedNanos = 0;
     quietNanos = 0;
-    pinged = false;
+    forgive();
   }
 
-  private long clamped(long nanos) {
-    return Math.max(limitMinNanos, Math.min(STRETCH_MAX * limitMinNanos, nanos));
+  private void forgive() {
+    owedNanos = 0;
+    reachedAtNanos = 0;
+    pinged = false;
   }
 }

@@ -175,13 +175,9 @@ public final class TcpServer implements RaftServerRpc {
     return peer.control().await(kind, request, requestTimeout);
   }
 
+  /** Only a {@link Peer} replaces connections, because it knows what that would discard. */
   @Override
-  public void handleException(RaftPeerId id, Exception failure, boolean reconnect) {
-    Peer peer = peers.get(id);
-    if (peer != null && reconnect) {
-      peer.disconnect();
-    }
-  }
+  public void handleException(RaftPeerId id, Exception failure, boolean reconnect) {}
 
   @Override
   public InetSocketAddress getInetSocketAddress() {

@@ -4,68 +4,81 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link Silence} on a clock that advances in steps of one. */
 final class SilenceTest {
-  private static final int LIMIT = 100;
+  private static final int PERIOD = 100;
 
-  private final Silence silence = new Silence(LIMIT);
-  private final List<Integer> pings = new ArrayList<>();
+  private final Silence silence = new Silence(PERIOD);
 
-  /** Returns how long a connection that owes a reply is kept. */
-  private int keptFor(long queued) {
-    for (int now = 0; ; now++) {
-      Silence.Step step = silence.passed(1, true, queued);
-      if (step == Silence.Step.PING) {
-        pings.add(now);
-      } else if (step == Silence.Step.REPLACE) {
-        silence.restart();
-        return now;
-      }
+  private List<Silence.Step> steps(int time) {
+    return Stream.generate(() -> silence.passed(1, true)).limit(time).toList();
+  }
+
+  /** Returns how many periods a silent connection is kept after a fresh one has answered. */
+  private int gracePeriods() {
+    steps(PERIOD);
+    silence.reached();
+    int now = 1;
+    while (silence.passed(1, true) != Silence.Step.REPLACE) {
+      now++;
     }
+    silence.restart();
+    return now / PERIOD;
   }
 
   @Test
-  void shouldPingOnceBeforeItReplacesAConnection() {
-    assertThat(keptFor(0)).isEqualTo(LIMIT);
-    assertThat(pings).containsExactly(LIMIT / 4);
+  void shouldPingOnceAndThenProbeButNeverReplaceWhileNoFreshConnectionAnswers() {
+    List<Silence.Step> steps = steps(1_000 * PERIOD);
+
+    assertThat(steps).containsOnlyOnce(Silence.Step.PING);
+    assertThat(steps.indexOf(Silence.Step.PING)).isEqualTo(PERIOD / 2 - 1);
+    assertThat(steps.indexOf(Silence.Step.PROBE)).isEqualTo(PERIOD - 1);
+    assertThat(steps.subList(PERIOD, steps.size())).containsOnly(Silence.Step.PROBE);
+  }
+
+  @Test
+  void shouldReplaceAConnectionOnePeriodAfterARepairHoweverLongTheSilenceWas() {
+    steps(1_000 * PERIOD);
+
+    assertThat(gracePeriods()).isOne();
   }
 
   @Test
   void shouldLeaveAnIdleConnectionAlone() {
-    assertThat(silence.passed(1_000 * LIMIT, false, 0)).isEqualTo(Silence.Step.NOTHING);
-    assertThat(keptFor(0)).isEqualTo(LIMIT);
+    assertThat(silence.passed(1_000 * PERIOD, false)).isEqualTo(Silence.Step.NOTHING);
+    silence.reached();
+
+    assertThat(steps(10 * PERIOD)).doesNotContain(Silence.Step.REPLACE);
   }
 
   @Test
-  void shouldKeepAConnectionWhosePeerReportsProgress() {
-    for (int i = 0; i < 1_000; i++) {
-      assertThat(silence.passed(LIMIT, true, 0)).isNotEqualTo(Silence.Step.REPLACE);
+  void shouldKeepAConnectionThatResumesSoonAfterAFreshOne() {
+    for (int stall = 0; stall < 10; stall++) {
+      List<Silence.Step> during = steps(5 * PERIOD);
+      silence.reached();
+      List<Silence.Step> after = steps(PERIOD - 1);
       silence.heard(0);
+
+      assertThat(during).doesNotContain(Silence.Step.REPLACE);
+      assertThat(after).containsOnly(Silence.Step.NOTHING);
     }
   }
 
   @Test
   void shouldWaitLongerForEachReplacementUntilAReplyIsQuick() {
     List<Integer> kept = new ArrayList<>();
-    for (int i = 0; i < 7; i++) {
-      kept.add(keptFor(0) / LIMIT);
+    for (int i = 0; i < 5; i++) {
+      kept.add(gracePeriods());
+      silence.heard(0);
+      silence.heard(PERIOD);
     }
-    assertThat(kept).containsExactly(1, 2, 4, 8, 16, 32, 32);
+    assertThat(kept).containsExactly(1, 2, 4, 8, 8);
 
     silence.heard(1);
 
-    assertThat(keptFor(0)).isEqualTo(LIMIT);
-  }
-
-  @Test
-  void shouldAllowForALongRoundTripAndForAQueueOnTheLink() {
-    silence.heard(2 * LIMIT);
-    assertThat(keptFor(0)).isEqualTo(8 * LIMIT);
-
-    silence.heard(1);
-    assertThat(keptFor(3 * LIMIT)).isEqualTo(6 * LIMIT);
-    assertThat(keptFor(1_000 * LIMIT)).isEqualTo(32 * LIMIT);
+    assertThat(gracePeriods()).isOne();
   }
 }
