@@ -49,8 +49,8 @@ public record Frame(Kind kind, long id, MessageLite body) {
   static final int HEADER_BYTES = 3 + Long.BYTES + Integer.BYTES;
 
   /**
-   * Version 1 of the progress report, which says that requests are still arriving or are waiting
-   * for memory. No request has its id, so a receiver that does not know the report ignores it.
+   * Version 1 of the progress report, which says that the node is still receiving or serving
+   * requests. No request has its id, so a receiver that does not know the report ignores it.
    */
   public static final Frame PROGRESS = new Frame(Kind.PING_REPLY, -1, Empty.getDefaultInstance());
 

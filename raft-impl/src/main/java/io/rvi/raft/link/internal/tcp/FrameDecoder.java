@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Splits the bytes of one connection into frames. At the first malformed frame, the decoder reports
  * an {@link IOException} to the pipeline and discards all further bytes.
  *
- * <p>A frame that does not arrive at once is gathered in a buffer of its own. A connection between
- * frames therefore holds little more than one read from its socket, whatever it has carried.
+ * <p>A frame that does not arrive at once is gathered in a direct buffer of its own. A connection
+ * between frames therefore holds little more than one read from its socket, whatever it has
+ * carried.
  */
 public final class FrameDecoder extends ByteToMessageDecoder {
   /** The bytes of a body that a {@link Gate} sees. Heartbeats, votes and most queries fit. */
@@ -27,18 +28,22 @@ public final class FrameDecoder extends ByteToMessageDecoder {
 
   private static final int GRPC_SERVER_MASK = 0xffff00ff;
 
-  /** Decides when a frame may take memory. */
+  /**
+   * Decides when a frame may take memory. After a refusal, the gate's owner must stop the channel's
+   * reads, and later call {@link #resume}. Each method gets the start of the body as {@code head},
+   * or all of a small body.
+   */
   public interface Gate {
-    /**
-     * Whether the decoder may read the next frame. After a refusal, the gate's owner must stop the
-     * channel's reads, and later call {@link #resume}.
-     *
-     * @param head the start of the body, or all of a small one
-     */
+    /** Whether the decoder may allocate a buffer for a frame that has arrived only in part. */
+    default boolean mayGather(Frame.Kind kind, int bodyBytes, ByteBuffer head) {
+      return true;
+    }
+
+    /** Whether the decoder may parse and deliver a frame that has arrived completely. */
     boolean admits(Frame.Kind kind, int bodyBytes, ByteBuffer head);
   }
 
-  /** An admitted frame. The capacity of {@code body} is the frame's length. */
+  /** A frame that is being gathered. {@code body} has its head, and the capacity for all of it. */
   private record Partial(Frame.Kind kind, long id, ByteBuf body) {}
 
   private final int bodyBytesMax;
@@ -150,33 +155,44 @@ public final class FrameDecoder extends ByteToMessageDecoder {
               + bodyBytesMax
               + "; give all nodes and clients the same record.bytes.max and batchBytes");
     }
-    return admit(context, in, kind, bodyBytes);
+    return begin(context, in, kind, bodyBytes);
   }
 
-  private @Nullable Frame admit(
+  private @Nullable Frame begin(
       ChannelHandlerContext context, ByteBuf in, Frame.Kind kind, int bodyBytes)
       throws MalformedFrameException {
     int body = in.readerIndex() + Frame.HEADER_BYTES;
     int headBytes = Math.min(bodyBytes, HEAD_BYTES);
-    if (in.writerIndex() - body < headBytes
-        || !gate.admits(kind, bodyBytes, in.nioBuffer(body, headBytes))) {
+    if (in.writerIndex() - body < headBytes) {
       return null;
     }
+    ByteBuffer head = in.nioBuffer(body, headBytes);
     long id = in.getLong(in.readerIndex() + 3);
-    if (in.writerIndex() - body >= bodyBytes) {
-      in.readerIndex(body + bodyBytes);
-      return parse(kind, id, in.nioBuffer(body, bodyBytes));
+    if (in.writerIndex() - body < bodyBytes) {
+      if (gate.mayGather(kind, bodyBytes, head)) {
+        partial = new Partial(kind, id, context.alloc().directBuffer(bodyBytes, bodyBytes));
+        partial.body().writeBytes(in.readerIndex(body));
+      }
+      return null;
     }
-    partial = new Partial(kind, id, context.alloc().heapBuffer(bodyBytes, bodyBytes));
-    return gather(partial, in.readerIndex(body));
+    if (!gate.admits(kind, bodyBytes, head)) {
+      return null;
+    }
+    in.readerIndex(body + bodyBytes);
+    return parse(kind, id, in.nioBuffer(body, bodyBytes));
   }
 
   private @Nullable Frame gather(Partial frame, ByteBuf in) throws MalformedFrameException {
     ByteBuf body = frame.body();
-    body.writeBytes(in, Math.min(in.readableBytes(), body.writableBytes()));
-    if (body.isWritable()) {
+    if (in.readableBytes() < body.writableBytes()) {
+      body.writeBytes(in);
       return null;
     }
+    // The last bytes stay unread until then, because the superclass decodes only while it has some.
+    if (!gate.admits(frame.kind(), body.capacity(), body.nioBuffer(0, HEAD_BYTES))) {
+      return null;
+    }
+    body.writeBytes(in, body.writableBytes());
     partial = null;
     try {
       return parse(frame.kind(), frame.id(), body.nioBuffer());

@@ -6,15 +6,20 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Claims memory for each request of one connection before its body is read. Small requests without
- * records need no claim, so heartbeats, votes and queries pass while the budgets are used up. Only
- * the network thread accesses this object.
+ * Claims memory for each request of one connection. A request claims heap only once it is complete,
+ * so a slow sender holds nothing that a complete request needs. Small requests without records need
+ * no claim, so heartbeats, votes and queries pass while the budgets are used up. Only the network
+ * thread accesses this object.
  */
 final class Admission implements FrameDecoder.Gate {
+  /** A connection may gather a request of this size without a claim. Several batches fit. */
+  private static final int UPLOAD_ALLOWANCE_BYTES = 256 << 10;
+
   private final Budgets budgets;
   private final Runnable onGrant;
 
-  /** The claim of the request that is arriving. */
+  // The claims of the next request, for its parts and for the whole.
+  private Budget.@Nullable Claim upload;
   private Budget.@Nullable Claim claim;
 
   private boolean closed;
@@ -23,6 +28,21 @@ final class Admission implements FrameDecoder.Gate {
   Admission(Budgets budgets, Runnable onGrant) {
     this.budgets = budgets;
     this.onGrant = onGrant;
+  }
+
+  /** Nodes are few and send one message at a time, so clients never hold up their messages. */
+  @Override
+  public boolean mayGather(Frame.Kind kind, int bodyBytes, ByteBuffer head) {
+    if (closed) {
+      return false;
+    }
+    if (kind != Frame.Kind.CLIENT || bodyBytes <= UPLOAD_ALLOWANCE_BYTES) {
+      return true;
+    }
+    if (upload == null) {
+      upload = budgets.uploads().claim(RequestHead.group(head), bodyBytes, onGrant);
+    }
+    return upload.isGranted();
   }
 
   @Override
@@ -47,23 +67,23 @@ final class Admission implements FrameDecoder.Gate {
 
   /** Hands over the claim of the request that has just been decoded. */
   Budget.@Nullable Claim take() {
+    if (upload != null) {
+      upload.release();
+      upload = null;
+    }
     Budget.Claim taken = claim;
     claim = null;
     return taken;
   }
 
   boolean isWaiting() {
-    return claim != null && !claim.isGranted();
-  }
-
-  /** Whether an incomplete request holds memory. */
-  boolean isHolding() {
-    return claim != null && claim.isGranted();
+    Budget.Claim latest = claim != null ? claim : upload;
+    return latest != null && !latest.isGranted();
   }
 
   /** Whether an incomplete request holds memory that another connection is waiting for. */
   boolean isInTheWay() {
-    return claim != null && claim.isGranted() && claim.isContended();
+    return upload != null && upload.isGranted() && upload.isContended();
   }
 
   void close() {

@@ -10,15 +10,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An amount of memory that the connections of a node share. Claims are granted in order of arrival.
+ * An amount of memory that the connections of a node share. Thread-safe.
  *
- * <p>An owner that holds nothing gets its claim at once, even beyond the limit. A claim of any size
- * is therefore granted in the end, and an owner that never releases its claims cannot stop the
- * others. Thread-safe.
+ * <p>Whether a claim must wait does not depend on its size, so a large claim neither starves nor
+ * holds up smaller ones, and an owner's claims are granted in order. An owner may take more only
+ * while it holds less than is free. One that is stuck therefore leaves about half to the others.
+ * However many are stuck, an owner may take more while it is within its allowance.
+ *
+ * <p>The memory in use exceeds the limit by at most the allowance and one claim for each owner.
  */
 final class Budget {
-  /** The owner of claims that need no protection from each other. */
+  /** The owner of claims that need no protection from each other. It may use the whole budget. */
   static final Object ANYONE = new Object();
+
+  /** Enough for over a hundred small appends, or for four full batches, to be in flight. */
+  static final int ALLOWANCE_BYTES = 256 << 10;
 
   private final long bytesMax;
 
@@ -80,7 +86,7 @@ final class Budget {
    */
   synchronized Claim claim(Object owner, long bytes, Runnable onGrant) {
     Claim claim = new Claim(owner, bytes, onGrant);
-    if (mayHave(claim, waiting.isEmpty())) {
+    if (mayTakeMore(owner)) {
       grant(claim);
     } else {
       waiting.add(claim);
@@ -88,7 +94,7 @@ final class Budget {
     return claim;
   }
 
-  /** Claims memory for {@link #ANYONE}, or returns null if that would have to wait. */
+  /** Claims memory for {@link #ANYONE}, or returns null if there is no room for it. */
   synchronized @Nullable Claim claimNow(long bytes) {
     return hasRoom(bytes) ? claim(ANYONE, bytes, () -> {}) : null;
   }
@@ -97,13 +103,16 @@ final class Budget {
     return !waiting.isEmpty();
   }
 
-  /** Whether a claim of {@link #ANYONE} would be granted now. */
+  /** Whether this many bytes fit within the limit, or would be the only ones in use. */
   synchronized boolean hasRoom(long bytes) {
-    return mayHave(new Claim(ANYONE, bytes, () -> {}), waiting.isEmpty());
+    return used == 0 || used + bytes <= bytesMax;
   }
 
-  private boolean mayHave(Claim claim, boolean isNext) {
-    return !held.containsKey(claim.owner) || (isNext && used + claim.bytes <= bytesMax);
+  private boolean mayTakeMore(Object owner) {
+    long free = bytesMax - used;
+    return ANYONE.equals(owner)
+        ? free > 0
+        : held.getOrDefault(owner, 0L) < Math.max(ALLOWANCE_BYTES, free);
   }
 
   private void grant(Claim claim) {
@@ -129,15 +138,12 @@ final class Budget {
     }
     waiting.remove(claim);
     List<Claim> granted = new ArrayList<>();
-    boolean isNext = true;
     for (Iterator<Claim> queue = waiting.iterator(); queue.hasNext(); ) {
       Claim next = queue.next();
-      if (mayHave(next, isNext)) {
+      if (mayTakeMore(next.owner)) {
         queue.remove();
         grant(next);
         granted.add(next);
-      } else {
-        isNext = false;
       }
     }
     return granted;

@@ -5,9 +5,11 @@ import io.rvi.raft.link.internal.tcp.FrameDecoder;
 import io.rvi.raft.link.internal.tcp.MalformedFrameException;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * are queued, or while its peer is not reading the replies. It is closed if its peer holds memory
  * and makes no progress.
  */
-final class InboundRequests extends ChannelInboundHandlerAdapter {
+final class InboundRequests extends ChannelInboundHandlerAdapter implements FrameDecoder.Gate {
   private static final Logger LOG = LoggerFactory.getLogger(InboundRequests.class);
   private static final int QUEUED_REQUESTS_MAX = 4_096;
 
@@ -43,6 +45,9 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
   private final Admission admission;
   private final Lanes lanes;
   private final Reads reads;
+
+  /** The requests with records that have been admitted and not answered. */
+  private final AtomicInteger unanswered = new AtomicInteger();
 
   private long receivedAtCheck;
   private long notSendingNanos;
@@ -69,15 +74,24 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    Objects.requireNonNull(channel.pipeline().get(FrameDecoder.class))
-        .setGate(
-            (kind, bodyBytes, head) -> {
-              boolean admitted = admission.admits(kind, bodyBytes, head);
-              if (!admitted) {
-                updateReading();
-              }
-              return admitted;
-            });
+    Objects.requireNonNull(channel.pipeline().get(FrameDecoder.class)).setGate(this);
+  }
+
+  @Override
+  public boolean mayGather(Frame.Kind kind, int bodyBytes, ByteBuffer head) {
+    return stopUnless(admission.mayGather(kind, bodyBytes, head));
+  }
+
+  @Override
+  public boolean admits(Frame.Kind kind, int bodyBytes, ByteBuffer head) {
+    return stopUnless(admission.admits(kind, bodyBytes, head));
+  }
+
+  private boolean stopUnless(boolean admitted) {
+    if (!admitted) {
+      updateReading();
+    }
+    return admitted;
   }
 
   @Override
@@ -111,9 +125,11 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
     Frame.Kind kind = request.kind();
     long id = request.id();
     ByteString group = RequestHandler.group(request.body());
+    unanswered.incrementAndGet();
     lanes.add(
         request,
         (body, failure) -> {
+          unanswered.decrementAndGet();
           try {
             replies.write(Frame.reply(kind, id, body, failure));
           } finally {
@@ -152,7 +168,8 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
 
   /**
    * Closes the connection if its peer has stalled, and otherwise tells the peer if its requests are
-   * arriving or waiting. The peer could not tell either from a dead connection.
+   * arriving, waiting or being served. The peer could not tell those from a dead connection,
+   * and would add to an overload by sending them again.
    *
    * @param periodNanos the interval of the calls. A pause of this node counts as only one period.
    * @return whether the connection still carries frames
@@ -164,7 +181,7 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
     }
     boolean arrived = decoder.receivedBytes() != receivedAtCheck;
     receivedAtCheck = decoder.receivedBytes();
-    boolean isAwaited = admission.isHolding() && channel.config().isAutoRead();
+    boolean isAwaited = decoder.isInFrame() && channel.config().isAutoRead();
     notSendingNanos = isAwaited && !arrived ? notSendingNanos + periodNanos : 0;
     ReplyWriter.Flow flow = replies.flowSinceLastCall();
     notReadingNanos = flow == ReplyWriter.Flow.STUCK ? notReadingNanos + periodNanos : 0;
@@ -174,7 +191,8 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
     } else if (hasStalled(notReadingNanos, admission.isInTheWay())) {
       close("it is not reading its replies");
     } else if (!hasRoom()
-        || reads.waiting() > 0
+        || reads.hasUnanswered()
+        || unanswered.get() > 0
         || (arrived && (decoder.isInFrame() || flow == ReplyWriter.Flow.NONE))) {
       replies.reportProgress();
     }

@@ -4,6 +4,7 @@ import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,8 @@ final class Reads {
   // The bytes that are reserved for replies, or that the socket has yet to take.
   private final AtomicLong allowed = new AtomicLong();
   private final AtomicLong claimed = new AtomicLong();
+
+  private final AtomicInteger unanswered = new AtomicInteger();
 
   /**
    * Whether a shortened read has been promised room for any reply. That reply can exceed the
@@ -67,6 +70,7 @@ final class Reads {
   }
 
   void add(ReadRequest read) {
+    unanswered.incrementAndGet();
     long most = Math.min(read.maxBytes(), budgets.replyBytesPerConnection());
     boolean isCrowdedOut = claimed.get() == 0 && !budgets.replies().hasRoom(most);
     serve(isCrowdedOut ? read.limitedTo(SHORTENED_BYTES) : read, null);
@@ -74,6 +78,10 @@ final class Reads {
 
   int waiting() {
     return waiting.size();
+  }
+
+  boolean hasUnanswered() {
+    return unanswered.get() > 0;
   }
 
   void close() {
@@ -100,6 +108,7 @@ final class Reads {
     if (room == null) {
       var unused = network.submit(() -> enqueue(read, bytes));
     } else {
+      unanswered.decrementAndGet();
       replies.write(reply, room.release());
     }
   }

@@ -20,14 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests which requests wait on a node whose budgets have room for one request each. */
+/** Tests which requests wait on a node whose budgets are as small as they can be. */
 final class AdmissionTest {
   private static final AppendEntriesRequestProto HEARTBEAT =
       AppendEntriesRequestProto.newBuilder().setLeaderTerm(1).setLeaderCommit(7).build();
   private static final AppendEntriesRequestProto ENTRIES =
       HEARTBEAT.toBuilder().addEntries(LogEntryProto.newBuilder().setIndex(8)).build();
 
-  private final Budgets budgets = new Budgets(new Budget(1), new Budget(1), new Budget(1), 1);
+  private final Budgets budgets =
+      new Budgets(new Budget(1), new Budget(1), new Budget(1), new Budget(1), 1);
   private final AtomicInteger grants = new AtomicInteger();
 
   private Admission connection() {
@@ -50,17 +51,25 @@ final class AdmissionTest {
   }
 
   private static boolean admits(Admission connection, MessageLite body) {
-    Frame.Kind kind =
-        body instanceof AppendEntriesRequestProto ? Frame.Kind.APPEND : Frame.Kind.CLIENT;
-    byte[] bytes = body.toByteArray();
-    return connection.admits(
-        kind, bytes.length, ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, 4 << 10)));
+    return connection.admits(kind(body), body.getSerializedSize(), head(body));
+  }
+
+  private static boolean mayGather(Admission connection, MessageLite body) {
+    return connection.mayGather(kind(body), body.getSerializedSize(), head(body));
+  }
+
+  private static Frame.Kind kind(MessageLite body) {
+    return body instanceof AppendEntriesRequestProto ? Frame.Kind.APPEND : Frame.Kind.CLIENT;
+  }
+
+  private static ByteBuffer head(MessageLite body) {
+    return ByteBuffer.wrap(body.toByteArray(), 0, Math.min(body.getSerializedSize(), 4 << 10));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 1 << 20})
-  void shouldHoldBackOnlyTheWritesOfAGroupThatHasOneInProgress(int bytes) {
-    assertThat(admits(connection(), write("stuck", bytes))).isTrue();
+  void shouldHoldBackOnlyTheWritesOfAGroupThatHasUsedItsAllowance(int bytes) {
+    assertThat(admits(connection(), write("stuck", Budget.ALLOWANCE_BYTES))).isTrue();
 
     assertThat(admits(connection(), write("stuck", bytes))).isFalse();
     assertThat(admits(connection(), write("healthy", bytes))).isTrue();
@@ -76,7 +85,6 @@ final class AdmissionTest {
     assertThat(admits(first, ENTRIES)).isTrue();
     assertThat(admits(second, ENTRIES)).isFalse();
     assertThat(admits(connection(), HEARTBEAT)).isTrue();
-    assertThat(first.isInTheWay()).isTrue();
 
     Objects.requireNonNull(first.take()).release();
 
@@ -85,13 +93,35 @@ final class AdmissionTest {
   }
 
   @Test
-  void shouldReturnTheMemoryOfAnIncompleteRequestWhenItsConnectionCloses() {
+  void shouldLetASlowUploadHoldBackOnlyLargeUploadsToItsGroup() {
+    Admission slow = connection();
+    Admission waiting = connection();
+    assertThat(mayGather(slow, write("t", 1 << 20))).isTrue();
+
+    assertThat(mayGather(waiting, write("t", 1 << 20))).isFalse();
+    assertThat(waiting.isWaiting()).isTrue();
+    assertThat(slow.isInTheWay()).isTrue();
+    assertThat(mayGather(connection(), write("other", 1 << 20))).isTrue();
+    assertThat(mayGather(connection(), write("t", 64 << 10))).isTrue();
+    assertThat(admits(connection(), write("t", 64 << 10))).isTrue();
+    assertThat(connection().mayGather(Frame.Kind.APPEND, 2 << 20, head(ENTRIES))).isTrue();
+
+    assertThat(admits(slow, write("t", 1 << 20))).isTrue();
+    assertThat(slow.take()).isNotNull();
+    assertThat(grants).hasValue(1);
+    assertThat(waiting.isWaiting()).isFalse();
+  }
+
+  @Test
+  void shouldReturnTheMemoryOfAnUndeliveredRequestWhenItsConnectionCloses() {
     Admission frozen = connection();
+    assertThat(mayGather(frozen, write("t", 1 << 20))).isTrue();
     assertThat(admits(frozen, write("t", 1 << 20))).isTrue();
 
     frozen.close();
 
     assertThat(admits(frozen, write("t", 1))).isFalse();
+    assertThat(mayGather(connection(), write("t", 1 << 20))).isTrue();
     assertThat(admits(connection(), write("t", 1))).isTrue();
   }
 }

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the order and the limit of a {@link Budget}. */
 final class BudgetTest {
-  private static final int LIMIT = 100;
+  private static final int MIB = 1 << 20;
+  private static final int LIMIT = 16 * MIB;
 
   private final Budget budget = new Budget(LIMIT);
   private final List<String> granted = new ArrayList<>();
@@ -21,10 +22,19 @@ final class BudgetTest {
     return budget.claim(owner, bytes, () -> granted.add(name));
   }
 
+  /** Returns the bytes that an owner gets before it has to wait. */
+  private long fill(Object owner, int claimBytes) {
+    long bytes = 0;
+    while (claim("filler", owner, claimBytes).isGranted()) {
+      bytes += claimBytes;
+    }
+    return bytes;
+  }
+
   @Test
-  void shouldNotLetASmallClaimOvertakeALargeOne() {
-    Budget.Claim first = claim("first", Budget.ANYONE, 60);
-    Budget.Claim large = claim("large", Budget.ANYONE, 60);
+  void shouldNotLetASmallClaimOvertakeALargeOneOfItsOwner() {
+    Budget.Claim first = claim("first", Budget.ANYONE, LIMIT);
+    Budget.Claim large = claim("large", Budget.ANYONE, LIMIT - 1);
     Budget.Claim small = claim("small", Budget.ANYONE, 1);
     assertThat(List.of(first, large, small))
         .extracting(Budget.Claim::isGranted)
@@ -37,30 +47,32 @@ final class BudgetTest {
   }
 
   @Test
-  void shouldGrantTheNextClaimWhenOneStopsWaiting() {
-    claim("first", Budget.ANYONE, 60);
-    Budget.Claim large = claim("large", Budget.ANYONE, 60);
-    claim("small", Budget.ANYONE, 40);
+  void shouldNotGrantAClaimThatHasStoppedWaiting() {
+    Budget.Claim first = claim("first", Budget.ANYONE, LIMIT);
+    Budget.Claim large = claim("large", Budget.ANYONE, LIMIT);
+    claim("small", Budget.ANYONE, 1);
 
     large.release();
     large.release();
+    first.release();
 
     assertThat(granted).containsExactly("small");
-    assertThat(claim("beyond", Budget.ANYONE, 1).isGranted()).isFalse();
   }
 
   @Test
-  void shouldServeAnOwnerWhileAStuckOneHoldsEverything() {
-    claim("stuck", "a", LIMIT);
-    claim("stuck again", "a", 1);
-    Budget.Claim first = claim("first", "b", 2 * LIMIT);
-    claim("second", "b", 10);
-    claim("third", "b", 10);
-    assertThat(first.isGranted()).isTrue();
+  void shouldLeaveHalfOfWhatIsFreeWhenAnOwnerIsStuck() {
+    assertThat(fill("first", MIB)).isEqualTo(LIMIT / 2);
+    assertThat(fill("second", MIB)).isEqualTo(LIMIT / 4);
+  }
 
-    first.release();
+  @Test
+  void shouldGiveAnOwnerItsAllowanceWhileStuckOnesHoldEverything() {
+    for (int owner = 0; owner < 100; owner++) {
+      fill(owner, MIB);
+    }
 
-    assertThat(granted).containsExactly("second");
+    assertThat(fill("healthy", 1 << 10)).isEqualTo(Budget.ALLOWANCE_BYTES);
+    assertThat(claim("large", "another", 2 * LIMIT).isGranted()).isTrue();
   }
 
   @Test
@@ -72,7 +84,8 @@ final class BudgetTest {
 
     first.release();
 
-    assertThat(claim("rest", Budget.ANYONE, LIMIT - 1).isGranted()).isTrue();
+    assertThat(budget.hasRoom(LIMIT - 1)).isTrue();
+    assertThat(budget.hasRoom(LIMIT)).isFalse();
   }
 
   static IntStream seeds() {
@@ -83,9 +96,9 @@ final class BudgetTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void shouldExceedItsLimitByAtMostOneClaimPerOwnerAndGrantAllInTheEnd(int seed) {
+  void shouldExceedItsLimitByAtMostTheAllowanceAndOneClaimPerOwnerAndGrantAllInTheEnd(int seed) {
     int owners = 3;
-    int claimMax = 40;
+    int claimMax = 2 * MIB;
     Random random = new Random(seed);
     List<Open> open = new ArrayList<>();
     for (int step = 0; step < 300; step++) {
@@ -96,7 +109,7 @@ final class BudgetTest {
         open.remove(random.nextInt(open.size())).claim().release();
       }
       assertThat(open.stream().filter(one -> one.claim().isGranted()).mapToInt(Open::bytes).sum())
-          .isLessThanOrEqualTo(LIMIT + owners * claimMax);
+          .isLessThanOrEqualTo(LIMIT + owners * (Budget.ALLOWANCE_BYTES + claimMax));
     }
     for (Open oldest : open) {
       assertThat(oldest.claim().isGranted()).isTrue();
