@@ -21,6 +21,16 @@ public record JvmSpec(int heapMiB, List<String> flags) {
   private static final String FIRST_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
   private static final String THRESHOLD_SCALING = "-XX:CompileThresholdScaling=";
 
+  /**
+   * G1 gives whole regions to an object of half a region or more, so with its own choice of 1 or 2
+   * MiB, a record of 1 MiB would take twice its size. A smaller heap than this range would have too
+   * few regions of 4 MiB, and for a larger one G1 chooses at least that size itself.
+   */
+  private static final String LARGE_REGIONS = "-XX:G1HeapRegionSize=4m";
+
+  private static final int LARGE_REGIONS_FROM_MIB = 128;
+  private static final int LARGE_REGIONS_TO_MIB = 8 << 10;
+
   public JvmSpec {
     flags = List.copyOf(flags);
     if (heapMiB < 32) {
@@ -54,6 +64,9 @@ public record JvmSpec(int heapMiB, List<String> flags) {
       changed.remove(at);
       if (Linux.isAvailable()) {
         changed.add(at, "-XX:+UseTransparentHugePages");
+      }
+      if (heapMiB >= LARGE_REGIONS_FROM_MIB && heapMiB <= LARGE_REGIONS_TO_MIB) {
+        changed.add(at, LARGE_REGIONS);
       }
       changed.addAll(at, List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=10", "-XX:+AlwaysPreTouch"));
     }

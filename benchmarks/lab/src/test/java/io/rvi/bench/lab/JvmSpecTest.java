@@ -29,4 +29,16 @@ final class JvmSpecTest {
         .doesNotContain("-XX:+UseSerialGC");
     assertThat(chosen.withShortPauses()).isEqualTo(chosen);
   }
+
+  @Test
+  void shouldSetTheRegionSizeOnlyWhereTheHeapAllowsAndNeedsIt() {
+    assertThat(List.of(64, 128, 512, 8_192, 32_768))
+        .filteredOn(
+            heapMiB ->
+                new JvmSpec(heapMiB, JvmSpec.DEFAULT.flags())
+                    .withShortPauses()
+                    .flags()
+                    .contains("-XX:G1HeapRegionSize=4m"))
+        .containsExactly(128, 512, 8_192);
+  }
 }
