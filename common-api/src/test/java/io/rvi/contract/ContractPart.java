@@ -56,7 +56,11 @@ abstract class ContractPart {
 
   /** Like {@link #cluster(int)}, with settings that override the factory's own. */
   final ContractCluster cluster(int nodes, Map<String, String> overrides) throws StartException {
-    ContractCluster cluster = clusters().create(nodes, overrides);
+    return own(clusters().create(nodes, overrides));
+  }
+
+  /** Closes a cluster after the current test. */
+  final <T extends ContractCluster> T own(T cluster) {
     own.add(cluster);
     return cluster;
   }

@@ -92,6 +92,14 @@ public abstract class LogContract {
   }
 
   @Nested
+  final class Links extends LinkContract {
+    @Override
+    ContractClusters clusters() {
+      return LogContract.this.clusters();
+    }
+  }
+
+  @Nested
   final class Reassignment extends ReassignmentContract {
     @Override
     ContractClusters clusters() {

@@ -12,6 +12,8 @@ import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.api.TopicDescription;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Party;
 import io.rvi.bench.lab.Volumes;
@@ -23,6 +25,7 @@ import io.rvi.bench.lab.link.Link;
 import io.rvi.bench.lab.link.LinkShape;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -112,6 +115,67 @@ class NodeMemoryTest {
       scene.append(producer, 2 * HEAP_MIB, MIB, 2 * HEAP_MIB);
 
       scene.awaitRecords(N1, 2 * HEAP_MIB);
+    }
+  }
+
+  /** Nothing commits here, so no append can get its memory by waiting for another one's. */
+  @Test
+  void shouldAdmitAPartitionsAppendsWhileAnothersLargeRecordsWaitForFollowers() throws Exception {
+    Map<String, String> patient = new HashMap<>(SPEC.settings());
+    patient.put("failureDetection", "5m");
+    try (Scene scene =
+        new Scene(directory, SPEC.withSettings(patient).withWiring(Wiring.PROXIED), 2)) {
+      List<ReplicatedLog> small = new ArrayList<>();
+      for (int i = 0; i < 12; i++) {
+        small.add(scene.cluster.connect("small" + i, Map.of()).open(TOPIC, 1));
+        scene.await(small.get(i).append(new byte[1]));
+      }
+      scene.append(scene.client, 1, 1, 1);
+      for (NodeId follower : List.of(N2, N3)) {
+        scene.links().shape(Party.node(N1), Party.node(follower), new LinkShape(Delay.NONE, 4_000));
+      }
+      for (int i = 0; i < 5; i++) {
+        var unused = scene.client.open(TOPIC, 0).append(new byte[MIB]);
+      }
+      Waits.until("large records fill their share", () -> partition(scene, 0).logEnd() >= 3);
+
+      for (ReplicatedLog log : small) {
+        var unused = log.append(new byte[1]);
+      }
+
+      Waits.until("the leader has them all", () -> partition(scene, 1).logEnd() == 24);
+      assertThat(partition(scene, 0).highWatermark()).isOne();
+    }
+  }
+
+  private static TopicDescription.Partition partition(Scene scene, int number) throws Exception {
+    return scene.await(scene.client.describe(TOPIC)).partitions().get(number);
+  }
+
+  /** By its own choice, G1 would give each of these records twice its size. */
+  @Test
+  void shouldKeepItsBoundsUnderTheCollectorOfMeasurements() throws Exception {
+    int partitions = 24;
+    int records = 20 * partitions;
+    JvmSpec jvm = new JvmSpec(160, JvmSpec.DEFAULT.flags()).withShortPauses();
+    try (Scene scene =
+        new Scene(directory, SPEC.withJvm(jvm.withoutOptimizingCompiler()), partitions)) {
+      scene.cluster.stop(N3);
+      scene.append(scene.client, records / 2, MIB, 2 * partitions);
+
+      scene.cluster.start(N3);
+      List<CompletableFuture<?>> reads = new ArrayList<>();
+      for (String consumer : List.of("one", "two")) {
+        LogClient reader = scene.cluster.connect(consumer, Map.of());
+        for (int i = 0; i < records / 2; i++) {
+          ReplicatedLog log = reader.open(TOPIC, i % partitions);
+          reads.add(log.read(i / partitions, MIB, Consistency.COMMITTED).thenAccept(any -> {}));
+        }
+      }
+      scene.append(scene.client, records / 2, MIB, 2 * partitions);
+
+      scene.await(CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new)));
+      scene.awaitRecords(N3, records);
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Adapts a lab cluster to the interface of the contract tests. */
-final class LabCluster implements ContractCluster {
+class LabCluster implements ContractCluster {
   private final Lab lab;
   private final Cluster cluster;
 

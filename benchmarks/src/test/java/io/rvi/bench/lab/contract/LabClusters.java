@@ -5,6 +5,7 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.Wiring;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.ContractClusters;
 import io.rvi.spi.Feature;
@@ -13,12 +14,13 @@ import io.rvi.spi.StartException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * Creates lab clusters for the contract tests. Each cluster gets a separate lab, which is closed
  * together with the cluster.
  */
-final class LabClusters implements ContractClusters {
+class LabClusters implements ContractClusters {
   /**
    * The backend instance of the latest cluster, once a cluster has started. With the {@code memory}
    * backend, a node's data can be read only by the instance that wrote it.
@@ -41,6 +43,16 @@ final class LabClusters implements ContractClusters {
 
   @Override
   public ContractCluster create(int nodes, Map<String, String> overrides) throws StartException {
+    return start(
+        nodes,
+        overrides,
+        Wiring.DIRECT,
+        topology == Topology.EMBEDDED ? LabCluster::new : PausableLabCluster::new);
+  }
+
+  final <T extends ContractCluster> T start(
+      int nodes, Map<String, String> overrides, Wiring wiring, BiFunction<Lab, Cluster, T> adapter)
+      throws StartException {
     Lab lab = Lab.open(base);
     try {
       Map<String, String> settings = new TreeMap<>(overrides);
@@ -52,12 +64,11 @@ final class LabClusters implements ContractClusters {
       ClusterSpec spec =
           ClusterSpec.of(backend.name(), nodes, topology)
               .withSettings(settings)
+              .withWiring(wiring)
               .withJvm(JvmSpec.DEFAULT.withoutOptimizingCompiler());
       Cluster cluster = lab.start(spec);
       backend = cluster.backend();
-      return topology == Topology.EMBEDDED
-          ? new LabCluster(lab, cluster)
-          : new PausableLabCluster(lab, cluster);
+      return adapter.apply(lab, cluster);
     } catch (StartException | RuntimeException e) {
       lab.close();
       throw e;

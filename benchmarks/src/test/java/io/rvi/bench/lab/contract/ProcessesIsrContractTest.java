@@ -1,6 +1,5 @@
 package io.rvi.bench.lab.contract;
 
-import io.rvi.bench.lab.Topology;
 import io.rvi.contract.ContractClusters;
 import io.rvi.contract.LogContract;
 import java.nio.file.Path;
@@ -14,6 +13,6 @@ final class ProcessesIsrContractTest extends LogContract {
 
   @Override
   protected ContractClusters clusters() {
-    return new LabClusters("isr", Topology.PROCESSES, base);
+    return new LinkedLabClusters("isr", base);
   }
 }

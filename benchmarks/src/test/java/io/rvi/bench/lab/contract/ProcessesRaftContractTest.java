@@ -1,6 +1,5 @@
 package io.rvi.bench.lab.contract;
 
-import io.rvi.bench.lab.Topology;
 import io.rvi.contract.ContractClusters;
 import io.rvi.contract.LogContract;
 import java.nio.file.Path;
@@ -14,6 +13,6 @@ final class ProcessesRaftContractTest extends LogContract {
 
   @Override
   protected ContractClusters clusters() {
-    return new LabClusters("raft", Topology.PROCESSES, base);
+    return new LinkedLabClusters("raft", base);
   }
 }

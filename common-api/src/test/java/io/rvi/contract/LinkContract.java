@@ -1,0 +1,176 @@
+package io.rvi.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.rvi.api.Appended;
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.contract.internal.LinkedCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a slow, overloaded or interrupted link delays no more than it must. */
+@Tag("links")
+abstract class LinkContract extends FaultPart {
+  private static final int KIB = 1 << 10;
+  private static final int MIB = 1 << 20;
+
+  private LinkedCluster cluster;
+  private LogClient client;
+  private ReplicatedLog log;
+  private NodeId leader;
+  private List<NodeId> followers;
+
+  @BeforeEach
+  void startCluster() throws Exception {
+    assumeTrue(clusters() instanceof LinkedCluster.Factory, "these clusters have no proxies");
+    cluster = own(((LinkedCluster.Factory) clusters()).createLinked(3));
+    client = clientWithTopic(cluster);
+    log = client.open(TOPIC, 0);
+    Outcomes.append(log, "first");
+    leader = leader(cluster, client);
+    followers = cluster.nodes().stream().filter(node -> !node.equals(leader)).toList();
+  }
+
+  @Test
+  void shouldLeaveNoMoreWorkAfterAnOverloadThanTheClientMayHavePending() throws Exception {
+    // given six times the load that the links can carry
+    int recordBytes = 256 * KIB;
+    int pendingRecords = 128;
+    followers.forEach(follower -> cluster.limit(leader, follower, 2 * MIB));
+    Map<String, String> hasty =
+        Map.of("request.deadline", "2s", "pendingBytes", pendingRecords * recordBytes + "B");
+    ReplicatedLog flooded = cluster.connect("flood", hasty).open(TOPIC, 0);
+    for (int i = 0; i < 4 * pendingRecords; i++) {
+      var unused = flooded.append(new byte[recordBytes]);
+      let(Duration.ofMillis(20));
+    }
+
+    // when
+    long storedAtEnd = partition(client).highWatermark();
+    Await.until("an append succeeds", () -> succeeds(flooded.append(new byte[1])));
+
+    // then
+    assertThat(partition(client).highWatermark() - storedAtEnd)
+        .isLessThan(pendingRecords + pendingRecords / 4);
+  }
+
+  @Test
+  void shouldNotRepeatAppendsThatAreOnlySlowToReplicate() {
+    followers.forEach(follower -> cluster.limit(leader, follower, 512 * KIB));
+    long before = cluster.carried(leader, followers.get(0));
+
+    appendAll(5, MIB);
+    Outcomes.append(log, "last");
+
+    awaitLevel(cluster, client);
+    assertThat(cluster.carried(leader, followers.get(0)) - before).isLessThan(7 * MIB);
+  }
+
+  @Test
+  void shouldServeAProducerWhileOthersUploadSlowly() throws Exception {
+    // given
+    List<String> names = Stream.generate(this::freshName).limit(24).toList();
+    List<ReplicatedLog> slowLogs = new ArrayList<>();
+    for (String name : names) {
+      ReplicatedLog slow = cluster.connect(name, PATIENT).open(TOPIC, 0);
+      Outcomes.append(slow, name);
+      cluster.limit(name, leader, 40 * KIB);
+      slowLogs.add(slow);
+    }
+    List<CompletableFuture<Appended>> uploads =
+        slowLogs.stream().map(slow -> slow.append(new byte[MIB])).toList();
+    for (String name : names) {
+      Await.until(name + " is uploading", () -> cluster.carried(name, leader) > 32 * KIB);
+    }
+
+    // when
+    for (int recordBytes : List.of(1, 64 * KIB, MIB)) {
+      appendAll(3, recordBytes);
+    }
+
+    // then
+    assertThat(uploads).noneMatch(CompletableFuture::isDone);
+  }
+
+  @Test
+  void shouldCatchUpOverASlowLinkThatKeepsStalling() throws Exception {
+    // given
+    NodeId behind = followers.get(0);
+    cluster.kill(behind);
+    appendAll(80, 64 * KIB);
+    long end = partition(client).logEnd();
+    cluster.limit(leader, behind, 800 * KIB);
+    long before = cluster.carried(leader, behind);
+
+    // when
+    cluster.start(behind);
+    while (!hasStored(behind, end)) {
+      long stallAt = cluster.carried(leader, behind) + 5 * MIB / 4;
+      Await.until(
+          "the link carries the backlog",
+          () -> cluster.carried(leader, behind) > stallAt || hasStored(behind, end));
+      cluster.stall(leader, behind);
+      let(Duration.ofMillis(1_500));
+      cluster.repair(leader, behind);
+
+      // then
+      assertThat(cluster.carried(leader, behind) - before).isLessThan(10 * MIB);
+    }
+  }
+
+  /** A limit that doubled throughout the silence would outlast the append's deadline. */
+  @Test
+  void shouldUseARepairedLinkHoweverLongItWasSilent() throws Exception {
+    // given
+    NodeId repaired = followers.get(0);
+    List<NodeId> others = List.of(leader, followers.get(1));
+    ReplicatedLog hasty =
+        cluster.connect("hasty", Map.of("request.deadline", "10s")).open(TOPIC, 0);
+    others.forEach(other -> cluster.stall(repaired, other));
+    Outcomes.append(hasty, "during the silence");
+    let(Duration.ofSeconds(21));
+
+    // when
+    others.forEach(other -> cluster.loseConnections(repaired, other));
+    others.forEach(other -> cluster.repair(repaired, other));
+    cluster.kill(followers.get(1));
+
+    // then
+    assertThat(Outcomes.append(hasty, "after the repair").offset()).isEqualTo(2);
+  }
+
+  private void appendAll(int records, int recordBytes) {
+    Stream.generate(() -> log.append(new byte[recordBytes]))
+        .limit(records)
+        .toList()
+        .forEach(Outcomes::result);
+  }
+
+  private boolean hasStored(NodeId node, long end) {
+    return partition(client).replicaStates().stream()
+        .anyMatch(replica -> replica.node().equals(node) && replica.logEnd() == end);
+  }
+
+  private static boolean succeeds(CompletableFuture<Appended> append) {
+    return Outcomes.result(append.handle((appended, failure) -> failure == null));
+  }
+
+  /** Lets a fault or a load last for a time. No test waits for a result in this way. */
+  private static void let(Duration pass) {
+    long endNanos = System.nanoTime() + pass.toNanos();
+    for (long left = pass.toNanos(); left > 0; left = endNanos - System.nanoTime()) {
+      LockSupport.parkNanos(left);
+    }
+  }
+}
