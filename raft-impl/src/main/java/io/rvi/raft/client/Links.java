@@ -11,7 +11,9 @@ import io.rvi.spi.ClientSpec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.apache.ratis.conf.RaftProperties;
 
 /**
@@ -79,6 +81,22 @@ final class Links {
       link.completeDirectly();
     }
     return link;
+  }
+
+  /**
+   * Returns where appends are batched and sent. On TCP, a request must reach the network thread in
+   * any case, so batching there delays no append, and collects those that come while it wakes up.
+   * gRPC has threads of its own, so that would be a further handoff.
+   */
+  Executor sender() {
+    if (RaftSettings.requiredTransport(spec.settings()).equals(Optional.of(Transport.GRPC))) {
+      return Runnable::run;
+    }
+    return task -> {
+      if (!network.submit(task)) {
+        task.run();
+      }
+    };
   }
 
   private synchronized NodeLink open(NodeId node) {

@@ -10,8 +10,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A serial executor with no thread of its own. A thread that submits a task to an idle mailbox runs
  * tasks in arrival order until the queue is empty. Tasks never overlap or nest, so the state that
- * they share needs no lock. Because there is no thread handoff, an uncontended append is sent on
- * its caller's thread.
+ * they share needs no lock.
  *
  * <p>The mailbox also runs an <em>idle task</em> whenever its queue becomes empty. The idle task
  * can do shared work once for many tasks, such as sending the records that they queued.
@@ -38,10 +37,21 @@ final class Mailbox implements Executor {
 
   @Override
   public void execute(Runnable task) {
+    execute(task, Runnable::run);
+  }
+
+  /**
+   * Submits a task, and lets {@code runner} run the tasks if the mailbox is idle. The runner must
+   * not drop that work.
+   */
+  void execute(Runnable task, Executor runner) {
     tasks.add(task);
-    if (waiting.getAndIncrement() > 0) {
-      return;
+    if (waiting.getAndIncrement() == 0) {
+      runner.execute(this::drain);
     }
+  }
+
+  private void drain() {
     do {
       run(tasks.remove());
       if (waiting.get() == 1) {

@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * from being stored after later ones.
  *
  * <p>All mutable state is confined to the mailbox, a serial executor. Records are sent when the
- * mailbox drains or a batch is full. The appends of a burst therefore share one request. Such a
- * burst occurs, for example, when a batch completes and its callers all append again.
+ * mailbox drains or a batch is full. An append leaves the draining to the {@linkplain Links#sender
+ * sender}, so the appends of a burst share one request without any timer.
  */
 final class PartitionAppender {
   private static final Duration PAUSE_STEP = Duration.ofMillis(5);
@@ -44,6 +45,7 @@ final class PartitionAppender {
   private final NodeWindows.Share share;
   private final Routes routes;
   private final Clock clock;
+  private final Executor sender;
   private final PartitionLeaders leaders;
   private final Mailbox mailbox = new Mailbox(this::pump);
   private final UUID producer = UUID.randomUUID();
@@ -84,6 +86,7 @@ final class PartitionAppender {
     this.share = windows.new Share();
     this.routes = new Routes(leaders, limits, windows, links, clock);
     this.clock = clock;
+    this.sender = links.sender();
     this.queue = new RecordQueue(limits);
   }
 
@@ -105,7 +108,7 @@ final class PartitionAppender {
               + " bytes; wait for appends to complete");
     }
     PendingRecord pending = new PendingRecord(payload.clone(), clock.now(), budget);
-    mailbox.execute(() -> enqueue(pending));
+    mailbox.execute(() -> enqueue(pending), sender);
     return pending.future();
   }
 
