@@ -3,16 +3,20 @@ package io.rvi.bench.jmh;
 import static io.rvi.bench.jmh.ExpectedTime.number;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.engine.LogHeap;
 import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
+import io.rvi.bench.internal.engine.PlannedLoad.Unpaced;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.Settings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -64,21 +68,31 @@ final class HeapCheck {
     boolean isEmbedded = cells.get(0).topology() == Topology.EMBEDDED;
     if (List.of(AppendLatency.class.getName(), AppendThroughput.class.getName())
         .contains(entry.getUserClassQName())) {
-      Phase all = new Phase(LogHeap.BATCHES_PER_SECOND_MAX, ExpectedTime.fork(options, entry, one));
-      return Optional.of(new PlannedLoad(cells, List.of(all), isEmbedded, "-i, -r, -wi or -w"));
+      WarmUpLimits limits =
+          new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(number(one, "warmUpMaxSeconds")));
+      double warmUp = ExpectedTime.warmUp(cells.get(0), limits);
+      Unpaced all = new Unpaced(warmUp, ExpectedTime.fork(options, entry, one) - warmUp);
+      return Optional.of(new PlannedLoad(cells, List.of(), all, isEmbedded, "-i, -r, -wi or -w"));
     }
-    if (number(one, "seconds") == 0 || "read".equals(one.params().get("operation"))) {
+    int seconds = number(one, "seconds");
+    if (seconds == 0 || "read".equals(one.params().get("operation"))) {
       return Optional.empty();
     }
     int rate = number(one, "ratePerSecond");
-    double warmUp =
-        ExpectedTime.warmUp(cells.get(0), JmhWarmUp.limits(number(one, "warmUpSeconds")));
-    Phase all =
-        new Phase(
-            rate > 0 ? rate : LogHeap.BATCHES_PER_SECOND_MAX,
-            warmUp / cells.size() + number(one, "seconds"));
-    String keys = (rate > 0 ? "ratePerSecond, " : "") + "seconds or warmUpSeconds";
-    return Optional.of(new PlannedLoad(cells, List.of(all), isEmbedded, keys));
+    WarmUpLimits limits = JmhWarmUp.limits(number(one, "warmUpSeconds"));
+    double warmUp = ExpectedTime.warmUp(cells.get(0), limits);
+    Unpaced priming = Unpaced.ofWarmUp(limits, warmUp, cells.size());
+    String keys = "seconds or warmUpSeconds";
+    if (rate == 0) {
+      return Optional.of(
+          new PlannedLoad(cells, List.of(), priming.plus(seconds), isEmbedded, keys));
+    }
+    Shape shape =
+        new Shape(
+            rate, limits.min(), Duration.ofSeconds(seconds), Duration.ZERO, Duration.ZERO, null);
+    Phase paced = Phase.of(shape, warmUp / cells.size() + seconds);
+    return Optional.of(
+        new PlannedLoad(cells, List.of(paced), priming, isEmbedded, "ratePerSecond, " + keys));
   }
 
   private static LogHeap heap(PlannedLoad load, Combination one) {

@@ -317,13 +317,13 @@ final class JmhOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "OpenLoopLatency -p ratePerSecond=1000 -p seconds=1000, lower ratePerSecond",
-    "OpenLoopLatency -p ratePerSecond=1000 -p warmUpSeconds=1000, lower ratePerSecond",
-    "OpenLoopLatency -p ratePerSecond=10000 -p partitions=10, lower ratePerSecond",
-    "OpenLoopLatency -p ratePerSecond=10000 -p settings=batchBytes=1KiB, lower ratePerSecond",
-    "'LatencyByReplicas -p replicas=1,3,5 -p ratePerSecond=1000 -p seconds=400', raise nodeHeap",
-    "SaturationAgainstFloor -p seconds=1000, lower seconds",
-    "AppendThroughput -i 20 -r 60, lower -i",
+    "OpenLoopLatency -p ratePerSecond=1000 -p seconds=20000, lower ratePerSecond",
+    "OpenLoopLatency -p ratePerSecond=10 -p warmUpSeconds=3600, lower ratePerSecond",
+    "OpenLoopLatency -p ratePerSecond=200000 -p partitions=50, lower ratePerSecond",
+    "OpenLoopLatency -p ratePerSecond=200000 -p settings=batchBytes=1KiB, lower ratePerSecond",
+    "'LatencyByReplicas -p replicas=1,3,5 -p ratePerSecond=1000 -p seconds=7200', raise nodeHeap",
+    "SaturationAgainstFloor -p seconds=3600, lower seconds",
+    "AppendThroughput -i 60 -r 60, lower -i",
     "AppendLatency -i 100000 -r 60 -p topology=embedded, -jvmArgs"
   })
   void shouldWarnOfALoadThatWouldFillTheHeapOfRaft(String line, String remedy) throws Exception {
@@ -332,14 +332,15 @@ final class JmhOptionsTest {
     assertThat(warningsOnAnyDisk())
         .singleElement()
         .asString()
-        .contains("raft would exhaust the heap", remedy);
+        .contains("raft may exhaust the heap", remedy);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "-p backend=raft",
-        "OpenLoopLatency -p ratePerSecond=10000",
+        "OpenLoopLatency -p ratePerSecond=1000",
+        "OpenLoopLatency -p ratePerSecond=100000 -p seconds=86400 -p settings=log.retention.bytes=64MiB",
         "OpenLoopLatency -p ratePerSecond=1000 -p seconds=1000 -p backend=isr",
         "OpenLoopLatency -p ratePerSecond=1000 -p seconds=1000 -p operation=read",
         "ReadThroughput -i 20 -r 60"

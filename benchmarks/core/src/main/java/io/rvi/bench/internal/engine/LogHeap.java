@@ -1,23 +1,31 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
+import java.util.List;
 import java.util.Locale;
 
 /**
- * Estimates the heap needed during a load, for backends that keep their log index on the heap.
+ * Estimates the most heap that a load can need, for backends that keep their log index on the heap.
  *
  * <p>{@code doctor}, {@code run} and {@code plan} warn if the log would outgrow the disk, or if its
- * entries would take more than two thirds of the heap.
+ * entries could take more than two thirds of the heap.
  */
 public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings settings) {
   /**
-   * The approximate batch rate that one client reaches for one partition on two cores. Higher
-   * append rates make the batches larger instead.
+   * The requests a second that a closed loop makes on cold JVMs. Over the estimated warm-up of
+   * three Raft nodes, this gives 90,000. No warm-up in the published bundles made more than 80,000.
    */
-  public static final double BATCHES_PER_SECOND_MAX = 1_000;
+  private static final double COLD_REQUESTS_PER_SECOND = 500;
+
+  /** The same on warm JVMs, which assumes that a request takes 0.2 ms. */
+  private static final double WARM_REQUESTS_PER_SECOND = 5_000;
+
+  /** The heap that a node with empty logs needs. */
+  private static final long RESERVED_BYTES = 16 << 20;
 
   /**
    * The usable share of the heap. It is the share that the old generation takes, because all
@@ -30,17 +38,19 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
    * keeps no entries on the heap.
    */
   public double bytes() {
-    return entries() * bytesPerEntry() / USABLE_HEAP_SHARE;
+    return bytesPerEntry() == 0
+        ? 0
+        : RESERVED_BYTES + entries() * bytesPerEntry() / USABLE_HEAP_SHARE;
   }
 
   /**
-   * Returns the warning that the load does not fit in the heap. It offers {@code remedy} as an
+   * Returns the warning that the load may not fit in the heap. It offers {@code remedy} as an
    * alternative to lowering the load.
    */
   public String warning(String remedy) {
     return String.format(
         Locale.ROOT,
-        "%s would exhaust the heap: it keeps up to %d bytes for each log entry, and %s, so about"
+        "%s may exhaust the heap: it keeps %d bytes for each log entry, and %s, so up to"
             + " %,d entries need %s of %d MiB; %s%s, or lower %s",
         load.backend(),
         bytesPerEntry(),
@@ -58,12 +68,31 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
    * JVM holds all replicas. Otherwise the fullest JVM holds one replica for each cell of the load.
    */
   private double entries() {
-    double batchesMax = BATCHES_PER_SECOND_MAX * layout.producers() * layout.partitions();
-    int batchBytes = settings.get(CommonSettings.BATCH_BYTES);
-    int recordsPerBatchMax = Math.max(1, batchBytes / load.cells().get(0).recordBytes());
-    double perReplica =
-        log().peak(rate -> Math.max(Math.min(rate, batchesMax), rate / recordsPerBatchMax));
+    double perReplica = log().peak(this::entriesPerSecond) + unpacedEntries();
     return perReplica * (load.isEmbedded() ? load.replicas() : load.cells().size());
+  }
+
+  /**
+   * Returns the most entries that a phase can make in a second. An append that is due by itself can
+   * become an entry of its own. Appends that are due together fill each client's requests in
+   * flight, and the rest of them then share as few further requests as they fit in.
+   */
+  private double entriesPerSecond(Phase phase) {
+    int recordsPerBatch =
+        Math.max(1, settings.get(CommonSettings.BATCH_BYTES) / load.cells().get(0).recordBytes());
+    double requests =
+        (settings.get(CommonSettings.IN_FLIGHT) + 1.0) * layout.producers() * layout.partitions();
+    double perGroup =
+        Math.min(phase.group(), requests + Math.floorDiv(phase.group(), recordsPerBatch));
+    return phase.ratePerSecond() / phase.group() * perGroup;
+  }
+
+  private double unpacedEntries() {
+    List<Phase> requests =
+        List.of(
+            new Phase(COLD_REQUESTS_PER_SECOND, 1, load.unpaced().coldSeconds()),
+            new Phase(WARM_REQUESTS_PER_SECOND, 1, load.unpaced().warmSeconds()));
+    return log().peak(requests, Phase::ratePerSecond);
   }
 
   /** The retained part of the log. */

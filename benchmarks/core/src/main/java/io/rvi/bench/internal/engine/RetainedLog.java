@@ -6,8 +6,9 @@ import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Settings;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleUnaryOperator;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Estimates how much data one replica of a topic retains at any one time during a load. */
@@ -29,22 +30,31 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
    * Returns the peak amount that the replica retains of some quantity, such as records or log
    * entries.
    *
-   * @param perSecond maps an append rate to the growth of the quantity per second
+   * @param perSecond maps a phase to the growth of the quantity per second
    */
-  public double peak(DoubleUnaryOperator perSecond) {
+  public double peak(ToDoubleFunction<Phase> perSecond) {
+    return peak(load.phases(), perSecond);
+  }
+
+  /**
+   * Returns the peak during some phases. No phase contributes more than it makes or than retention
+   * keeps of it, and a mixture retains no more than its densest phase would alone.
+   */
+  double peak(List<Phase> phases, ToDoubleFunction<Phase> perSecond) {
     double all = 0;
     double retained = 0;
-    for (Phase phase : load.phases()) {
-      double growth = perSecond.applyAsDouble(phase.ratePerSecond());
-      all += growth * phase.seconds();
-      retained = Math.max(retained, growth * retainedSeconds(phase.ratePerSecond()));
+    for (Phase phase : phases) {
+      double growth = perSecond.applyAsDouble(phase);
+      double kept = growth * retainedSeconds(phase.ratePerSecond());
+      all += Math.min(growth * phase.seconds(), kept);
+      retained = Math.max(retained, kept);
     }
     return Math.min(all, retained);
   }
 
-  /** The most payload bytes that the replica retains. */
+  /** The most payload bytes of the fixed-rate phases that the replica retains. */
   public double bytes() {
-    return peak(rate -> rate) * load.cells().get(0).recordBytes();
+    return peak(Phase::ratePerSecond) * load.cells().get(0).recordBytes();
   }
 
   private double retainedSeconds(double ratePerSecond) {

@@ -4,12 +4,14 @@ import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.LogHeap;
 import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
+import io.rvi.bench.internal.engine.PlannedLoad.Unpaced;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RetainedLog;
 import io.rvi.bench.internal.engine.Trial;
@@ -32,9 +34,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns if a fixed-rate load would exhaust the heap, the disk or a backend's quota. It warns
- * instead of failing because the estimate is uncertain: batching and warm-ups depend on the
- * machine, and a rate sweep may stop early.
+ * Warns if a load may exhaust the heap, the disk or a backend's quota. It warns instead of failing
+ * because the estimate is uncertain: batching and warm-ups depend on the machine, and a rate sweep
+ * may stop early.
  */
 public record LogGrowthCheck(PlannedRun run) {
   private static final String LOAD_KEYS = "ratePerSecond, duration or warmup";
@@ -159,7 +161,7 @@ public record LogGrowthCheck(PlannedRun run) {
           .map(
               ofSize ->
                   Groups.by(ofSize, new SharedClusters(plan)::clusterOf).stream()
-                      .map(cells -> atRunRate(cells, duration, Pairing.isInOneJvm(plan)))
+                      .map(cells -> ofLatency(cells, duration))
                       .toList());
     }
     if (trial.step() != null || Experiments.of(trial).replacedKeys().containsKey("duration")) {
@@ -168,20 +170,37 @@ public record LogGrowthCheck(PlannedRun run) {
     // Some trials end as soon as their last event, such as a crash, is over. They may be shorter
     // than the configured duration.
     double seconds = Math.min(duration, trial.task().seconds());
-    return trial.cells().stream().map(cell -> List.of(atRunRate(List.of(cell), seconds, false)));
+    return trial.cells().stream().map(cell -> List.of(atRunRate(cell, seconds)));
   }
 
   /**
-   * Plans a load at the run's rate. Topics that share JVMs are warmed up alternately, so each topic
-   * gets only a part of the warm-up time.
+   * Plans a load of the latency experiment. Topics that share JVMs are warmed up alternately, so
+   * each topic gets only a part of the warm-up time.
    */
-  private PlannedLoad atRunRate(List<Cell> cells, double seconds, boolean isInOneJvm) {
+  private PlannedLoad ofLatency(List<Cell> cells, double seconds) {
+    Shape shape = run.plan().shape();
     Cell widest = cells.get(0);
-    double warmUp = Estimates.warmUp(run.plan().shape(), widest) / cells.size();
+    boolean isEmbedded = Pairing.isInOneJvm(run.plan()) || widest.topology() == Topology.EMBEDDED;
+    double warmUp =
+        isEmbedded ? Estimates.warmUpInOneJvm(shape, widest) : Estimates.warmUp(shape, widest);
     return new PlannedLoad(
         cells,
-        List.of(new Phase(run.plan().shape().ratePerSecond(), warmUp + seconds)),
-        isInOneJvm || widest.topology() == Topology.EMBEDDED,
+        List.of(Phase.of(shape, warmUp / cells.size() + seconds)),
+        Unpaced.ofWarmUp(shape.warmUpLimits(), warmUp, cells.size())
+            .plus(Estimates.seconds(shape.saturation())),
+        isEmbedded,
+        LOAD_KEYS);
+  }
+
+  /** Plans the load of another experiment, which never sends its appends in groups. */
+  private PlannedLoad atRunRate(Cell cell, double seconds) {
+    Shape shape = run.plan().shape();
+    double warmUp = Estimates.warmUp(shape, cell);
+    return new PlannedLoad(
+        List.of(cell),
+        List.of(new Phase(shape.ratePerSecond(), 1, warmUp + seconds)),
+        Unpaced.ofWarmUp(shape.warmUpLimits(), warmUp, 1),
+        cell.topology() == Topology.EMBEDDED,
         LOAD_KEYS);
   }
 

@@ -12,6 +12,7 @@ import io.rvi.bench.lab.Lab;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,36 +34,61 @@ final class LogGrowthCheckTest {
 
   @TempDir private Path temp;
 
+  /** Settings that make the warnings appear for any plausible size of an entry. */
+  private static final String TIGHT = MILLION + " nodeHeap=64MiB";
+
+  /** The guide's example of a long run. */
+  private static final String LONG =
+      "backend=raft experiment=latency replicas=3 flush=none saturation=0s recordBytes=100B"
+          + " ratePerSecond=20000 duration=30min log.retention.bytes=512MiB";
+
   /**
-   * Log entries may use two thirds of the heap. At 440 bytes each, a million entries therefore need
-   * a heap of 629.4 MiB.
+   * The preset's warm-up of 1 s can add 5,000 entries. Above 10,000 a second, a long load sends
+   * groups, each of which can fill a client's five requests in flight, and one more.
    */
   @ParameterizedTest
   @CsvSource({
-    "nodeHeap=629MiB, '1,000,000', 630",
-    "replicas=3 flush=none;group duration=1999500ms, '2,000,000', 1259",
-    "ratePerSecond=2000 duration=999s, '1,000,000', 630",
-    "ratePerSecond=2000 duration=999s producers=2, '2,000,000', 1259",
-    "ratePerSecond=2000 duration=999s recordBytes=64KiB, '2,000,000', 1259",
-    "experiment=deployment, '1,000,000', 630"
+    "seed=1, 1005000",
+    "flush=none;group duration=1999500ms, 2005000",
+    "ratePerSecond=2000 duration=999s, 2005000",
+    "ratePerSecond=10000 duration=399s, 4005000",
+    "ratePerSecond=24000 duration=999s, 7205000",
+    "ratePerSecond=24000 duration=999s inFlight=1, 2405000",
+    "ratePerSecond=24000 duration=999s producers=2, 14405000",
+    "ratePerSecond=24000 duration=999s partitions=4, 24005000",
+    "ratePerSecond=24000 duration=999s batchBytes=4KiB, 13205000",
+    "ratePerSecond=24000 duration=999s recordBytes=64KiB, 24005000",
+    "ratePerSecond=10 warmup=1000s duration=1000s, 5020000",
+    "saturation=100s, 1505000",
+    "experiment=deployment, 1005000"
   })
-  void shouldStateTheHeapThatTheEntriesNeed(String keys, String entries, int mebibytes) {
-    assertThat(check(MILLION + " " + keys).heap(GIB).orElseThrow().text())
-        .contains("about " + entries + " entries need a nodeHeap of " + mebibytes + " MiB")
+  void shouldStateTheHeapThatTheMostEntriesNeed(String keys, long entries) {
+    assertThat(check(TIGHT + " saturation=0s " + keys).heap(GIB).orElseThrow().text())
+        .contains(needs(entries, "a nodeHeap"))
         .endsWith("raise nodeHeap, or lower ratePerSecond, duration or warmup");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"nodeHeap=630MiB", "backend=isr", "ratePerSecond=10000 duration=399s"})
-  void shouldAcceptALoadThatFitsTheHeap(String keys) {
-    assertThat(check(MILLION + " " + keys).heap(GIB)).isEmpty();
+  @Test
+  void shouldAcceptExactlyTheHeapThatItNames() {
+    String keys = MILLION + " saturation=0s nodeHeap=";
+    long needed = mebibytes(1_005_000);
+
+    assertThat(check(keys + needed + "MiB").heap(GIB)).isEmpty();
+    assertThat(check(keys + (needed - 1) + "MiB").heap(GIB)).isPresent();
+  }
+
+  @Test
+  void shouldNotWarnOfABackendWithoutAnIndexOnTheHeap() {
+    assertThat(check(TIGHT + " backend=isr").heap(GIB)).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"log.retention.bytes=64MiB", "log.retention.ms=2min"})
   void shouldAcceptALoadWhoseRetainedPartFits(String retention) {
-    LogGrowthCheck check = check(MILLION + " " + retention);
+    String keys = MILLION + " nodeHeap=" + Math.max(64, mebibytes(200_000)) + "MiB ";
+    LogGrowthCheck check = check(keys + retention);
 
+    assertThat(check(keys.strip()).heap(GIB)).isPresent();
     assertThat(check.heap(GIB)).isEmpty();
     assertThat(check.disk(GIB / 4)).isEmpty();
   }
@@ -70,24 +96,51 @@ final class LogGrowthCheckTest {
   /** The retained 900 MiB plus one segment of 16 MiB hold 937,984 records. */
   @Test
   void shouldNameTheRetentionKey() {
-    LogGrowthCheck check = check(MILLION + " log.retention.bytes=900MiB");
+    LogGrowthCheck check = check(TIGHT + " saturation=0s log.retention.bytes=900MiB");
 
     assertThat(check.heap(GIB).orElseThrow().text())
-        .contains("937,984 entries", "lower log.retention.bytes");
+        .contains("942,984 entries", "lower log.retention.bytes");
     assertThat(check.disk(GIB).orElseThrow().text())
         .contains("about 2748 MiB", "lower log.retention.bytes");
-    assertThat(check(MILLION).heap(GIB).orElseThrow().text()).contains("set log.retention.bytes");
-    assertThat(check(MILLION + " backend=ratis flush=group").heap(GIB).orElseThrow().text())
+    assertThat(check(TIGHT).heap(GIB).orElseThrow().text()).contains("set log.retention.bytes");
+    assertThat(check(TIGHT + " backend=ratis flush=group").heap(GIB).orElseThrow().text())
         .doesNotContain("retention");
+  }
+
+  /**
+   * Retention keeps 528 MiB, or 276.8 s of 1,250 groups of six entries. The warm-up's closed loop
+   * adds to these 2,076,180 entries.
+   */
+  @Test
+  void shouldWarnIfTheIndexCanFillBeforeRetentionDeletesAnything() {
+    assertThat(
+            check(LONG + " nodeHeap=" + mebibytes(2_076_180) + "MiB")
+                .heap(GIB)
+                .orElseThrow()
+                .text())
+        .contains("its retention keeps too much", "lower log.retention.bytes, raise nodeHeap");
+    assertThat(check(LONG + " nodeHeap=" + mebibytes(2_300_000) + "MiB").heap(GIB)).isEmpty();
   }
 
   @Test
   void shouldCountEveryEmbeddedReplicaAgainstTheOwnHeap() {
-    LogGrowthCheck check = check(MILLION + " topology=embedded");
+    LogGrowthCheck check = check(TIGHT + " saturation=0s topology=embedded");
+    long needed = mebibytes(3_015_000) << 20;
 
-    assertThat(check.heap(GIB).orElseThrow().text())
-        .contains("3,000,000 entries need a heap in this JVM of 1889 MiB", "topology=processes");
-    assertThat(check.heap(2 * GIB)).isEmpty();
+    assertThat(check.heap(needed - (1 << 20)).orElseThrow().text())
+        .contains(needs(3_015_000, "a heap in this JVM"), "topology=processes");
+    assertThat(check.heap(needed)).isEmpty();
+  }
+
+  private static String needs(long entries, String heap) {
+    return String.format(
+        Locale.ROOT, "up to %,d entries need %s of %d MiB", entries, heap, mebibytes(entries));
+  }
+
+  /** The entries may use two thirds of the heap beyond 16 MiB. */
+  private static long mebibytes(long entries) {
+    return 16
+        + (long) Math.ceil(1.5 * entries * Lab.backend("raft").heapBytesPerEntry() / (1 << 20));
   }
 
   @Test
@@ -128,10 +181,11 @@ final class LogGrowthCheckTest {
     // Each step lasts 500 s including its warm-up. One step runs at 500 appends a second, and one
     // at 1,000. The sweep's two bisection steps are also counted at 1,000, the highest rate.
     LogGrowthCheck check =
-        check("preset=smoke backend=raft experiment=rate rates=500;1000 rateTime=499s");
+        check(
+            "preset=smoke backend=raft experiment=rate rates=500;1000 rateTime=499s nodeHeap=64MiB");
 
     assertThat(check.heap(GIB).orElseThrow().text())
-        .contains("1,750,000 entries", "lower rates, rateTime or rateSteps");
+        .contains("1,755,000 entries", "lower rates, rateTime or rateSteps");
     assertThat(check.disk(GIB).orElseThrow().text()).contains("need about 5127 MiB");
   }
 
@@ -156,8 +210,8 @@ final class LogGrowthCheckTest {
   @ValueSource(strings = {"plan", "doctor"})
   void shouldWarnBeforeARun(String command) {
     SmallRun.of(
-            command, temp, "backend=raft", "ratePerSecond=1000", "duration=30min", "recordBytes=64")
-        .expect(ExitCode.FINE, "raft would exhaust the heap", "raise nodeHeap");
+            command, temp, "backend=raft", "ratePerSecond=1000", "duration=10h", "recordBytes=32")
+        .expect(ExitCode.FINE, "raft may exhaust the heap", "raise nodeHeap");
   }
 
   /**

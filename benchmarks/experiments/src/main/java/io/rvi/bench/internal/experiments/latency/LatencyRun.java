@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
+import io.rvi.bench.internal.engine.PlannedLoad.Unpaced;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.SharedClusters;
@@ -240,11 +241,10 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return new PlannedLoad(
         cells,
         List.of(
-            new Phase(
-                plan.shape().ratePerSecond(),
-                measured + warmUpSeconds(cells.get(0)) / cells.size()),
-            new Phase(
-                high.ratePerSecond(), measured + Estimates.furtherWarmUp(high) / cells.size())),
+            Phase.of(plan.shape(), measured + warmUpSeconds(cells.get(0)) / cells.size()),
+            Phase.of(high, measured + Estimates.furtherWarmUp(high) / cells.size())),
+        Unpaced.ofWarmUp(plan.shape().warmUpLimits(), warmUpSeconds(cells.get(0)), cells.size())
+            .plus(Estimates.seconds(plan.shape().saturation())),
         isEmbedded(),
         "highRatePerSecond, duration or warmup");
   }

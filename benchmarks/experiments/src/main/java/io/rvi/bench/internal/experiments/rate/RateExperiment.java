@@ -19,11 +19,13 @@ import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedLoad;
+import io.rvi.bench.internal.engine.PlannedLoad.Unpaced;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.stored.plan.RateGroups;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.FollowUp;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -187,14 +189,24 @@ public final class RateExperiment implements Experiment {
     }
     double seconds = Estimates.seconds(own.warmUp().plus(own.length()));
     List<PlannedLoad.Phase> phases = new ArrayList<>();
-    own.ladder().forEach(rate -> phases.add(new PlannedLoad.Phase(rate, seconds)));
-    phases.add(new PlannedLoad.Phase(Collections.max(own.ladder()), own.steps() * seconds));
+    own.ladder().forEach(rate -> phases.add(phase(plan, rate, seconds)));
+    phases.add(phase(plan, Collections.max(own.ladder()), own.steps() * seconds));
     String keys = "rates, rateTime or rateSteps";
+    WarmUpLimits limits = plan.shape().warmUpLimits(own.warmUp());
     return own.cells().stream()
         .map(
             cell ->
-                new PlannedLoad(List.of(cell), phases, cell.topology() == Topology.EMBEDDED, keys))
+                new PlannedLoad(
+                    List.of(cell),
+                    phases,
+                    Unpaced.ofWarmUp(limits, Estimates.warmUp(plan.shape(), cell), 1),
+                    cell.topology() == Topology.EMBEDDED,
+                    keys))
         .toList();
+  }
+
+  private static PlannedLoad.Phase phase(Plan plan, int rate, double seconds) {
+    return new PlannedLoad.Phase(rate, RateGroups.size(plan, rate), seconds);
   }
 
   @Override
