@@ -113,7 +113,8 @@ public class AppendThroughput extends LayoutParams {
     private void throwFailure() {
       Throwable cause = failure.get();
       if (cause != null) {
-        throw new IllegalStateException("an append failed; this is no throughput", cause);
+        throw new IllegalStateException(
+            "an append failed, so there is no throughput: " + cause.getMessage(), cause);
       }
     }
   }

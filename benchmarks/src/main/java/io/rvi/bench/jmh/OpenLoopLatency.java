@@ -118,10 +118,14 @@ public class OpenLoopLatency {
   /**
    * Rejects a trial whose results would understate its latency.
    *
-   * @throws IllegalStateException if the target rate was missed, so many operations failed that a
-   *     percentile would be infinite, or the consumers fell behind
+   * @throws IllegalStateException if the backend refused appends, the target rate was missed, so
+   *     many operations failed that a percentile would be infinite, or the consumers fell behind
    */
   static void requireFigures(LoadFinding load) {
+    LoadFinding.Refusal refusal = load.refusal();
+    if (refusal != null) {
+      throw new IllegalStateException("the backend refused appends: " + refusal.message());
+    }
     Optional<Warning> missed = MissedRate.warning(List.of(load));
     if (missed.isPresent()) {
       throw new IllegalStateException(missed.get().text() + "; lower ratePerSecond");

@@ -62,6 +62,9 @@ final class JmhEndingTest {
     "ReadThroughput -p backend=stores-nothing -p replicas=1 -p filled=30 -f 1, 4, were lost in",
     APPENDS + " -p backend=stores-nothing -f 1 -i 1, 4, lost",
     APPENDS + " -p backend=stores-nothing -f 1 -i 2 -foe false, 4, PROMISE BROKEN",
+    "OpenLoopLatency -p backend=fills-up -p topology=embedded -f 0 -p ratePerSecond=2000 -p seconds=1000"
+        + " -p warmUpSeconds=0 -p floorSeconds=0, 7, buy a larger disk",
+    "AppendThroughput -p backend=fills-up -p topology=embedded -f 1 -wi 0 -r 1000, 7, buy a larger disk",
     APPENDS + " -p backend=memory -f 1 -jvmArgs -Xunknown, 7, exit code 1",
     APPENDS + " -p backend=memory -f 1 -jvmArgs -Xunknown -foe false -v SILENT, 7, 1 of 1 fork"
   })

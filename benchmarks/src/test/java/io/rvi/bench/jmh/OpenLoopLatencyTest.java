@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.rvi.api.ErrorCode;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
@@ -74,6 +75,18 @@ final class OpenLoopLatencyTest {
             100, 90, fast, failed, fast, 1, 1, none, isSaturated, false, false, 0, none, null);
 
     assertThatThrownBy(() -> OpenLoopLatency.requireFigures(load)).hasMessageContaining(why);
+  }
+
+  @Test
+  void shouldFailWithTheBackendsErrorIfItRefusedAppends() {
+    Percentile fast = new Percentile(0.5, 1, false, true, 1_000);
+    OutcomeCounts none = new OutcomeCounts(Map.of());
+    LoadFinding load =
+        new LoadFinding(100, 99, fast, fast, fast, 1, 1, none, false, false, false, 0, none, null)
+            .stoppedBy(new LoadFinding.Refusal(ErrorCode.STORAGE, "the disk is full", false));
+
+    assertThatThrownBy(() -> OpenLoopLatency.requireFigures(load))
+        .hasMessage("the backend refused appends: the disk is full");
   }
 
   @Test

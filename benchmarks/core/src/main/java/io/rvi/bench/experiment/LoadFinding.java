@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.rvi.api.ErrorCode;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.experiment.internal.marks.ConditionMarks;
 import io.rvi.bench.load.OutcomeCounts;
@@ -9,6 +10,7 @@ import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  *     if it was not checked
  * @param slices the time slices, one per round, in which the load took turns with other loads; null
  *     if the load ran alone, and in bundles older than rules version 7 (see {@code Plan.RULES})
+ * @param refusal why the backend refused appends; null if it did not, and in older bundles
  */
 public record LoadFinding(
     double targetPerSecond,
@@ -68,7 +71,17 @@ public record LoadFinding(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SlowestTimes slowest,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit audit,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit throughputAudit,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Slices slices) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Slices slices,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Refusal refusal) {
+  /**
+   * An error that only an operator can remedy, such as a full disk. It stopped the load, whose
+   * throughput therefore means nothing.
+   *
+   * @param message the backend's error and remedy, as text for display
+   * @param atFullSpeed whether the open loop had ended before, so that its latencies are valid
+   */
+  public record Refusal(ErrorCode code, String message, boolean atFullSpeed) {}
+
   /**
    * The check that all replicas took part in a load and that its records were kept.
    *
@@ -96,6 +109,58 @@ public record LoadFinding(
 
   public LoadFinding {
     ownNs = ownNs == null ? null : List.copyOf(ownNs);
+  }
+
+  /** A finding without a refusal. */
+  public LoadFinding(
+      double targetPerSecond,
+      double achievedPerSecond,
+      Percentile p50,
+      Percentile p99,
+      Percentile p999,
+      long serviceP50Ns,
+      long latenessP99Ns,
+      OutcomeCounts counts,
+      boolean saturated,
+      boolean senderLate,
+      boolean unsteady,
+      double throughputPerSecond,
+      OutcomeCounts throughputCounts,
+      @Nullable LoadConditions conditions,
+      @Nullable LoadBytes bytes,
+      @Nullable List<Long> ownNs,
+      @Nullable WarmUpCurve warmUp,
+      @Nullable WarmUpCurve throughputWarmUp,
+      @Nullable LoadFinding endToEnd,
+      @Nullable SlowestTimes slowest,
+      @Nullable Audit audit,
+      @Nullable Audit throughputAudit,
+      @Nullable Slices slices) {
+    this(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        saturated,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp,
+        endToEnd,
+        slowest,
+        audit,
+        throughputAudit,
+        slices,
+        null);
   }
 
   /** A finding that was not audited. */
@@ -305,6 +370,43 @@ public record LoadFinding(
         conditions,
         null,
         null);
+  }
+
+  /** The refusal that stopped the open loop, if any. */
+  public Optional<Refusal> openLoopRefusal() {
+    return Optional.ofNullable(refusal).filter(one -> !one.atFullSpeed());
+  }
+
+  /**
+   * Returns this finding for an open loop that a refusal stopped. It has missed its rate, however
+   * late that happened, and has no slices from which a ratio could be formed.
+   */
+  public LoadFinding stoppedBy(Refusal why) {
+    return new LoadFinding(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        true,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp,
+        endToEnd == null ? null : endToEnd.stoppedBy(why),
+        slowest,
+        audit,
+        throughputAudit,
+        null,
+        why);
   }
 
   /** The marks of one of this load's percentiles, such as {@code marks(p99())}. */

@@ -3,9 +3,11 @@ package io.rvi.bench.experiment;
 import io.rvi.api.Appended;
 import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
+import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
 import io.rvi.api.LogConsumer;
 import io.rvi.api.NodeId;
+import io.rvi.api.NotCommittedException;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.TopicDescription;
 import io.rvi.memory.BrokenBackend;
@@ -32,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Deliberately broken in-memory backends. Each has a distinct name, so that a {@code Lab} can look
@@ -192,13 +195,12 @@ public final class FlawedBackends {
     }
   }
 
-  private static final class LosingLog implements ReplicatedLog {
-    private final ReplicatedLog log;
+  private static final class LosingLog extends ForwardingLog {
     private long appends;
     private byte[] previous = {};
 
     LosingLog(ReplicatedLog log) {
-      this.log = log;
+      super(log);
     }
 
     @Override
@@ -206,7 +208,57 @@ public final class FlawedBackends {
       if (appends++ != LosesOneRecord.OFFSET) {
         previous = payload.clone();
       }
-      return log.append(previous);
+      return super.append(previous);
+    }
+  }
+
+  /** Refuses every append to a log after the first {@link #RECORDS}. */
+  public static final class FillsUp extends Flawed {
+    public static final String NAME = "fills-up";
+    public static final int RECORDS = 2_500;
+    public static final String ERROR = "the log has no more room; buy a larger disk";
+
+    public FillsUp() {
+      super(NAME, Flaw.NONE);
+    }
+
+    @Override
+    public LogClient connect(ClientSpec spec) throws StartException {
+      return new ForwardingClient(super.connect(spec)) {
+        @Override
+        public ReplicatedLog open(String topic, int partition) {
+          return new FillingLog(super.open(topic, partition));
+        }
+      };
+    }
+  }
+
+  private static final class FillingLog extends ForwardingLog {
+    private final AtomicLong appends = new AtomicLong();
+
+    FillingLog(ReplicatedLog log) {
+      super(log);
+    }
+
+    @Override
+    public CompletableFuture<Appended> append(byte[] payload) {
+      return appends.getAndIncrement() < FillsUp.RECORDS
+          ? super.append(payload)
+          : CompletableFuture.failedFuture(
+              new NotCommittedException(ErrorCode.STORAGE, FillsUp.ERROR));
+    }
+  }
+
+  private static class ForwardingLog implements ReplicatedLog {
+    private final ReplicatedLog log;
+
+    ForwardingLog(ReplicatedLog log) {
+      this.log = log;
+    }
+
+    @Override
+    public CompletableFuture<Appended> append(byte[] payload) {
+      return log.append(payload);
     }
 
     @Override

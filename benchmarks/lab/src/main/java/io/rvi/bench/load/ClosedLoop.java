@@ -1,5 +1,7 @@
 package io.rvi.bench.load;
 
+import io.rvi.api.LogException;
+import io.rvi.bench.load.internal.Refusals;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -36,6 +38,8 @@ public final class ClosedLoop {
   // The first error. If several operations fail at the same time, any of them may count as the
   // first.
   private volatile @Nullable Throwable firstError;
+  private volatile @Nullable LogException refusal;
+  private volatile boolean stopsOnRefusal;
   private volatile boolean isChained;
   private volatile long fromNs;
   private volatile long toNs;
@@ -64,7 +68,7 @@ public final class ClosedLoop {
     toNs = fromNs + plan.measured().toNanos();
     try {
       while (clock.acquire(permits, 1, toNs)) {
-        if (clock.nowNs() >= toNs) {
+        if (isOver(clock.nowNs())) {
           permits.release();
           break;
         }
@@ -97,6 +101,20 @@ public final class ClosedLoop {
     return Optional.ofNullable(firstError);
   }
 
+  /** Makes the load stop sending once it has a {@link #refusal}. */
+  public void stopOnRefusal() {
+    stopsOnRefusal = true;
+  }
+
+  /** The first error of an append that only an operator can remedy, such as a full disk. */
+  public Optional<LogException> refusal() {
+    return Optional.ofNullable(refusal);
+  }
+
+  private boolean isOver(long nowNs) {
+    return nowNs >= toNs || (refusal != null && stopsOnRefusal);
+  }
+
   private void send(long index) {
     long sentNs = clock.nowNs();
     CompletableFuture<?> future;
@@ -114,7 +132,7 @@ public final class ClosedLoop {
         future.whenComplete(
             (result, error) -> {
               long nowNs = ended(sentNs, error);
-              if (!isChained || isOverAlready || nowNs >= toNs) {
+              if (!isChained || isOverAlready || isOver(nowNs)) {
                 permits.release();
               } else {
                 send(started.getAndIncrement());
@@ -126,6 +144,9 @@ public final class ClosedLoop {
     long nowNs = clock.nowNs();
     if (error != null && firstError == null) {
       firstError = error;
+    }
+    if (error != null && refusal == null) {
+      Refusals.of(error).ifPresent(found -> refusal = found);
     }
     if (nowNs >= fromNs && nowNs < toNs) {
       Outcome how = Outcome.of(error);

@@ -1,6 +1,9 @@
 package io.rvi.bench.load;
 
+import io.rvi.api.LogException;
+import io.rvi.bench.load.internal.Refusals;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +43,10 @@ public final class OpenLoop {
   // The start time of the load. It is set once, before the latch opens.
   private volatile long startNs;
   private volatile boolean stopped;
+  private volatile boolean stopsOnRefusal;
+  private volatile @Nullable LogException refusal;
+  // The indexes of the refused operations. Guarded by itself.
+  private final BitSet refused = new BitSet();
 
   /** Prepares a load. */
   public OpenLoop(OpenLoopPlan plan, Operation operation, LoadClock clock) {
@@ -84,7 +91,7 @@ public final class OpenLoop {
       boolean counts = false;
       startNs = clock.nowNs();
       begun.countDown();
-      for (int index = 0; index < log.capacity() && !stopped; index++) {
+      for (int index = 0; index < log.capacity() && !isStopped(); index++) {
         clock.parkUntil(startNs + log.intendedNs(index));
         if (!counts && log.intendedNs(index) >= plan.warmUp().toNanos()) {
           counts = true;
@@ -96,6 +103,10 @@ public final class OpenLoop {
       return new SenderCost(
           clock.processorNs() - processorNs, elapsedNs() - countedFromNs, prompt.realTime());
     }
+  }
+
+  private boolean isStopped() {
+    return stopped || (stopsOnRefusal && refusal != null);
   }
 
   private void send(int index) {
@@ -119,12 +130,44 @@ public final class OpenLoop {
     if (error != null && firstError == null) {
       firstError = error;
     }
+    if (error != null) {
+      Refusals.of(error).ifPresent(found -> noteRefusal(index, found));
+    }
     Outcome how = Outcome.of(error);
     log.ended(index, elapsedNs(), how);
     if (how == Outcome.COMMITTED) {
       latestCommittedSendNs.accumulateAndGet(log.sentNs(index), Math::max);
     }
     inFlight.decrementAndGet();
+  }
+
+  private void noteRefusal(int index, LogException error) {
+    synchronized (refused) {
+      refused.set(index);
+      if (refusal == null) {
+        refusal = error;
+      }
+    }
+  }
+
+  /**
+   * Makes the load stop sending once it has a {@link #refusal}. A load under injected faults must
+   * not do so, because a fault can make a backend refuse appends for a while.
+   */
+  public void stopOnRefusal() {
+    stopsOnRefusal = true;
+  }
+
+  /** The first error of an append that only an operator can remedy, such as a full disk. */
+  public Optional<LogException> refusal() {
+    return Optional.ofNullable(refusal);
+  }
+
+  /** Whether an operation ended with an error of the kind that {@link #refusal} returns. */
+  public boolean wasRefused(int index) {
+    synchronized (refused) {
+      return refused.get(index);
+    }
   }
 
   /** Stops sending. {@link #run} returns after the last operations have ended. */

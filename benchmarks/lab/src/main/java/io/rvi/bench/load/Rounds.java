@@ -20,12 +20,13 @@ public record Rounds(List<LoadResult> results) {
   /**
    * Joins the operations of all rounds on one time axis. The unmeasured warm-up parts (lead-ins) of
    * all rounds come first, followed by the measured parts. Each operation keeps its lateness,
-   * response time and outcome. A single round is returned unchanged.
+   * response time and outcome. A single round is returned unchanged, unless the load ended before
+   * its other rounds.
    *
    * @param whole the plan that was divided into these rounds
    */
   public LoadResult joined(OpenLoopPlan whole) {
-    if (results.size() == 1) {
+    if (results.size() == 1 && results.get(0).plan().measured().equals(whole.measured())) {
       return results.get(0);
     }
     List<Shifted> lines = new ArrayList<>();

@@ -42,6 +42,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   public static final int PIPELINE_DEPTH = 256;
 
   private static final double NS_PER_MS = 1e6;
+  private static final String REFUSED = "the backend refused appends";
 
   /** Creates an instance with a plan's seed and rules. */
   public LoadFigures(Plan plan) {
@@ -80,6 +81,9 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
 
   /** The median saturation throughput. */
   public Figure throughput(List<LoadFinding> loads) {
+    if (loads.stream().anyMatch(load -> load.refusal() != null)) {
+      return Figure.missing("records/s", REFUSED);
+    }
     return marked(
         median(loads, LoadFinding::throughputPerSecond, "records/s"),
         loads,
@@ -97,7 +101,10 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   /** Returns the median of a percentile over the repetitions, in milliseconds. */
   public Figure percentile(List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
     if (loads.stream().anyMatch(LoadFinding::saturated)) {
-      return Figure.missing("ms", "the rate was missed: the figure would be of a growing queue")
+      boolean wasRefused = loads.stream().anyMatch(load -> load.openLoopRefusal().isPresent());
+      return Figure.missing(
+              "ms",
+              wasRefused ? REFUSED : "the rate was missed: the figure would be of a growing queue")
           .withMarks(marksFigures ? List.of(Mark.SATURATED) : List.of());
     }
     List<Percentile> percentiles = loads.stream().map(which).toList();

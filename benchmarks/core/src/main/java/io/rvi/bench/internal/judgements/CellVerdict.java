@@ -9,6 +9,7 @@ import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Records the problems of one cell in one experiment. */
@@ -103,14 +104,16 @@ public final class CellVerdict {
   public void addConsumers(@Nullable LoadFinding load) {
     LoadFinding received = load == null ? null : load.endToEnd();
     addIf(
-        received != null && (received.saturated() || received.counts().of(Outcome.TIMED_OUT) > 0),
+        received != null
+            && received.refusal() == null
+            && (received.saturated() || received.counts().of(Outcome.TIMED_OUT) > 0),
         Severity.DEGRADED,
         "consumers fell behind or missed records");
   }
 
   /**
-   * Records lost records, unfinished read-backs and replica dropouts as problems, even if no figure
-   * has the corresponding mark.
+   * Records refusals, lost records, unfinished read-backs and replica dropouts as problems, even if
+   * no figure has the corresponding mark.
    *
    * @param what a plural noun for the loads, such as "repetitions"
    */
@@ -119,6 +122,10 @@ public final class CellVerdict {
   }
 
   private void addAudits(List<LoadFinding> loads, String what, boolean countsDropouts) {
+    loads.stream()
+        .flatMap(load -> Stream.ofNullable(load.refusal()))
+        .findFirst()
+        .ifPresent(refusal -> addIf(true, Severity.DEGRADED, "appends refused", refusal.message()));
     for (Warning warning : ConditionMarks.of(loads, what, true)) {
       Mark mark = warning.mark();
       addIf(mark == Mark.PROMISE_BROKEN, Severity.UNSAFE, warning);

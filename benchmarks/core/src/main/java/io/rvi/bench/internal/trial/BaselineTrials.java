@@ -2,6 +2,7 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
+import io.rvi.api.LogException;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.FloorTrial;
@@ -148,7 +149,13 @@ public record BaselineTrials(
 
   private static double saturate(ClosedLoopPlan plan, Operation append)
       throws TrialException, InterruptedException {
-    ClosedLoop.Result result = new ClosedLoop(plan, append).saturate();
+    ClosedLoop loop = new ClosedLoop(plan, append);
+    loop.stopOnRefusal();
+    ClosedLoop.Result result = loop.saturate();
+    LogException refusal = loop.refusal().orElse(null);
+    if (refusal != null) {
+      throw new TrialException("the backend refused appends: " + refusal.getMessage(), refusal);
+    }
     if (result.counts().failures() > 0 || result.committedPerSecond() == 0) {
       throw new TrialException("appends failed, or none was committed: " + result.counts(), null);
     }

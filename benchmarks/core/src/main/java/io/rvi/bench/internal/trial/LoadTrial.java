@@ -13,6 +13,7 @@ import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.load.ClosedLoop;
 import io.rvi.bench.load.ClosedLoopPlan;
 import io.rvi.bench.load.Operation;
@@ -34,6 +35,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs two loads on one topic: an open loop for latency and a full pipeline for throughput. Both
@@ -64,7 +67,10 @@ public final class LoadTrial implements AutoCloseable {
   private static final int OWN_QUANTILES = 200;
   private static final double PERCENT = 100;
 
+  private static final Logger LOG = LoggerFactory.getLogger(LoadTrial.class);
+
   private final Cluster cluster;
+  private final Cell cell;
   private final Shape shape;
   private final Duration deadline;
   private final Duration roundTrip;
@@ -80,6 +86,7 @@ public final class LoadTrial implements AutoCloseable {
   private LoadFinding.@Nullable Audit latencyFound;
   private boolean keepsSlowest;
   private Optional<Throwable> throughputError = Optional.empty();
+  private Optional<LogException> throughputRefusal = Optional.empty();
   private LoadFindings.@Nullable Slicing slicing;
 
   /** Prepares loads on an existing topic. */
@@ -118,6 +125,7 @@ public final class LoadTrial implements AutoCloseable {
       Function<OpenLoad.Setup, OpenLoad> kind)
       throws StartException, TrialException, InterruptedException {
     this.cluster = cluster;
+    this.cell = cell;
     this.shape = shape;
     this.deadline = CellSettings.deadline(cell);
     this.roundTrip =
@@ -209,9 +217,34 @@ public final class LoadTrial implements AutoCloseable {
             .toList();
   }
 
-  /** Runs one round of the open loop. */
+  /** Runs one round of the open loop, unless the backend has refused an earlier one. */
   public void latencyRound() throws TrialException, IOException, InterruptedException {
-    open.round();
+    if (!isRefused()) {
+      open.round();
+      open.refusal().ifPresent(this::announce);
+    }
+  }
+
+  /** Whether the backend has refused an append of the open loop, which stopped it for good. */
+  public boolean isRefused() {
+    return open.refusal().isPresent();
+  }
+
+  /** Tells the user at once, because the other designs' loads may go on for hours. */
+  private void announce(LogException refusal) {
+    LOG.warn(
+        "{}: stopping the load, because the backend refused appends: {}",
+        cell.name(),
+        refusal(refusal, false).message());
+  }
+
+  private static LoadFinding.Refusal refusal(LogException error, boolean atFullSpeed) {
+    return new LoadFinding.Refusal(
+        error.code(), Fleet.redact(String.valueOf(error.getMessage())), atFullSpeed);
+  }
+
+  private LoadFinding withRefusal(LoadFinding load) {
+    return open.refusal().map(error -> load.stoppedBy(refusal(error, false))).orElse(load);
   }
 
   /** The number of appends sent in all latency rounds, including repeated rounds. */
@@ -226,9 +259,12 @@ public final class LoadTrial implements AutoCloseable {
 
   /**
    * Runs one round at full speed. If a replica drops out, the round is repeated a limited number of
-   * times.
+   * times. No round follows one that the backend refused.
    */
   public void throughputRound() throws TrialException, InterruptedException {
+    if (throughputRefusal.isPresent()) {
+      return;
+    }
     Duration length =
         Collections.max(
             List.of(
@@ -240,11 +276,15 @@ public final class LoadTrial implements AutoCloseable {
     for (int before = saturations.size(); saturations.size() == before; ) {
       try (LoadAudit.Round audited = throughputAudit.begin()) {
         ClosedLoop loop = new ClosedLoop(plan, append);
+        loop.stopOnRefusal();
         ClosedLoop.Result round = loop.saturate();
+        throughputRefusal = loop.refusal();
         List<String> dropouts = audited.finish();
         clients.awaitConsumers(deadline);
         ClusterWarmUp.requireAllNodes(cluster);
-        if (round.counts().failures() == 0 && throughputAudit.repeats(dropouts)) {
+        if (round.counts().failures() == 0
+            && throughputRefusal.isEmpty()
+            && throughputAudit.repeats(dropouts)) {
           throughputAudit.awaitReturn(dropouts);
         } else {
           saturations.add(round);
@@ -283,7 +323,7 @@ public final class LoadTrial implements AutoCloseable {
       @Nullable WarmUpCurve throughputWarmUp,
       @Nullable LoadBytes bytes)
       throws TrialException, IOException, InterruptedException {
-    LoadFinding load = open.finish(storage(raw, step, name), pauseLogs);
+    LoadFinding load = withRefusal(open.finish(storage(raw, step, name), pauseLogs));
     Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
     for (ClosedLoop.Result round : saturations) {
       round.counts().byOutcome().forEach((how, count) -> counts.merge(how, count, Long::sum));
@@ -291,10 +331,11 @@ public final class LoadTrial implements AutoCloseable {
     double throughput =
         saturations.stream().mapToDouble(ClosedLoop.Result::committedPerSecond).average().orElse(0);
     if (load.achievedPerSecond() == 0 && load.counts().of(Outcome.COMMITTED) == 0) {
-      throw nothingCommitted("the open loop", load.counts(), open.firstError());
+      throw nothingCommitted("the open loop", load.counts(), open.refusal(), open.firstError());
     }
     if (!saturations.isEmpty() && throughput == 0) {
-      throw nothingCommitted("the load at full speed", new OutcomeCounts(counts), throughputError);
+      throw nothingCommitted(
+          "the load at full speed", new OutcomeCounts(counts), throughputRefusal, throughputError);
     }
     return new LoadFinding(
         load.targetPerSecond(),
@@ -319,7 +360,10 @@ public final class LoadTrial implements AutoCloseable {
         load.slowest(),
         readLatencyBack(),
         saturations.isEmpty() ? null : throughputAudit.readBack(),
-        load.slices());
+        load.slices(),
+        load.openLoopRefusal()
+            .or(() -> throughputRefusal.map(error -> refusal(error, true)))
+            .orElse(null));
   }
 
   /**
@@ -328,7 +372,7 @@ public final class LoadTrial implements AutoCloseable {
    */
   public Optional<LoadFinding> keepUnfinished(RawFiles raw, Step step, String name)
       throws IOException {
-    return open.store(storage(raw, step, name));
+    return open.store(storage(raw, step, name)).map(this::withRefusal);
   }
 
   private OpenLoad.Storage storage(RawFiles raw, Step step, String name) {
@@ -336,7 +380,17 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   private static TrialException nothingCommitted(
-      String load, OutcomeCounts counts, Optional<Throwable> error) {
+      String load,
+      OutcomeCounts counts,
+      Optional<LogException> refusal,
+      Optional<Throwable> error) {
+    if (refusal.isPresent()) {
+      return new TrialException(
+          load
+              + " committed nothing, because the backend refused appends: "
+              + refusal.get().getMessage(),
+          refusal.get());
+    }
     String cause =
         error
             .map(e -> e instanceof CompletionException && e.getCause() != null ? e.getCause() : e)

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Scene;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.spi.CommonSettings;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +79,15 @@ public final class LoadedCluster implements AutoCloseable {
    */
   public boolean keepsUp() {
     return pace.isKept(loop().operations(), loop().elapsedNs());
+  }
+
+  /** Returns the backend's error and remedy if it has refused an append of this load. */
+  public Optional<String> refusal() {
+    return loop()
+        .refusal()
+        .map(
+            error ->
+                "the backend refused appends: " + Fleet.redact(String.valueOf(error.getMessage())));
   }
 
   /** Fails if the load has ended, because the missing acknowledgements would look like a stall. */

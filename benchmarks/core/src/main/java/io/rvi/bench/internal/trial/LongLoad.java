@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.api.LogException;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
@@ -21,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -49,6 +51,11 @@ final class LongLoad implements OpenLoad {
   private final TimelineRecorder timeline;
   private final List<Round> rounds = new CopyOnWriteArrayList<>();
   private volatile LoadFinding.@Nullable Audit checked;
+  private volatile Optional<LogException> refusal = Optional.empty();
+
+  /** The number of refused appends in each interval of the log. */
+  private final List<Long> refused = new ArrayList<>();
+
   private long sent;
   private Optional<Throwable> firstError = Optional.empty();
 
@@ -144,6 +151,7 @@ final class LongLoad implements OpenLoad {
       rounds.add(new Round(loop.achievedPerSecond(), loop.senderCost()));
       sent += loop.sent();
       firstError = firstError.or(loop::firstError);
+      refusal = loop.refusal();
       audit.keep(audited.finish());
     } finally {
       clients.reportTo(ReceiveTimes.NONE);
@@ -160,7 +168,7 @@ final class LongLoad implements OpenLoad {
     boolean isLeadInShort = leadInNs < WATCH_AHEAD_NS;
     if (!isLeadInShort) {
       loop.start();
-      var unused = loop.advance(leadInNs - WATCH_AHEAD_NS, log::add);
+      var unused = loop.advance(leadInNs - WATCH_AHEAD_NS, this::keep);
     }
     EventWatch events = new EventWatch(setup.cluster(), watch.jvms());
     watch.start();
@@ -171,7 +179,7 @@ final class LongLoad implements OpenLoad {
     boolean continues = true;
     for (long fromNs = 0; continues; fromNs += TimelineRecorder.PERIOD_NS) {
       long untilNs = fromNs + TimelineRecorder.PERIOD_NS;
-      continues = loop.advance(leadInNs + untilNs, log::add);
+      continues = loop.advance(leadInNs + untilNs, this::keep);
       if (continues) {
         // A load must not go on for hours after a node was lost.
         ClusterWarmUp.requireAllNodes(setup.cluster());
@@ -180,6 +188,11 @@ final class LongLoad implements OpenLoad {
       }
       timeline.add(rounds.size(), fromNs, untilNs, events.next());
     }
+  }
+
+  private synchronized void keep(LoadInterval interval) {
+    log.add(interval);
+    refused.add(interval.refused());
   }
 
   private LoadFinding.Audit check() throws InterruptedException {
@@ -210,6 +223,11 @@ final class LongLoad implements OpenLoad {
   }
 
   @Override
+  public Optional<LogException> refusal() {
+    return refusal;
+  }
+
+  @Override
   public LoadFinding.Audit readBack() throws InterruptedException {
     acks.end();
     return check();
@@ -229,7 +247,7 @@ final class LongLoad implements OpenLoad {
     Path file = storage.files().file(storage.name() + IntervalTimes.EXTENSION);
     log.write(file);
     IntervalTimes appends = IntervalTimes.appends(file);
-    Timeline drawn = timeline.of(appends, setup.deadline());
+    Timeline drawn = timeline.of(appends, refused, setup.deadline());
     Files.writeString(
         storage.files().file(storage.name() + Timeline.EXTENSION), RunFiles.writeCompact(drawn));
     LongFindings findings =

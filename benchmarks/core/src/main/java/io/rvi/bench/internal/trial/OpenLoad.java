@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.api.LogException;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
@@ -68,6 +69,9 @@ sealed interface OpenLoad permits RecordedLoad, LongLoad {
 
   /** The error of the first failed operation, if any. */
   Optional<Throwable> firstError();
+
+  /** The backend's error that stopped the load, if any. No round may follow it. */
+  Optional<LogException> refusal();
 
   /** Reads back the records that have not been checked. Call it once, after the last round. */
   LoadFinding.Audit readBack() throws InterruptedException;

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.api.LogException;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +51,13 @@ final class RecordedLoad implements OpenLoad {
 
   private final List<Round> rounds = new CopyOnWriteArrayList<>();
   private volatile long startEpochMs;
+  private volatile Optional<LogException> refusal = Optional.empty();
   private long sent;
   private Optional<Throwable> firstError = Optional.empty();
 
   /** A round that counts. It has receipts only if the load has consumers. */
-  private record Round(LoadResult appends, @Nullable LoadResult receipts) {}
+  private record Round(
+      LoadResult appends, @Nullable LoadResult receipts, IntPredicate wasRefused) {}
 
   /** The events of a period, which is counted from the start of a round's measured part. */
   private record Sample(long fromNs, long untilNs, Timeline.Events events) {}
@@ -114,6 +118,7 @@ final class RecordedLoad implements OpenLoad {
     EventWatch events = isLeadInShort ? startWatching() : null;
     try (LoadAudit.Round audited = audit.begin();
         RunningLoad running = RunningLoad.start(plan, setup.operation())) {
+      running.loop().stopOnRefusal();
       int unwatched = 0;
       if (!isLeadInShort) {
         parkUntil(running.loop(), plan.warmUp().toNanos() - WATCH_AHEAD_NS);
@@ -131,9 +136,12 @@ final class RecordedLoad implements OpenLoad {
         samples.add(new Sample(fromNs, plan.measured().toNanos(), events.next()));
       }
       List<String> dropouts = audited.finish();
+      refusal = running.loop().refusal();
       // A round with a failed append is never discarded, whatever caused the failure.
       boolean counts =
-          round.counts().of(Outcome.COMMITTED) < round.intended() || !audit.repeats(dropouts);
+          refusal.isPresent()
+              || round.counts().of(Outcome.COMMITTED) < round.intended()
+              || !audit.repeats(dropouts);
       if (counts) {
         watch.count(end, round.operations().size() - unwatched);
         firstError = firstError.or(running.loop()::firstError);
@@ -162,7 +170,8 @@ final class RecordedLoad implements OpenLoad {
             round,
             clients.layout().consumers() == 0
                 ? null
-                : new LoadResult(round.plan(), loop.timedTo(received::of), round.sender())));
+                : new LoadResult(round.plan(), loop.timedTo(received::of), round.sender()),
+            loop::wasRefused));
   }
 
   private @Nullable EventWatch startWatching() throws IOException {
@@ -175,15 +184,21 @@ final class RecordedLoad implements OpenLoad {
   private static void observe(OpenLoop loop, OpenLoopPlan plan, EventWatch events, List<Sample> to)
       throws IOException, InterruptedException {
     long periodNs = TimelineRecorder.PERIOD_NS;
-    for (long untilNs = periodNs; untilNs < plan.measured().toNanos(); untilNs += periodNs) {
+    for (long untilNs = periodNs;
+        untilNs < plan.measured().toNanos() && loop.refusal().isEmpty();
+        untilNs += periodNs) {
       parkUntil(loop, plan.warmUp().toNanos() + untilNs);
       to.add(new Sample(untilNs - periodNs, untilNs, events.next()));
     }
   }
 
+  /** Waits until the load is {@code elapsedNs} old, or until soon after a refusal. */
   private static void parkUntil(OpenLoop loop, long elapsedNs) throws InterruptedException {
     LoadClock clock = LoadClock.system();
-    clock.parkUntil(clock.nowNs() + elapsedNs - loop.elapsedNs());
+    long untilNs = clock.nowNs() + elapsedNs - loop.elapsedNs();
+    while (clock.nowNs() < untilNs && loop.refusal().isEmpty()) {
+      clock.parkUntil(Math.min(untilNs, clock.nowNs() + TimelineRecorder.PERIOD_NS));
+    }
   }
 
   @Override
@@ -203,6 +218,11 @@ final class RecordedLoad implements OpenLoad {
   @Override
   public Optional<Throwable> firstError() {
     return firstError;
+  }
+
+  @Override
+  public Optional<LogException> refusal() {
+    return refusal;
   }
 
   @Override
@@ -229,7 +249,7 @@ final class RecordedLoad implements OpenLoad {
     if (timeline != null) {
       Files.writeString(
           storage.files().file(storage.name() + Timeline.EXTENSION),
-          RunFiles.writeCompact(timeline.of(load)));
+          RunFiles.writeCompact(timeline.of(load, refused(done.get(done.size() - 1), load))));
     }
     List<LoadResult> receipts =
         done.stream().flatMap(round -> Optional.ofNullable(round.receipts()).stream()).toList();
@@ -248,6 +268,17 @@ final class RecordedLoad implements OpenLoad {
                     storage.slicing(),
                     storage.keepsSlowest(),
                     storage.files().file(storage.name() + Layouts.END_TO_END_FILE))));
+  }
+
+  /**
+   * Tells which measured operations of a joined load were refused. Only the last round can have
+   * any, and its measured operations are the last of the joined ones.
+   */
+  private static IntPredicate refused(Round last, LoadResult joined) {
+    int size = joined.operations().size();
+    int shift = size - last.appends().operations().size();
+    long first = size - last.appends().intended();
+    return index -> index >= first && last.wasRefused().test(index - shift);
   }
 
   private Duration perRound(Duration whole) {

@@ -3,11 +3,15 @@ package io.rvi.bench.internal.figures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.rvi.api.ErrorCode;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.testing.Checkout;
@@ -16,9 +20,11 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +82,23 @@ final class LoadFiguresTest {
             .toArray(double[][]::new);
 
     assertThat(LoadFigures.medianOfTrials(values, 1, "ms").intervalKind()).isEqualTo(kind);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1.0", "false,"})
+  void shouldReportNoFigureOfALoadThatWasRefused(boolean atFullSpeed, @Nullable Double p50Ms) {
+    Percentile time = new Percentile(0.5, 1_000_000, false, true, 1_000);
+    OutcomeCounts none = new OutcomeCounts(Map.of());
+    LoadFinding.Refusal refusal = new LoadFinding.Refusal(ErrorCode.STORAGE, "full", atFullSpeed);
+    LoadFinding measured =
+        new LoadFinding(
+            100, 100, time, time, time, 1, 1, none, false, false, false, 5_000, none, null, null,
+            null, null, null, null, null, null, null, null, refusal);
+    List<LoadFinding> loads = List.of(atFullSpeed ? measured : measured.stoppedBy(refusal));
+
+    assertThat(FROM_FIVE.percentile(loads, LoadFinding::p50).value()).isEqualTo(p50Ms);
+    assertThat(FROM_FIVE.throughput(loads))
+        .isEqualTo(Figure.missing("records/s", "the backend refused appends"));
   }
 
   @Test

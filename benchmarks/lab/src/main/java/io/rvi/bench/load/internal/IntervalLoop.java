@@ -1,5 +1,6 @@
 package io.rvi.bench.load.internal;
 
+import io.rvi.api.LogException;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadClock;
 import io.rvi.bench.load.Operation;
@@ -21,12 +22,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An operation's index is the time on the load's clock at which it was due. No two operations
  * are due in the same nanosecond, so a consumer can time a record that carries its index.
+ *
+ * <p>The load stops at its first {@linkplain Refusals refusal}.
  */
 public final class IntervalLoop implements AutoCloseable {
   /** How long past the deadline an interval waits for its last operations. */
   private static final long GRACE_NS = 1_000_000_000L;
 
   private static final long DRAIN_STEP_NS = 1_000_000L;
+
+  /** How long {@link #advance} may take to notice that the sender has stopped early. */
+  private static final long CHECK_STEP_NS = 1_000_000_000L;
+
   private static final long END_MAX_MS = 5_000;
 
   /** The bound on the operations in flight, which keeps their futures within the heap. */
@@ -53,6 +60,7 @@ public final class IntervalLoop implements AutoCloseable {
   private final Thread sender = new Thread(this::sendOrFail, "load-sender");
   private volatile long startNs;
   private volatile @Nullable Throwable firstError;
+  private volatile @Nullable LogException refusal;
   private volatile boolean isStopped;
 
   /**
@@ -180,7 +188,16 @@ public final class IntervalLoop implements AutoCloseable {
       firstError = error;
     }
     inFlight.decrementAndGet();
-    interval.ended(Outcome.of(error), nowNs - dueNs, nowNs - sentNs);
+    LogException refused = error == null ? null : Refusals.of(error).orElse(null);
+    if (refused == null) {
+      interval.ended(Outcome.of(error), nowNs - dueNs, nowNs - sentNs);
+      return;
+    }
+    if (refusal == null) {
+      refusal = refused;
+    }
+    isStopped = true;
+    interval.endedRefused(Outcome.of(error), nowNs - dueNs);
   }
 
   /** Notes that a consumer received the record of an operation. Other indexes are ignored. */
@@ -223,7 +240,8 @@ public final class IntervalLoop implements AutoCloseable {
       if (nowNs >= untilNs) {
         return true;
       }
-      clock.parkUntil(startNs + Math.min(untilNs, Math.max(lengthNs, nowNs + DRAIN_STEP_NS)));
+      long nextNs = Math.max(Math.min(lengthNs, nowNs + CHECK_STEP_NS), nowNs + DRAIN_STEP_NS);
+      clock.parkUntil(startNs + Math.min(untilNs, nextNs));
     }
   }
 
@@ -254,6 +272,11 @@ public final class IntervalLoop implements AutoCloseable {
   /** The error of the first failed operation, if any. */
   public Optional<Throwable> firstError() {
     return Optional.ofNullable(firstError);
+  }
+
+  /** The backend's error that stopped the load, if any. */
+  public Optional<LogException> refusal() {
+    return Optional.ofNullable(refusal);
   }
 
   /** Stops the sender. The log's client has to finish the operations in flight. */

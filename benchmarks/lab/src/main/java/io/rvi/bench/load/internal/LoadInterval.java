@@ -31,6 +31,7 @@ public final class LoadInterval {
   private final Histogram service = histogram();
   private final Histogram received = histogram();
   private long ended;
+  private long refused;
   private boolean isClosed;
 
   LoadInterval(long fromNs, long untilNs, boolean awaitsReceipts) {
@@ -76,6 +77,18 @@ public final class LoadInterval {
     if (outcome == Outcome.COMMITTED) {
       service.recordValue(serviceNs);
     }
+  }
+
+  synchronized void endedRefused(Outcome outcome, long responseNs) {
+    if (!isClosed) {
+      refused++;
+      ended(outcome, responseNs, 0);
+    }
+  }
+
+  /** How many of the failed operations were {@linkplain Refusals refused}. */
+  public synchronized long refused() {
+    return refused;
   }
 
   synchronized void received(long responseNs) {

@@ -52,15 +52,21 @@ public enum MissedRate {
     return loads.stream()
         .filter(LoadFinding::saturated)
         .findFirst()
-        .map(
-            load ->
-                new Warning(
-                    Mark.SATURATED,
-                    String.format(
-                        Locale.ROOT,
-                        "%.0f of %.0f appends/s were acknowledged: %s",
-                        load.achievedPerSecond(),
-                        load.targetPerSecond(),
-                        of(load).words)));
+        .map(load -> new Warning(Mark.SATURATED, reason(load)));
+  }
+
+  private static String reason(LoadFinding load) {
+    if (load.openLoopRefusal().isPresent()) {
+      return String.format(
+          Locale.ROOT,
+          "the load stopped after %,d measured appends, because the backend refused further ones",
+          load.counts().of(Outcome.COMMITTED));
+    }
+    return String.format(
+        Locale.ROOT,
+        "%.0f of %.0f appends/s were acknowledged: %s",
+        load.achievedPerSecond(),
+        load.targetPerSecond(),
+        of(load).words);
   }
 }

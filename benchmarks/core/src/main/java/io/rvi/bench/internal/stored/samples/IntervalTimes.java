@@ -150,7 +150,12 @@ public final class IntervalTimes implements LoadTimes {
 
   @Override
   public long valueNs(double quantile) {
-    return atRank(all.response(), rank(quantile));
+    return committedNs(rank(quantile));
+  }
+
+  /** The response time at a rank among the committed operations, from 1 for the fastest. */
+  public long committedNs(long rank) {
+    return atRank(all.response(), rank);
   }
 
   @Override

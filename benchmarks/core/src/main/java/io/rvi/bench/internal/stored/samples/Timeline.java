@@ -51,8 +51,8 @@ public record Timeline(
   public record Point(Latency latency, Events events) {}
 
   /**
-   * The operations that were due in an interval. A failed one is given the deadline as its time.
-   * The times are 0 if none was due.
+   * The operations that were due in an interval. A failed one is given the deadline as its time,
+   * and one that the backend refused is left out. The times are 0 if none was due.
    */
   public record Latency(long operations, long failed, long p50Ns, long p99Ns, long maxNs) {}
 

@@ -12,10 +12,11 @@ import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.DoubleToLongFunction;
+import java.util.function.IntPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -58,50 +59,62 @@ public final class TimelineRecorder {
     return (int) Math.min(events.size() - 1, measuredNs / intervalNs);
   }
 
-  /** Returns the timeline of a long load, whose intervals must be those of this recorder. */
-  public Timeline of(IntervalTimes times, Duration deadline) {
+  /**
+   * Returns the timeline of a long load, whose intervals must be those of this recorder.
+   *
+   * @param refused the number of refused appends in each interval, which are left out
+   */
+  public Timeline of(IntervalTimes times, List<Long> refused, Duration deadline) {
+    List<IntervalTimes> parts = times.parts(1);
     return with(
-        times.parts(1).stream()
-            .map(
-                part ->
+        IntStream.range(0, parts.size())
+            .mapToObj(
+                i ->
                     latency(
-                        part.intended(),
-                        part.committed(),
-                        share ->
-                            part.isAmongFailed(share) ? deadline.toNanos() : part.valueNs(share)))
+                        parts.get(i).intended() - refused.get(i),
+                        parts.get(i).committed(),
+                        parts.get(i)::committedNs,
+                        deadline))
             .toList());
   }
 
-  /** Returns the timeline of a load that has a time for each operation. */
-  public Timeline of(LoadResult load) {
+  /**
+   * Returns the timeline of a load that has a time for each operation, without those that were
+   * refused.
+   */
+  public Timeline of(LoadResult load, IntPredicate wasRefused) {
     OperationLog log = load.operations();
     long leadInNs = load.plan().warmUp().toNanos();
     List<Latency> latencies = new ArrayList<>();
     for (int i = log.size() - (int) load.intended(); i < log.size(); ) {
       LongStream.Builder committed = LongStream.builder();
-      int first = i;
+      int operations = 0;
       for (; i < log.size() && interval(log.intendedNs(i) - leadInNs) <= latencies.size(); i++) {
+        if (!wasRefused.test(i)) {
+          operations++;
+        }
         if (log.outcome(i) == Outcome.COMMITTED) {
           committed.add(log.responseNs(i));
         }
       }
-      latencies.add(latency(i - first, committed.build().toArray(), load.plan().deadline()));
+      long[] sortedNs = committed.build().sorted().toArray();
+      latencies.add(
+          latency(
+              operations,
+              sortedNs.length,
+              rank -> sortedNs[(int) rank - 1],
+              load.plan().deadline()));
     }
     return with(latencies);
   }
 
-  private static Latency latency(int operations, long[] committedNs, Duration deadline) {
-    Arrays.sort(committedNs);
-    return latency(
-        operations,
-        committedNs.length,
+  private static Latency latency(
+      long operations, long committed, LongUnaryOperator committedAtRank, Duration deadline) {
+    DoubleToLongFunction quantile =
         share -> {
-          int rank = (int) Math.ceil(share * operations);
-          return rank > committedNs.length ? deadline.toNanos() : committedNs[rank - 1];
-        });
-  }
-
-  private static Latency latency(long operations, long committed, DoubleToLongFunction quantile) {
+          long rank = (long) Math.ceil(share * operations);
+          return rank > committed ? deadline.toNanos() : committedAtRank.applyAsLong(rank);
+        };
     return operations == 0
         ? new Latency(0, 0, 0, 0, 0)
         : new Latency(

@@ -191,7 +191,10 @@ final class DistanceCluster implements LoadTarget {
       throws StartException, TrialException, IOException, InterruptedException {
     Injected delayed = delayLinks(topic);
     topic.trial().latencyRound();
-    Clusters.evidence(delayed);
+    // A refused load reports no latency, and may have sent nothing that could show the delay.
+    if (!topic.trial().isRefused()) {
+      Clusters.evidence(delayed);
+    }
     delayed.heal();
     // Wait for the followers, so that they do not spend CPU time on catching up during the next
     // slice.

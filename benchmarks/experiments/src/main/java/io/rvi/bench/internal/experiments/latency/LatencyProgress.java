@@ -54,7 +54,7 @@ final class LatencyProgress {
         + (cells.stream().allMatch(one -> one.recordBytes() == cell.recordBytes())
             ? ""
             : cell.recordBytes() + " B ")
-        + "p50 "
+        + (load.openLoopRefusal().isPresent() ? "" : "p50 ")
         + median(load)
         + (high == null ? "" : ", at " + run.rate(LoadLevel.HIGH) + " " + median(high))
         + (LoadLevel.BASE.isLong(run.plan())
@@ -63,6 +63,9 @@ final class LatencyProgress {
   }
 
   private static String median(LoadFinding load) {
+    if (load.openLoopRefusal().isPresent()) {
+      return "appends refused";
+    }
     List<Mark> marks =
         Mark.union(
             load.marks(load.p50()), AuditMarks.warnings(load).stream().map(Warning::mark).toList());

@@ -279,7 +279,7 @@ final class LatencyRatios {
     List<Series> series = new ArrayList<>();
     for (CellFinding found : CellFilter.found(run.findings(), cell)) {
       LoadFinding load = found.load();
-      if (load != null && load.slices() != null) {
+      if (load != null && load.slices() != null && load.refusal() == null) {
         series.add(
             new Series(found.fork(), load.slices().set(), List.of(load.throughputPerSecond())));
       }

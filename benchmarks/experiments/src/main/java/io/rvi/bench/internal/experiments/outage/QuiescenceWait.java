@@ -96,7 +96,8 @@ record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
                 client.describe(OutageCluster.TOPIC), LoadedCluster.SERVING_MAX, "a poll")
             .partitions()
             .get(LoadedCluster.PARTITION);
-    require(loaded.keepsUp(), "the cluster does not keep up with its load");
+    require(
+        loaded.keepsUp(), loaded.refusal().orElse("the cluster does not keep up with its load"));
     require(partition.leader().isPresent(), "there is no leader");
     require(partition.inSync().containsAll(partition.replicas()), "a replica is out of sync");
     require(

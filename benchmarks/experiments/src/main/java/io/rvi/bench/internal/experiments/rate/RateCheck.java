@@ -53,7 +53,8 @@ record RateCheck(Plan run, RatePlan plan, RawCheck check) {
     double achieved = times.ackedWithin() * 1e9 / plan.counted().toNanos();
     double due = Math.min(times.intended() * 1e9 / plan.counted().toNanos(), rate);
     boolean missed =
-        achieved < LoadResult.SATURATED_BELOW * due
+        load.refusal() != null
+            || achieved < LoadResult.SATURATED_BELOW * due
             || times.of(RateColumns.name(Outcome.OVERFLOWED)) > 0;
     if (load.targetPerSecond() != rate
         || load.achievedPerSecond() != achieved

@@ -100,8 +100,10 @@ final class CrashedCluster {
       Thread.sleep(BETWEEN_DESCRIPTIONS.toMillis());
     }
     undecided =
-        "the cluster did not keep up with its load before a kill; reduce other work, or raise"
-            + " failureDetection";
+        loaded
+            .refusal()
+            .orElse(
+                "the cluster did not keep up with its load before a kill; reduce other work, or raise failureDetection");
     return Optional.empty();
   }
 

@@ -252,7 +252,7 @@ final class LatencyRunTest {
 
     assertThat(finding.load()).isNull();
     assertThat(finding.failure())
-        .contains("committed nothing", "the first error was", "record.bytes.max");
+        .contains("committed nothing", "the backend refused appends", "record.bytes.max");
   }
 
   @ParameterizedTest
