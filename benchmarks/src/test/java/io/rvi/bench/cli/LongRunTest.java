@@ -16,11 +16,8 @@ import io.rvi.bench.result.BundleShelf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,13 +104,7 @@ final class LongRunTest {
 
   private Bundle run(int exitCode, String keys) throws IOException {
     Path results = temp.resolve("results");
-    Map<String, String> byKey = new LinkedHashMap<>();
-    Stream.concat(
-            Stream.of((COMMON + keys).split(" ", -1)),
-            Stream.of("output=" + results, "work=" + temp.resolve("work")))
-        .forEach(key -> byKey.put(key.substring(0, key.indexOf('=')), key));
-    Stream<String> options = byKey.values().stream().flatMap(key -> Stream.of("-P", key));
-    shell.run(exitCode, Stream.concat(Stream.of("run"), options).toArray());
+    shell.run(exitCode, Shell.runCommand(COMMON + keys, results, temp.resolve("work")));
     return Bundle.open(new BundleShelf(results).directories().get(0));
   }
 }

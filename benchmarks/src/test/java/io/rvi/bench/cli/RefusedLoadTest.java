@@ -15,12 +15,9 @@ import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Validity;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -90,6 +87,7 @@ final class RefusedLoadTest {
   /** A batch holds one record, so that each append takes an entry of the index. */
   @Tag("clusters")
   @Tag("harness")
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   @Test
   void shouldForeseeAndNameTheFullIndexOfARaftNode() throws IOException {
     Bundle bundle =
@@ -119,14 +117,9 @@ final class RefusedLoadTest {
 
   private Bundle run(int exitCode, String keys) throws IOException {
     Path results = temp.resolve("results");
-    Map<String, String> byKey = new LinkedHashMap<>();
-    Stream.concat(
-            Stream.of((COMMON + keys).split(" ", -1)),
-            Stream.of("output=" + results, "work=" + temp.resolve("work")))
-        .forEach(key -> byKey.put(key.substring(0, key.indexOf('=')), key));
-    Stream<String> options = byKey.values().stream().flatMap(key -> Stream.of("-P", key));
     output =
-        shell.run(exitCode, Stream.concat(Stream.of("run"), options).toArray()) + shell.errors();
+        shell.run(exitCode, Shell.runCommand(COMMON + keys, results, temp.resolve("work")))
+            + shell.errors();
     return Bundle.open(new BundleShelf(results).directories().get(0));
   }
 }

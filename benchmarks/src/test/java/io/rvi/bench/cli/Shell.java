@@ -9,6 +9,8 @@ import io.rvi.bench.lab.Lab;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,6 +33,15 @@ final class Shell {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     runInto(out, exitCode, Stream.of(arguments).map(Object::toString).toList());
     return out.toString(UTF_8);
+  }
+
+  /** Returns the arguments of a run. Spaces separate the keys, whose last values count. */
+  static Object[] runCommand(String keys, Path results, Path work) {
+    Map<String, String> byKey = new LinkedHashMap<>();
+    Stream.concat(Stream.of(keys.split(" ", -1)), Stream.of("output=" + results, "work=" + work))
+        .forEach(key -> byKey.put(key.substring(0, key.indexOf('=')), key));
+    Stream<String> options = byKey.values().stream().flatMap(key -> Stream.of("-P", key));
+    return Stream.concat(Stream.of("run"), options).toArray();
   }
 
   void runInto(OutputStream out, int exitCode, List<String> arguments) {
