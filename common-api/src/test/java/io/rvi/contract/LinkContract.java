@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,16 +24,18 @@ abstract class LinkContract extends FaultPart {
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;
 
+  /** Keeps a leader whose links are slow from giving way to one whose links are not. */
+  private static final Map<String, String> NO_FAILOVER = Map.of("failureDetection", "30s");
+
   private LinkedCluster cluster;
   private LogClient client;
   private ReplicatedLog log;
   private NodeId leader;
   private List<NodeId> followers;
 
-  @BeforeEach
-  void startCluster() throws Exception {
+  private void startCluster(Map<String, String> settings) throws Exception {
     assumeTrue(clusters() instanceof LinkedCluster.Factory, "these clusters have no proxies");
-    cluster = own(((LinkedCluster.Factory) clusters()).createLinked(3));
+    cluster = own(((LinkedCluster.Factory) clusters()).createLinked(3, settings));
     client = clientWithTopic(cluster);
     log = client.open(TOPIC, 0);
     Outcomes.append(log, "first");
@@ -45,6 +46,7 @@ abstract class LinkContract extends FaultPart {
   @Test
   void shouldLeaveNoMoreWorkAfterAnOverloadThanTheClientMayHavePending() throws Exception {
     // given six times the load that the links can carry
+    startCluster(NO_FAILOVER);
     int recordBytes = 256 * KIB;
     int pendingRecords = 128;
     followers.forEach(follower -> cluster.limit(leader, follower, 2 * MIB));
@@ -66,13 +68,18 @@ abstract class LinkContract extends FaultPart {
   }
 
   @Test
-  void shouldNotRepeatAppendsThatAreOnlySlowToReplicate() {
+  void shouldNotRepeatAppendsThatAreOnlySlowToReplicate() throws Exception {
+    // given a client whose own timeouts are far shorter than the replication will take
+    startCluster(NO_FAILOVER);
+    log = cluster.connect("wary", Map.of("failureDetection", "600ms", "request.deadline", "50s")).open(TOPIC, 0);
     followers.forEach(follower -> cluster.limit(leader, follower, 512 * KIB));
     long before = cluster.carried(leader, followers.get(0));
 
+    // when
     appendAll(5, MIB);
     Outcomes.append(log, "last");
 
+    // then
     awaitLevel(cluster, client);
     assertThat(cluster.carried(leader, followers.get(0)) - before).isLessThan(7 * MIB);
   }
@@ -80,6 +87,7 @@ abstract class LinkContract extends FaultPart {
   @Test
   void shouldServeAProducerWhileOthersUploadSlowly() throws Exception {
     // given
+    startCluster(NO_FAILOVER);
     List<String> names = Stream.generate(this::freshName).limit(24).toList();
     List<ReplicatedLog> slowLogs = new ArrayList<>();
     for (String name : names) {
@@ -106,11 +114,13 @@ abstract class LinkContract extends FaultPart {
   @Test
   void shouldCatchUpOverASlowLinkThatKeepsStalling() throws Exception {
     // given
+    startCluster(Map.of());
     NodeId behind = followers.get(0);
     cluster.kill(behind);
     appendAll(80, 64 * KIB);
     long end = partition(client).logEnd();
-    cluster.limit(leader, behind, 800 * KIB);
+    long bytesPerSecond = 800 * KIB;
+    cluster.limit(leader, behind, bytesPerSecond);
     long before = cluster.carried(leader, behind);
 
     // when
@@ -121,11 +131,13 @@ abstract class LinkContract extends FaultPart {
           "the link carries the backlog",
           () -> cluster.carried(leader, behind) > stallAt || hasStored(behind, end));
       cluster.stall(leader, behind);
-      let(Duration.ofMillis(1_500));
+      cluster.limit(leader, behind, 1); // Otherwise the link would make up for the stall.
+      let(Duration.ofSeconds(2));
+      cluster.limit(leader, behind, bytesPerSecond);
       cluster.repair(leader, behind);
 
       // then
-      assertThat(cluster.carried(leader, behind) - before).isLessThan(10 * MIB);
+      assertThat(cluster.carried(leader, behind) - before).isLessThan(6 * MIB);
     }
   }
 
@@ -133,6 +145,7 @@ abstract class LinkContract extends FaultPart {
   @Test
   void shouldUseARepairedLinkHoweverLongItWasSilent() throws Exception {
     // given
+    startCluster(Map.of());
     NodeId repaired = followers.get(0);
     List<NodeId> others = List.of(leader, followers.get(1));
     ReplicatedLog hasty =

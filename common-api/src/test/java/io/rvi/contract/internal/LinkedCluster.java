@@ -4,12 +4,13 @@ import io.rvi.api.NodeId;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.ContractClusters;
 import io.rvi.spi.StartException;
+import java.util.Map;
 
 /** A cluster whose links can be slowed down and interrupted. */
 public interface LinkedCluster extends ContractCluster {
   /** A factory that can also start such clusters. The suite skips their tests for any other. */
   interface Factory extends ContractClusters {
-    LinkedCluster createLinked(int nodes) throws StartException;
+    LinkedCluster createLinked(int nodes, Map<String, String> overrides) throws StartException;
   }
 
   /** Limits the bandwidth in one direction. */

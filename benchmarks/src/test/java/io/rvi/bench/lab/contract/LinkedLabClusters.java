@@ -14,6 +14,7 @@ import io.rvi.bench.lab.link.LinkShape;
 import io.rvi.contract.internal.LinkedCluster;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Creates clusters of processes for the contract tests, also with a proxy on each link. */
@@ -23,9 +24,10 @@ final class LinkedLabClusters extends LabClusters implements LinkedCluster.Facto
   }
 
   @Override
-  public LinkedCluster createLinked(int nodes) throws StartException {
+  public LinkedCluster createLinked(int nodes, Map<String, String> overrides) throws StartException {
     // The tests slow down the links of one leader.
-    Map<String, String> settings = Map.of("leader.imbalance.check.interval", "0ms");
+    Map<String, String> settings = new HashMap<>(overrides);
+    settings.put("leader.imbalance.check.interval", "0ms");
     return start(nodes, settings, Wiring.PROXIED, Proxied::new);
   }
 
@@ -60,6 +62,7 @@ final class LinkedLabClusters extends LabClusters implements LinkedCluster.Facto
 
     @Override
     public void stall(NodeId one, NodeId other) {
+      links.link(Party.node(one), Party.node(other)).ifPresent(Firewall::discardAfterClose);
       links.cut(Party.node(one), Party.node(other), CutStyle.SILENCE);
     }
 

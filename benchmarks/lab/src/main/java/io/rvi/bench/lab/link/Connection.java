@@ -155,6 +155,9 @@ final class Connection {
     public void channelRead(ChannelHandlerContext context, Object message) {
       if (link.cutsThisReply()) {
         ((ByteBuf) message).release();
+      } else if (!near.isOpen() && !abandoned && link.discardsAfterClose()) {
+        ((ByteBuf) message).release();
+        reset();
       } else {
         super.channelRead(context, message);
       }

@@ -52,6 +52,7 @@ public final class Link implements AutoCloseable {
   private @Nullable Channel listener;
   private boolean refusing;
   private boolean targetDown;
+  private boolean discardsAfterClose;
 
   /**
    * The number of responses left until a {@link #cutOnReply} is triggered, or 0 if no such cut is
@@ -132,6 +133,18 @@ public final class Link implements AutoCloseable {
           IntStream.range(0, working.size()).filter(chosen).forEach(i -> working.get(i).abandon());
           return working.size();
         });
+  }
+
+  /**
+   * Makes a response to a dialer that has closed its connection discard the bytes that are still
+   * queued, as the dialer's kernel would with those in its own buffer.
+   */
+  void discardAfterClose() {
+    call(() -> discardsAfterClose = true);
+  }
+
+  boolean discardsAfterClose() {
+    return discardsAfterClose;
   }
 
   /** Resets all connections and refuses new ones. */
