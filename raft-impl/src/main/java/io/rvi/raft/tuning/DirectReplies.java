@@ -1,5 +1,7 @@
 package io.rvi.raft.tuning;
 
+import io.rvi.raft.tuning.internal.Members;
+import io.rvi.raft.tuning.internal.PrivateField;
 import java.io.IOException;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.apache.ratis.grpc.client.GrpcClientRpc;
@@ -32,7 +34,7 @@ public final class DirectReplies {
   public static void toClients(GrpcServices server) {
     // Ratis offers no way to replace this pool. Once it is shut down, it rejects every task, and
     // the rejection handler runs the task on the calling thread.
-    ThreadPoolExecutor pool = (ThreadPoolExecutor) RatisInternals.get().replyPool.get(server);
+    ThreadPoolExecutor pool = (ThreadPoolExecutor) Members.get().replyPool.get(server);
     pool.setRejectedExecutionHandler((task, closed) -> task.run());
     pool.shutdown();
   }
@@ -43,7 +45,7 @@ public final class DirectReplies {
    */
   public static void fromFollower(GrpcServicesImpl leader, RaftPeerId follower) throws IOException {
     PeerProxyMap<?> peers = leader.getProxies();
-    intercept(RatisInternals.get().peerStub, peers.getProxy(follower));
+    intercept(Members.get().peerStub, peers.getProxy(follower));
   }
 
   /**
@@ -51,7 +53,7 @@ public final class DirectReplies {
    * that the client opens after this call.
    */
   public static void fromServer(GrpcClientRpc client, RaftPeerId server) throws IOException {
-    intercept(RatisInternals.get().clientStub, client.getProxies().getProxy(server));
+    intercept(Members.get().clientStub, client.getProxies().getProxy(server));
   }
 
   /**

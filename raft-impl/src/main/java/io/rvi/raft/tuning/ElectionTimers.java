@@ -1,5 +1,6 @@
 package io.rvi.raft.tuning;
 
+import io.rvi.raft.tuning.internal.Members;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
@@ -20,7 +21,7 @@ public final class ElectionTimers {
   public static void set(RaftServer.Division replica, long minMs, long maxMs) {
     DivisionProperties timers = replica.properties();
     if (timers.minRpcTimeoutMs() != minMs || timers.maxRpcTimeoutMs() != maxMs) {
-      RatisInternals ratis = RatisInternals.get();
+      Members ratis = Members.get();
       ratis.timeoutMax.set(timers, millis(Math.max(maxMs, timers.minRpcTimeoutMs())));
       ratis.timeoutMin.set(timers, millis(minMs));
     }

@@ -1,6 +1,8 @@
 package io.rvi.raft.tuning;
 
+import io.rvi.raft.tuning.internal.Members;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceStub;
@@ -16,8 +18,8 @@ public final class PeerChannels {
   public static void skipBackoff(GrpcServicesImpl transport, RaftPeerId peer) throws IOException {
     PeerProxyMap<?> peers = transport.getProxies();
     try {
-      RatisInternals.get().resetBackoff.invoke(peers.getProxy(peer));
-    } catch (ReflectiveOperationException e) {
+      Members.get().resetBackoff.attempt(peers.getProxy(peer));
+    } catch (InvocationTargetException e) {
       throw new IOException("can't reconnect to " + peer, e);
     }
   }
@@ -26,7 +28,7 @@ public final class PeerChannels {
   public static RaftServerProtocolServiceStub stub(GrpcServicesImpl transport, RaftPeerId peer)
       throws IOException {
     PeerProxyMap<?> peers = transport.getProxies();
-    return (RaftServerProtocolServiceStub) RatisInternals.get().peerStub.get(peers.getProxy(peer));
+    return (RaftServerProtocolServiceStub) Members.get().peerStub.get(peers.getProxy(peer));
   }
 
   /**
@@ -34,11 +36,11 @@ public final class PeerChannels {
    * must hold the appender's lock.
    */
   public static void dropUnsentEntries(GrpcLogAppender appender) {
-    ((DataQueue<?>) RatisInternals.get().unsentEntries.get(appender)).clear();
+    ((DataQueue<?>) Members.get().unsentEntries.get(appender)).clear();
   }
 
   /** Whether an appender's next message opens a new stream. Call it under the appender's lock. */
   public static boolean lacksStream(GrpcLogAppender appender) {
-    return RatisInternals.get().appendStreams.isNull(appender);
+    return Members.get().appendStreams.isNull(appender);
   }
 }

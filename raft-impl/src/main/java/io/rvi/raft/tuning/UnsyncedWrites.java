@@ -1,5 +1,6 @@
 package io.rvi.raft.tuning;
 
+import io.rvi.raft.tuning.internal.Members;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,7 @@ public final class UnsyncedWrites {
 
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
-  private final RatisInternals ratis = RatisInternals.get();
+  private final Members ratis = Members.get();
   private @Nullable Object writer;
 
   /** The flush future of a segment that was marked as synced without an fsync. */
@@ -82,12 +83,10 @@ public final class UnsyncedWrites {
 
   private CompletableFuture<Void> write(Object segment) {
     try {
-      ratis.flushBuffer.invoke(segment);
+      ratis.flushBuffer.attempt(segment);
     } catch (InvocationTargetException e) {
       // Ratis then marks the log as failed.
       return CompletableFuture.failedFuture(e.getTargetException());
-    } catch (IllegalAccessException e) {
-      return CompletableFuture.failedFuture(e);
     }
     @SuppressWarnings("unchecked") // The field holds a future without a value.
     var pending = (AtomicReference<Object>) ratis.pendingFlush.get(segment);

@@ -3,6 +3,7 @@ package io.rvi.raft.tuning;
 import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.internal.SnapshotStore;
+import io.rvi.raft.tuning.internal.Members;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ public final class VoteFile implements RaftStorageMetadataFile {
   public static void install(RaftStorage storage, Consumer<IOException> onFailure)
       throws IOException {
     Path file = in(storage.getStorageDir().getRoot().toPath());
-    RatisInternals ratis = RatisInternals.get();
+    Members ratis = Members.get();
     @SuppressWarnings("unchecked") // Ratis uses the value only through its interface.
     var writer = (AtomicReference<Object>) ratis.voteWriter.get(ratis.voteHolder.get(storage));
     writer.set(new VoteFile(file, storage.getMetadataFile().getMetadata(), onFailure));

@@ -2,8 +2,8 @@
  * Changes Ratis behavior that no Ratis setting controls. This package removes gRPC's thread
  * handoffs, skips an fsync that no request waits for, replaces the writer of the vote file, and
  * adjusts the election timeouts of running replicas. Only this package and its subpackage use
- * Ratis's private members. Read {@link io.rvi.raft.tuning.RatisInternals} first, which lists the
- * members that this package uses.
+ * Ratis's private members. {@link io.rvi.raft.tuning.internal.Members} lists them, and {@link
+ * io.rvi.raft.tuning.RatisInternals} checks them at startup.
  */
 @NullMarked
 package io.rvi.raft.tuning;

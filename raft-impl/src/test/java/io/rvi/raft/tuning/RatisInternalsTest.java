@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the backend refuses to run on a Ratis version whose internals it does not know. */
 final class RatisInternalsTest {
@@ -26,16 +28,23 @@ final class RatisInternalsTest {
     assertRefusal("is 3.4.0 according to");
   }
 
-  @Test
-  void shouldRefuseAChangedLogWriter() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "raftlog.segmented, BufferedWriteChannel, '', NoSuchFieldException: forced",
+    "impl, TransactionManager, '', NoSuchFieldException: contexts",
+    "impl, RetryCacheImpl, String cache;, RetryCacheImpl.cache is not a",
+    "impl, RaftServerImpl, '', RaftServerImpl.notifyTruncatedLogEntry"
+  })
+  void shouldRefuseAChangedClass(String place, String name, String body, String finding)
+      throws Exception {
     Path source =
         Files.writeString(
-            changes.resolve("BufferedWriteChannel.java"),
-            "package org.apache.ratis.server.raftlog.segmented; class BufferedWriteChannel {}");
+            changes.resolve(name + ".java"),
+            "package org.apache.ratis.server.%s; class %s { %s }".formatted(place, name, body));
     ToolProvider.getSystemJavaCompiler()
         .run(null, null, null, "-proc:none", "-d", changes.toString(), source.toString());
 
-    assertRefusal("NoSuchFieldException: forced");
+    assertRefusal(finding);
   }
 
   /** Reloads the backend with the changed files first on the class path, and expects a refusal. */

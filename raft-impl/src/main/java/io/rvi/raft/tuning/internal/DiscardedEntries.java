@@ -1,7 +1,5 @@
 package io.rvi.raft.tuning.internal;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,17 +9,13 @@ import org.apache.ratis.server.RaftServer;
 
 /** Makes Ratis forget what it holds of log entries, apart from the log itself. */
 public final class DiscardedEntries {
-  private static final String REPLICA = "impl.RaftServerImpl";
-  private static final Method TRUNCATED =
-      Members.method(REPLICA, "notifyTruncatedLogEntry", LogEntryProto.class);
-  private static final Field TRANSACTIONS = Members.field(REPLICA, "transactionManager");
-  private static final Field CONTEXTS = Members.field("impl.TransactionManager", "contexts");
+  private static final Members RATIS = Members.get();
 
   private DiscardedEntries() {}
 
   /** Reverts any voter change in entries that the caller has truncated. */
   public static void truncated(RaftServer.Division replica, List<LogEntryProto> entries) {
-    entries.forEach(entry -> Members.call(TRUNCATED, replica, entry));
+    entries.forEach(entry -> RATIS.notifyTruncated.call(replica, entry));
   }
 
   /**
@@ -30,12 +24,12 @@ public final class DiscardedEntries {
    * until the follower has caught up. Ratis creates a missing context when it applies the entry.
    */
   public static void keepNoContexts(RaftServer.Division replica) {
-    Members.set(CONTEXTS, Members.get(TRANSACTIONS, replica), new Forgetful());
+    RATIS.contexts.set(RATIS.transactions.get(replica), new Forgetful());
   }
 
   /** Ratis's contexts, by the term and index of their entries. */
   public static Map<?, ?> contexts(RaftServer.Division replica) {
-    return (Map<?, ?>) Members.get(CONTEXTS, Members.get(TRANSACTIONS, replica));
+    return (Map<?, ?>) RATIS.contexts.get(RATIS.transactions.get(replica));
   }
 
   /** A map that stays empty, because Ratis adds to it only through {@code computeIfAbsent}. */

@@ -1,10 +1,8 @@
 package io.rvi.raft.tuning.internal;
 
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -17,10 +15,7 @@ import org.apache.ratis.util.AwaitToRun;
  * copies or replays.
  */
 public final class ReplicaCaches {
-  private static final Field EVICTION =
-      Members.field("raftlog.segmented.SegmentedRaftLog", "cacheEviction");
-  private static final Field LOCK = Members.field("raftlog.RaftLogBase", "lock");
-  private static final Field REPLIES = Members.field("impl.RetryCacheImpl", "cache");
+  private static final Members RATIS = Members.get();
 
   /**
    * Ratis caches a reply for each entry that it applies, and limits only their age. Our clients
@@ -38,16 +33,15 @@ public final class ReplicaCaches {
     RaftProperties properties = replica.getRaftServer().getProperties();
     long expiryNanos =
         RaftServerConfigKeys.RetryCache.expiryTime(properties).toLong(TimeUnit.NANOSECONDS);
-    Members.set(
-        REPLIES,
+    RATIS.replies.set(
         replica.getRetryCache(),
         CacheBuilder.newBuilder()
             .maximumSize(REPLIES_MAX)
             .expireAfterWrite(Duration.ofNanos(expiryNanos))
             .build());
 
-    AwaitToRun original = (AwaitToRun) Members.get(EVICTION, replica.getRaftLog());
-    Members.set(EVICTION, replica.getRaftLog(), new Eviction(replica, properties));
+    AwaitToRun original = RATIS.eviction.get(replica.getRaftLog());
+    RATIS.eviction.set(replica.getRaftLog(), new Eviction(replica, properties));
     original.close();
   }
 
@@ -96,8 +90,7 @@ public final class ReplicaCaches {
      */
     private static boolean mayBeTruncating(RaftLog log) {
       Segment newest = Segment.at(log, Long.MAX_VALUE);
-      return ((ReentrantReadWriteLock) Members.get(LOCK, log)).isWriteLocked()
-          && (newest == null || !newest.isEmpty());
+      return RATIS.logLock.get(log).isWriteLocked() && (newest == null || !newest.isEmpty());
     }
 
     /**

@@ -1,29 +1,28 @@
-package io.rvi.raft.tuning;
+package io.rvi.raft.tuning.internal;
 
 import java.lang.reflect.Field;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reflective access to a private field of a Ratis class. */
-final class PrivateField<T> {
+/** A private field of a Ratis class. Only {@link Members} creates instances. */
+public final class PrivateField<T> {
   private final Field field;
-  private final Class<T> type;
 
   /** Looks up a field, and throws unless the class declares a field of that name and type. */
   PrivateField(Class<?> owner, String name, Class<T> type) throws NoSuchFieldException {
     this.field = owner.getDeclaredField(name);
-    this.type = type;
     if (!type.isAssignableFrom(field.getType())) {
       throw new NoSuchFieldException(field + " is not a " + type.getName());
     }
     field.setAccessible(true);
   }
 
-  T get(Object owner) {
-    return type.cast(Objects.requireNonNull(read(owner), field.getName()));
+  @SuppressWarnings("unchecked") // The constructor has checked the type, which may be primitive.
+  public T get(Object owner) {
+    return (T) Objects.requireNonNull(read(owner), field.getName());
   }
 
-  boolean isNull(Object owner) {
+  public boolean isNull(Object owner) {
     return read(owner) == null;
   }
 
@@ -35,7 +34,7 @@ final class PrivateField<T> {
     }
   }
 
-  void set(Object owner, T value) {
+  public void set(Object owner, T value) {
     try {
       field.set(owner, value);
     } catch (IllegalAccessException e) {
