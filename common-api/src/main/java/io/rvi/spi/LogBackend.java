@@ -46,6 +46,11 @@ public interface LogBackend {
     return Optional.empty();
   }
 
+  /** Warnings about settings that are valid but can distort a result. Run plans print them. */
+  default List<String> settingsWarnings(Settings settings) {
+    return List.of();
+  }
+
   /**
    * The maximum number of heap bytes that a replica retains per log entry (one client batch). It is
    * 0 unless the backend indexes its whole retained log in the heap. Run plans use the value to

@@ -71,6 +71,18 @@ final class NativeKeysTest {
     assertThat(shell.errors()).isEmpty();
   }
 
+  @Test
+  void shouldWarnOfAProducerThatDoesNotBootstrapAgain() {
+    String key = "producer.metadata.recovery.strategy";
+
+    shell.run(ExitCode.FINE, "plan", "-Pbackend=kafka", "-Pkafka." + key + "=none");
+    assertThat(shell.errors()).containsOnlyOnce("note: kafka: with " + key + "=none");
+
+    shell.run(ExitCode.FINE, "plan", "-Pbackend=kafka", "-Pkafka." + key + "=rebootstrap");
+    assertThat(shell.errors()).doesNotContain(key);
+    shell.run(ExitCode.CONFIGURATION, "plan", "-Pbackend=kafka", "-Pkafka." + key + "=often");
+  }
+
   @ParameterizedTest
   @CsvSource({"num.partitions, partitions", "default.replication.factor, replicas"})
   void shouldNameTheKeyThatDecidesInstead(String key, String decider) {

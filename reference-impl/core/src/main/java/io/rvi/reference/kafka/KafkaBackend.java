@@ -135,6 +135,11 @@ public final class KafkaBackend implements ServerBackend, Attachable {
   }
 
   @Override
+  public List<String> settingsWarnings(Settings settings) {
+    return NativeKeys.warnings(settings);
+  }
+
+  @Override
   public Map<String, String> supersededKeys() {
     return NativeKeys.SUPERSEDED;
   }

@@ -27,6 +27,7 @@ final class NativeKeys {
 
   private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
   private static final String CLEANUP_POLICY = "log.cleanup.policy";
+  private static final String RECOVERY = "producer.metadata.recovery.strategy";
 
   /**
    * The keys that can make a segment roll earlier, with their defaults. They affect durability,
@@ -57,7 +58,7 @@ final class NativeKeys {
               + "|producer\\.(bootstrap\\.servers|client\\.id)",
           "rvi assigns identities, directories and plaintext listeners; remove the key",
           "producer\\.(acks|enable\\.idempotence|transactional\\.id|max\\.block\\.ms"
-              + "|(key|value)\\.serializer|metadata\\.(recovery\\.strategy|max\\.idle\\.ms))",
+              + "|(key|value)\\.serializer|metadata\\.max\\.idle\\.ms)",
           "appends must not block, and must commit once at dense offsets; remove the key",
           // The scheduler's interval is reserved too, because it is the default of
           // log.flush.interval.ms.
@@ -191,6 +192,18 @@ final class NativeKeys {
           });
     }
     return changes;
+  }
+
+  /** Describes the accepted keys that can make Kafka look worse than it is. */
+  static List<String> warnings(Settings settings) {
+    return changes(settings).getOrDefault(RECOVERY, "").trim().equalsIgnoreCase("none")
+        ? List.of(
+            "with "
+                + RECOVERY
+                + "=none, a producer that knows only failed brokers never finds the new leader, so"
+                + " writes may stay stopped on an available partition; remove the key unless your"
+                + " own producers set it")
+        : List.of();
   }
 
   /**

@@ -296,6 +296,9 @@ public final class PlanDraft {
       String key = CommonSettings.FAILURE_DETECTION.key();
       note(cell.backend() + " cannot follow " + key + ": it takes " + cell.settings().get(key));
     }
+    Lab.backend(cell.backend())
+        .settingsWarnings(config.settingsOf(cell.backend()))
+        .forEach(text -> note(cell.backend() + ": " + text));
     int partitions = config.value(WorkloadKeys.PARTITIONS);
     Lab.backend(cell.backend())
         .partitionsWarning(partitions)
