@@ -3,9 +3,6 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.report.Export;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -63,12 +60,6 @@ final class ExportCommand implements Callable<Integer> {
     Bundle bundle = options.findIntact(name);
     BundleText.warnIfUnusable(bundle, context.terminal());
     Map<String, String> files = Export.of(bundle, chosen);
-    if ((chosen == Export.Format.OMB || chosen == Export.Format.OMB_STRICT)
-        && hasLongLoads(RunFiles.plan(bundle))) {
-      context
-          .terminal()
-          .say("note: long loads store no single times, and are left out; use --format hgrm");
-    }
     if (files.isEmpty()) {
       throw new CliException(
           ExitCode.RUN_INVALID, "bundle " + bundle.id() + " has no data to export as " + format);
@@ -89,10 +80,6 @@ final class ExportCommand implements Callable<Integer> {
       context.terminal().say("note: OMB's Java reader needs --format omb-strict");
     }
     return ExitCode.FINE;
-  }
-
-  private static boolean hasLongLoads(Plan plan) {
-    return LoadLevel.of(plan).stream().anyMatch(level -> level.isLong(plan));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.FlawedBackends;
@@ -13,6 +14,7 @@ import io.rvi.bench.report.Export;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs loads that store histograms or a timeline. A rate above 20,000 makes a short load long. */
 @Tag("slow")
@@ -50,8 +53,13 @@ final class LongRunTest {
     assertThat(shell.run(ExitCode.FINE, "show", bundle.directory(), "--all"))
         .containsIgnoringWhitespaces("due in groups of 20", "records were read back intact");
     assertThat(Export.of(bundle, Export.Format.HGRM)).containsOnlyKeys(CELL + "-f00.hgrm");
-    shell.run(ExitCode.RUN_INVALID, "export", bundle.directory(), "--format", "omb");
-    assertThat(shell.errors()).contains("--format hgrm");
+    JsonNode omb =
+        Json.parse(
+            shell.run(ExitCode.FINE, "export", bundle.directory(), "--format", "omb-strict"));
+    assertThat(omb.propertyNames()).hasSize(62);
+    assertThat(omb.at("/publishRate/0").asDouble() + omb.at("/publishErrorRate/0").asDouble())
+        .isCloseTo(24_000, within(1e-6));
+    assertThat(omb.required("aggregatedEndToEndLatency50pct").asDouble()).isPositive();
     shell.run(ExitCode.FINE, "verify", bundle.directory());
 
     Path log = bundle.directory().resolve(RAW + "latency.hlog");

@@ -116,9 +116,7 @@ public final class Export {
       // cells.
       return texts;
     }
-    if (format == Format.HGRM) {
-      addLongLoads(bundle, plan, texts);
-    }
+    addLongLoads(bundle, plan, format, texts);
     for (String path : bundle.files("raw/")) {
       String[] parts = path.split("/", -1);
       if (parts.length != 4
@@ -127,12 +125,8 @@ public final class Export {
         continue;
       }
       String file = parts[3].substring(0, parts[3].length() - OPERATIONS.length());
-      ExportedLoad load =
-          RunReport.reports().stream()
-              .flatMap(report -> report.exportedLoad(plan, file).stream())
-              .findFirst()
-              .orElse(ExportedLoad.WHOLE);
-      String suffix = "-" + parts[2] + (load.isMain() ? "" : "-" + file);
+      ExportedLoad load = load(plan, file);
+      String suffix = suffix(parts[2], file, load);
       String receipts = "raw/" + parts[1] + "/" + parts[2] + "/" + file + Layouts.END_TO_END_FILE;
       bundle.checkBeforeReading(path);
       if (format != Format.HGRM) {
@@ -149,7 +143,13 @@ public final class Export {
               OmbExport.json(
                   raw,
                   bundle.directory().resolve(receipts),
-                  subject(cell(plan, parts[1]), suffix + "-" + label(bundle), load, raw),
+                  subject(
+                      cell(plan, parts[1]),
+                      suffix + "-" + label(bundle),
+                      load,
+                      load.measured().isZero()
+                          ? lengthNs(raw, load.warmUp().toNanos())
+                          : load.measured().toNanos()),
                   format == Format.OMB_STRICT));
         }
       } catch (IOException e) {
@@ -159,23 +159,50 @@ public final class Export {
     return texts;
   }
 
-  /** Adds the distributions of the loads that have an interval log instead of single times. */
-  private static void addLongLoads(Bundle bundle, Plan plan, Map<String, String> texts)
-      throws BundleException {
+  private static ExportedLoad load(Plan plan, String file) {
+    return RunReport.reports().stream()
+        .flatMap(report -> report.exportedLoad(plan, file).stream())
+        .findFirst()
+        .orElse(ExportedLoad.WHOLE);
+  }
+
+  private static String suffix(String repetition, String file, ExportedLoad load) {
+    return "-" + repetition + (load.isMain() ? "" : "-" + file);
+  }
+
+  /** Adds the loads that have an interval log instead of single times. */
+  private static void addLongLoads(
+      Bundle bundle, Plan plan, Format format, Map<String, String> texts) throws BundleException {
     for (LoadLevel level : LoadLevel.of(plan).stream().filter(one -> one.isLong(plan)).toList()) {
       String file = LatencyAnalysis.file(level);
+      ExportedLoad load = load(plan, file);
       for (String path : bundle.files("raw/")) {
         String[] parts = path.split("/", -1);
-        if (parts.length == 4 && parts[3].equals(file + IntervalTimes.EXTENSION)) {
-          bundle.checkBeforeReading(path);
-          try {
-            IntervalTimes times = IntervalTimes.appends(bundle.directory().resolve(path));
+        if (parts.length != 4 || !parts[3].equals(file + IntervalTimes.EXTENSION)) {
+          continue;
+        }
+        String suffix = suffix(parts[2], file, load);
+        bundle.checkBeforeReading(path);
+        Path log = bundle.directory().resolve(path);
+        try {
+          if (format == Format.HGRM) {
+            IntervalTimes times = IntervalTimes.appends(log);
             texts.put(
-                parts[1] + "-" + parts[2] + (level == LoadLevel.BASE ? "" : "-" + file) + ".hgrm",
+                parts[1] + suffix + ".hgrm",
                 distribution(times.whole().response(), times.counts().failures(), bundle));
-          } catch (IOException e) {
-            throw damaged(bundle, path, e);
+          } else {
+            OmbExport.Subject subject =
+                subject(
+                    cell(plan, parts[1]),
+                    suffix + "-" + label(bundle),
+                    load,
+                    load.measured().toNanos());
+            texts.put(
+                parts[1] + suffix + ".json",
+                OmbExport.jsonOfIntervals(log, subject, format == Format.OMB_STRICT));
           }
+        } catch (IOException e) {
+          throw damaged(bundle, path, e);
         }
       }
     }
@@ -197,9 +224,8 @@ public final class Export {
         .orElseThrow(() -> new IOException("its cell is not in " + RunJson.PLAN_PATH));
   }
 
-  private static OmbExport.Subject subject(Cell cell, String suffix, ExportedLoad load, Path raw)
-      throws IOException {
-    long warmUpNs = load.warmUp().toNanos();
+  private static OmbExport.Subject subject(
+      Cell cell, String suffix, ExportedLoad load, long measuredNs) {
     // The workload's name omits the backend, because OMB's chart script draws all drivers of one
     // workload together.
     return new OmbExport.Subject(
@@ -207,8 +233,8 @@ public final class Export {
         cell.backend(),
         cell.recordBytes(),
         load.layout(),
-        warmUpNs,
-        load.measured().isZero() ? lengthNs(raw, warmUpNs) : load.measured().toNanos(),
+        load.warmUp().toNanos(),
+        measuredNs,
         load.group());
   }
 

@@ -1,20 +1,18 @@
 package io.rvi.bench.internal.tools.export;
 
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.stored.samples.IntervalTimes;
+import io.rvi.bench.internal.stored.samples.IntervalTimes.Interval;
 import io.rvi.bench.internal.stored.samples.OperationLines;
+import io.rvi.bench.load.Outcome;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramIterationValue;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,7 +32,6 @@ public final class OmbExport {
   static final int INTERVAL_S = 10;
 
   private static final long INTERVAL_NS = INTERVAL_S * 1_000_000_000L;
-  private static final double US_PER_MS = 1_000;
 
   private OmbExport() {}
 
@@ -60,6 +57,9 @@ public final class OmbExport {
       return Math.min(INTERVAL_NS, Math.max(1, measuredNs - sample * INTERVAL_NS)) / 1e9;
     }
   }
+
+  /** The records per second of one sample, and its backlog in records. */
+  private record Rates(double published, double errors, double consumed, long backlog) {}
 
   /** Counts and times of one interval. */
   private static final class Sample {
@@ -107,6 +107,71 @@ public final class OmbExport {
     if (subject.layout().consumers() > 0) {
       OperationLines.read(receipts, line -> addReceipt(line, samples, subject));
     }
+    List<Rates> rates = new ArrayList<>();
+    samples.forEach(
+        (number, sample) -> {
+          double seconds = subject.seconds(number);
+          rates.add(
+              new Rates(
+                  subject.group() * sample.published / seconds,
+                  subject.group() * sample.errors / seconds,
+                  sample.received / seconds,
+                  sample.backlog));
+        });
+    return text(
+        subject,
+        rates,
+        OmbLatency.ofTimes(samples.values().stream().map(one -> one.publishUs)),
+        OmbLatency.ofTimes(samples.values().stream().map(one -> one.delayUs)),
+        OmbLatency.ofTimes(samples.values().stream().map(one -> one.endToEndUs)),
+        isStrict);
+  }
+
+  /**
+   * Returns the export of a long load as JSON text. Its log cannot be divided more finely, so a
+   * sample is the whole number of intervals that comes closest to {@value #INTERVAL_S} s. The log
+   * does not pair a receipt with its send, so end-to-end latency counts from the intended send, and
+   * the backlog has only the records that were never received.
+   *
+   * @throws IOException if the interval log cannot be read
+   */
+  public static String jsonOfIntervals(Path log, Subject subject, boolean isStrict)
+      throws IOException {
+    IntervalTimes appends = IntervalTimes.appends(log);
+    double intervalMs = (double) appends.whole().lengthMs() / appends.parts(1).size();
+    int size = (int) Math.max(1, Math.round(INTERVAL_S * 1e3 / Math.max(1, intervalMs)));
+    List<Interval> written = appends.parts(size).stream().map(IntervalTimes::whole).toList();
+    List<Interval> read =
+        IntervalTimes.receipts(log).parts(size).stream().map(IntervalTimes::whole).toList();
+    List<Rates> rates = new ArrayList<>();
+    long backlog = 0;
+    for (int i = 0; i < written.size(); i++) {
+      Interval sample = written.get(i);
+      double seconds = Math.max(1, sample.lengthMs()) / 1e3;
+      backlog += read.get(i).failed().getOrDefault(Outcome.TIMED_OUT, 0L);
+      rates.add(
+          new Rates(
+              sample.response().getTotalCount() / seconds,
+              sample.failed().values().stream().mapToLong(Long::longValue).sum() / seconds,
+              read.get(i).response().getTotalCount() / seconds,
+              backlog));
+    }
+    return text(
+        subject,
+        rates,
+        OmbLatency.ofHistograms(written.stream().map(Interval::service).toList()),
+        OmbLatency.ofHistograms(written.stream().map(Interval::lateness).toList()),
+        OmbLatency.ofHistograms(read.stream().map(Interval::response).toList()),
+        isStrict);
+  }
+
+  private static String text(
+      Subject subject,
+      List<Rates> rates,
+      OmbLatency publish,
+      OmbLatency delay,
+      OmbLatency endToEnd,
+      boolean isStrict) {
     ObjectNode root = Json.object();
     root.put("workload", subject.workload());
     root.put("driver", subject.driver());
@@ -115,11 +180,10 @@ public final class OmbExport {
     root.put("partitions", subject.layout().partitions());
     root.put("producersPerTopic", subject.layout().producers());
     root.put("consumersPerTopic", subject.layout().consumers());
-    addRates(root, samples, subject);
-    addLatency(root, "publishLatency", samples.values().stream().map(one -> one.publishUs), true);
-    addLatency(
-        root, "publishDelayLatency", samples.values().stream().map(one -> one.delayUs), false);
-    addLatency(root, "endToEndLatency", samples.values().stream().map(one -> one.endToEndUs), true);
+    addRates(root, rates);
+    publish.addTo(root, "publishLatency", true);
+    delay.addTo(root, "publishDelayLatency", false);
+    endToEnd.addTo(root, "endToEndLatency", true);
     if (isStrict) {
       root.remove(root.propertyNames().stream().filter(name -> name.endsWith("99999pct")).toList());
     }
@@ -145,70 +209,16 @@ public final class OmbExport {
     }
   }
 
-  private static void addRates(ObjectNode root, Map<Long, Sample> samples, Subject subject) {
+  private static void addRates(ObjectNode root, List<Rates> samples) {
     ArrayNode rates = root.putArray("publishRate");
     ArrayNode errors = root.putArray("publishErrorRate");
     ArrayNode consumed = root.putArray("consumeRate");
     ArrayNode backlog = root.putArray("backlog");
-    samples.forEach(
-        (number, sample) -> {
-          rates.add(subject.group() * sample.published / subject.seconds(number));
-          errors.add(subject.group() * sample.errors / subject.seconds(number));
-          consumed.add(sample.received / subject.seconds(number));
-          backlog.add(sample.backlog);
-        });
-  }
-
-  /**
-   * Adds the fields for one kind of latency: lists with one entry per sample, and aggregates over
-   * all samples.
-   */
-  private static void addLatency(
-      ObjectNode root, String name, Stream<LongStream.Builder> times, boolean isMs) {
-    List<long[]> samples = times.map(one -> one.build().sorted().toArray()).toList();
-    long[] allUs = samples.stream().flatMapToLong(LongStream::of).sorted().toArray();
-    Histogram all = new Histogram(5);
-    LongStream.of(allUs).forEach(all::recordValue);
-    samples.forEach(
-        sample ->
-            statistics(sample, all, isMs)
-                .properties()
-                .forEach(one -> root.withArrayProperty(name + one.getKey()).add(one.getValue())));
-    String aggregated = "aggregated" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
-    for (Map.Entry<String, JsonNode> one : statistics(allUs, all, isMs).properties()) {
-      root.withArrayProperty(name + one.getKey()); // Create the list even if there are no samples.
-      root.set(aggregated + one.getKey(), one.getValue());
-    }
-    ObjectNode quantiles = root.putObject(aggregated + "Quantiles");
-    for (HistogramIterationValue value : all.percentiles(100)) {
-      String level = Double.toString(value.getPercentileLevelIteratedTo());
-      put(quantiles, level, value.getValueIteratedTo(), isMs);
-    }
-  }
-
-  /**
-   * Computes the statistics that a histogram with these buckets would give, without scanning its
-   * 262,144 or more buckets for each value.
-   */
-  private static ObjectNode statistics(long[] sortedUs, Histogram buckets, boolean isMs) {
-    double mean = LongStream.of(sortedUs).map(buckets::medianEquivalentValue).average().orElse(0);
-    LongUnaryOperator atRank =
-        rank -> rank == 0 ? 0 : buckets.highestEquivalentValue(sortedUs[(int) rank - 1]);
-    ObjectNode node = Json.object().put("Avg", mean / (isMs ? US_PER_MS : 1));
-    for (String percentile : List.of("50", "75", "95", "99", "99.9", "99.99", "99.999")) {
-      double rank =
-          Math.ceil(Math.nextDown(Double.parseDouble(percentile)) * sortedUs.length / 100);
-      put(node, percentile.replace(".", "") + "pct", atRank.applyAsLong((long) rank), isMs);
-    }
-    put(node, "Max", atRank.applyAsLong(sortedUs.length), isMs);
-    return node;
-  }
-
-  private static void put(ObjectNode node, String name, long us, boolean isMs) {
-    if (isMs) {
-      node.put(name, us / US_PER_MS);
-    } else {
-      node.put(name, us);
+    for (Rates sample : samples) {
+      rates.add(sample.published());
+      errors.add(sample.errors());
+      consumed.add(sample.consumed());
+      backlog.add(sample.backlog());
     }
   }
 }
