@@ -76,27 +76,47 @@ final class FigureSearch {
   }
 
   /**
-   * Searches the bundles that are complete, and neither INVALID nor superseded. If several bundles
-   * share a name, only the one that the name resolves to is searched, unless a search word is the
-   * id or {@code rvi:<hex>} key of another one. The word {@code latest} selects only the bundle of
-   * that name instead. Figures of single trials are left out.
+   * Searches the current bundles, and each superseded one that a search word names. If nothing in
+   * them matches, searches the other superseded bundles. If several bundles share a name, the name
+   * stands for the one that it resolves to, and another current one is searched only if a word is
+   * its id or {@code rvi:<hex>} key. The word {@code latest} selects only the bundle of that name
+   * instead. Figures of single trials are left out.
    */
   List<Match> in(BundleOptions options) throws BundleException, NoSuchBundleException {
     List<Match> matches = new ArrayList<>();
+    if (words.isEmpty()) {
+      return matches;
+    }
     if (typed.contains(Catalog.LATEST)) {
       addMatches(options.findIntact(Catalog.LATEST), Catalog.LATEST, matches);
       return matches.stream().sorted(BEST_FIRST).toList();
     }
     Set<String> names = new HashSet<>();
     for (Catalog.Entry entry : options.catalog().current()) {
-      boolean isNamed =
-          typed.contains(entry.bundle().id()) || typed.contains(BundleText.key(entry.bundle()));
-      if (!words.isEmpty() && (names.add(entry.name()) || isNamed)) {
+      if (names.add(entry.name()) || isIdentified(entry.bundle())) {
+        addMatches(options.intact(entry.bundle()), entry.name(), matches);
+      }
+    }
+    List<Catalog.Entry> unnamed = new ArrayList<>();
+    for (Catalog.Entry entry : options.catalog().superseded()) {
+      if ((names.add(entry.name()) && typed.contains(entry.name()))
+          || isIdentified(entry.bundle())) {
+        addMatches(options.intact(entry.bundle()), entry.name(), matches);
+      } else {
+        unnamed.add(entry);
+      }
+    }
+    if (matches.isEmpty()) {
+      for (Catalog.Entry entry : unnamed) {
         addMatches(options.intact(entry.bundle()), entry.name(), matches);
       }
     }
     matches.sort(BEST_FIRST);
     return matches;
+  }
+
+  private boolean isIdentified(Bundle bundle) {
+    return typed.contains(bundle.id()) || typed.contains(BundleText.key(bundle));
   }
 
   /**

@@ -28,8 +28,8 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   private static final int CHOICES_MAX = 4;
 
   /**
-   * A bundle that contains the requested figure and is current: complete, and neither INVALID nor
-   * superseded. Such bundles are the candidates when an id names a figure but no bundle.
+   * A bundle that contains the requested figure. Such bundles are the candidates when an id names a
+   * figure but no bundle.
    */
   private record Holder(Catalog.Entry entry, CitedFigure figure) {
     String choice() {
@@ -82,7 +82,8 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   /**
    * Looks for a figure in all current bundles. A bundle may list a figure that it did not measure.
    * Such an entry is ignored if another bundle has a value for the figure, so that it does not make
-   * the id ambiguous.
+   * the id ambiguous. If that selects no bundle and none has a value, the preferred superseded
+   * bundle with a value is taken.
    */
   private static ResolvedId inAnyBundle(BundleOptions options, String id)
       throws BundleException, NoSuchBundleException {
@@ -95,6 +96,13 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
     }
     if (holders.stream().anyMatch(one -> one.figure().value() != null)) {
       holders.removeIf(one -> one.figure().value() == null);
+    } else if (holders.size() != 1) {
+      for (Catalog.Entry entry : options.catalog().superseded()) {
+        Optional<CitedFigure> figure = find(entry.bundle().checkingReads(), id);
+        if (figure.isPresent() && figure.get().value() != null) {
+          return heldBy(options, new Holder(entry, figure.get()));
+        }
+      }
     }
     if (holders.isEmpty()) {
       throw new NoSuchBundleException(
@@ -106,9 +114,12 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
           (holders.size() + " current bundles have this figure; name one, such as ")
               + String.join(" or ", choices));
     }
-    Holder only = holders.get(0);
-    Bundle bundle = options.intact(only.entry().bundle());
-    return new ResolvedId(bundle, StoredReport.figure(bundle, only.figure()));
+    return heldBy(options, holders.get(0));
+  }
+
+  private static ResolvedId heldBy(BundleOptions options, Holder holder) throws BundleException {
+    Bundle bundle = options.intact(holder.entry().bundle());
+    return new ResolvedId(bundle, StoredReport.figure(bundle, holder.figure()));
   }
 
   /** Suggests a similar id, preferring figures that have a value. */

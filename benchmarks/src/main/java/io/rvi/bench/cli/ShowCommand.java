@@ -78,7 +78,7 @@ final class ShowCommand implements Callable<Integer> {
       options.warnOfStandIns(context.terminal()::print);
     }
     if (names.size() > 1) {
-      return search("no figure of a current bundle matches all of these words; try fewer");
+      return search("no figure matches all of these words; try fewer");
     }
     ResolvedId found;
     try {
@@ -127,6 +127,7 @@ final class ShowCommand implements Callable<Integer> {
       ArrayNode nodes = root.putArray("matches");
       for (FigureSearch.Match match : FigureSearch.withLimits(matches)) {
         ObjectNode node = match.figure().json().put("resultId", match.id());
+        node.put("supersededBy", match.bundle().supersededBy().orElse(null));
         nodes.add(node.put("name", match.name()).put("meaning", match.basis().meaning()));
       }
       terminal.out().print(Json.text(root));
@@ -134,7 +135,9 @@ final class ShowCommand implements Callable<Integer> {
     }
     int shown = all ? matches.size() : Math.min(MATCHES_MAX, matches.size());
     for (FigureSearch.Match match : FigureSearch.withLimits(matches.subList(0, shown))) {
-      terminal.print(match.id() + "  " + match.text());
+      String successor =
+          match.bundle().supersededBy().map(key -> "; superseded by " + key).orElse("");
+      terminal.print(match.id() + "  " + match.text() + successor);
       terminal.print(("  " + match.name() + ": " + match.basis().meaning()).stripTrailing());
     }
     if (shown < matches.size()) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests two bundles, one from cold JVMs and one from warm JVMs, that a third bundle supersedes. */
 final class SupersededBundleTest {
@@ -59,6 +60,34 @@ final class SupersededBundleTest {
     assertThat(rvi(0, command, key(cold) + "#" + CRASHES)).contains(note).doesNotContain(COLD);
     assertThat(rvi(0, command, key(warm) + "#" + LATENCY)).contains(note).doesNotContain(COLD);
     assertThat(rvi(0, command, latest.id())).doesNotContain("superseded", COLD);
+  }
+
+  @Test
+  void shouldSearchASupersededBundleThatAWordNames() {
+    assertThat(rvi(0, "show isr latency")).contains(key(latest)).doesNotContain("superseded");
+
+    for (String name : List.of(warm.id(), key(warm))) {
+      assertThat(rvi(0, "show isr latency", name).lines().filter(line -> line.startsWith("rvi:")))
+          .containsExactly(key(warm) + "#" + LATENCY + "  1.5 ms; " + note);
+    }
+  }
+
+  @Test
+  void shouldFallBackToSupersededFiguresIfNoCurrentOneMatches() throws IOException {
+    Bundle other = write(shelf, 4, Validity.VALID, true, CRASHES);
+    rvi(0, "index --supersede", latest.id(), "--by", other.id());
+
+    JsonNode found = Json.parse(rvi(0, "show isr latency --json"));
+
+    assertThat(found.findValuesAsString("resultId"))
+        .containsExactly(
+            key(latest) + "#" + LATENCY, key(warm) + "#" + LATENCY, key(cold) + "#" + LATENCY);
+    assertThat(found.at("/matches/0/supersededBy").asString()).isEqualTo(key(other));
+    assertThat(rvi(0, "show isr tolerance")).contains(key(other)).doesNotContain("superseded");
+    rvi(2, "show isr absent");
+    assertThat(rvi(0, "cite", LATENCY))
+        .contains(key(latest) + "#" + LATENCY, "superseded by " + key(other));
+    assertThat(rvi(0, "cite", CRASHES)).contains(key(other)).doesNotContain("superseded");
   }
 
   @Test
@@ -216,6 +245,11 @@ final class SupersededBundleTest {
 
   private static Bundle write(Path root, int seed, Validity validity, boolean hasC2)
       throws IOException {
+    return write(root, seed, validity, hasC2, LATENCY, CRASHES);
+  }
+
+  private static Bundle write(Path root, int seed, Validity validity, boolean hasC2, String... ids)
+      throws IOException {
     String plan =
         ("{\"name\":\"test\",\"seed\":" + seed + ",\"repetitions\":1,")
             + "\"shape\":{\"ratePerSecond\":1.0},\"cells\":[],\"steps\":[],\"predictions\":[]}";
@@ -224,9 +258,11 @@ final class SupersededBundleTest {
     writer.add(
         Section.CONFIG, "resolved.json", "{\"optimizingCompiler\":{\"value\":\"" + hasC2 + "\"}}");
     FigureFiles.write(
-        List.of(
-            CitedFigure.of(FigureId.parse(LATENCY), 1.5, "ms"),
-            CitedFigure.of(FigureId.parse(CRASHES), 2, "crashes")),
+        Stream.of(
+                CitedFigure.of(FigureId.parse(LATENCY), 1.5, "ms"),
+                CitedFigure.of(FigureId.parse(CRASHES), 2, "crashes"))
+            .filter(figure -> List.of(ids).contains(figure.id().toString()))
+            .toList(),
         writer);
     writer.close(validity, validity == Validity.VALID ? List.of() : List.of("a reason"));
     return Bundle.open(writer.directory());

@@ -154,6 +154,13 @@ public final class Catalog {
     return entries().stream().filter(Entry::isCurrent).toList();
   }
 
+  /** Returns the superseded bundles that are not INVALID, in the order of {@link #current}. */
+  public List<Entry> superseded() throws BundleException {
+    return entries().stream()
+        .filter(entry -> !entry.isCurrent() && entry.bundle().validity() != Validity.INVALID)
+        .toList();
+  }
+
   private List<Entry> entries() throws BundleException {
     if (entries == null) {
       entries = read(directories());
