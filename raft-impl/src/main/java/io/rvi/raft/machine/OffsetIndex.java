@@ -1,31 +1,32 @@
 package io.rvi.raft.machine;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Maps record offsets to Raft log indexes.
  *
  * <p>The index stores runs of consecutive log entries that hold the same number of records, so a
  * steady stream of appends needs one run. In the worst case, where every batch differs in size from
- * the previous one or other entries separate them, it takes 24 bytes per entry. It is rebuilt from
+ * the previous one or other entries separate them, it takes 20 bytes per entry. It is rebuilt from
  * the log at startup, and covers only the records that the log retains.
  *
  * <p>Thread-safe.
  */
 final class OffsetIndex {
-  private static final int RUNS_AT_FIRST = 16;
+  /**
+   * Runs are stored in small blocks. Single arrays would need spare room, and millions of runs
+   * would be copied whenever the index grows or retention shortens it.
+   */
+  private static final int BLOCK_RUNS = 256;
 
-  /** The offset of each run's first record, in ascending order. */
-  private long[] offsets = new long[RUNS_AT_FIRST];
+  private final List<Block> blocks = new ArrayList<>();
 
-  /** The log index of each run's first entry, in ascending order. */
-  private long[] indexes = new long[RUNS_AT_FIRST];
+  /** The position of the first retained run, counted from the start of the first block. */
+  private int firstRun;
 
-  /** The number of records per entry in each run, at least 1. */
-  private int[] counts = new int[RUNS_AT_FIRST];
-
-  /** Invariant: {@code 0 <= runs <= offsets.length}. */
-  private int runs;
+  /** The position after the last run. Invariant: {@code firstRun <= endRun}. */
+  private int endRun;
 
   /** The offset of the first retained record. Invariant: {@code start <= end}. */
   private long start;
@@ -42,6 +43,17 @@ final class OffsetIndex {
    */
   record Location(long index, long firstOffset, int count) {}
 
+  private static final class Block {
+    /** The offset of each run's first record, in ascending order. */
+    final long[] offsets = new long[BLOCK_RUNS];
+
+    /** The log index of each run's first entry, in ascending order. */
+    final long[] indexes = new long[BLOCK_RUNS];
+
+    /** The number of records per entry in each run, at least 1. */
+    final int[] counts = new int[BLOCK_RUNS];
+  }
+
   /**
    * Assigns the next offsets to the records of an entry.
    *
@@ -52,13 +64,15 @@ final class OffsetIndex {
   synchronized long append(long index, int count) {
     long first = end;
     if (!continuesLastRun(index, count)) {
-      if (runs == offsets.length) {
-        grow();
+      int at = endRun % BLOCK_RUNS;
+      if (at == 0) {
+        blocks.add(new Block());
       }
-      offsets[runs] = first;
-      indexes[runs] = index;
-      counts[runs] = count;
-      runs++;
+      Block block = blocks.get(endRun / BLOCK_RUNS);
+      block.offsets[at] = first;
+      block.indexes[at] = index;
+      block.counts[at] = count;
+      endRun = Math.addExact(endRun, 1);
     }
     end = Math.addExact(end, count);
     return first;
@@ -72,12 +86,11 @@ final class OffsetIndex {
     if (offset <= start) {
       return;
     }
-    int gone = offset >= end ? runs : runOf(offset);
-    runs -= gone;
-    int room = gone + Math.max(RUNS_AT_FIRST, runs + runs / 2);
-    offsets = Arrays.copyOfRange(offsets, gone, room);
-    indexes = Arrays.copyOfRange(indexes, gone, room);
-    counts = Arrays.copyOfRange(counts, gone, room);
+    int kept = offset >= end ? endRun : runOf(offset);
+    int blocksGone = kept / BLOCK_RUNS;
+    blocks.subList(0, blocksGone).clear();
+    firstRun = kept - blocksGone * BLOCK_RUNS;
+    endRun -= blocksGone * BLOCK_RUNS;
     start = offset;
     end = Math.max(end, offset);
   }
@@ -101,34 +114,44 @@ final class OffsetIndex {
     if (offset < start || offset >= end) {
       throw new IllegalArgumentException("offset " + offset + " is not in " + start + " to " + end);
     }
-    int run = runOf(offset);
-    long entry = (offset - offsets[run]) / counts[run];
-    return new Location(indexes[run] + entry, offsets[run] + entry * counts[run], counts[run]);
+    Location run = head(runOf(offset));
+    long entry = (offset - run.firstOffset()) / run.count();
+    return new Location(run.index() + entry, run.firstOffset() + entry * run.count(), run.count());
   }
 
   /** The number of runs, for tests and reports. */
   synchronized int runs() {
-    return runs;
+    return endRun - firstRun;
   }
 
+  /** Returns the first entry of a run. */
+  private Location head(int run) {
+    Block block = blocks.get(run / BLOCK_RUNS);
+    int at = run % BLOCK_RUNS;
+    return new Location(block.indexes[at], block.offsets[at], block.counts[at]);
+  }
+
+  /** Returns the last run that starts at or before a retained offset. */
   private int runOf(long offset) {
-    int found = Arrays.binarySearch(offsets, 0, runs, offset);
-    return found >= 0 ? found : -found - 2;
+    int low = firstRun;
+    int high = endRun - 1;
+    while (low < high) {
+      int middle = (low + high + 1) >>> 1;
+      if (head(middle).firstOffset() <= offset) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return low;
   }
 
   private boolean continuesLastRun(long index, int count) {
-    if (runs == 0) {
+    if (firstRun == endRun) {
       return false;
     }
-    int last = runs - 1;
-    long entries = (end - offsets[last]) / counts[last];
-    return counts[last] == count && indexes[last] + entries == index;
-  }
-
-  private void grow() {
-    int larger = Math.addExact(runs, runs / 2);
-    offsets = Arrays.copyOf(offsets, larger);
-    indexes = Arrays.copyOf(indexes, larger);
-    counts = Arrays.copyOf(counts, larger);
+    Location last = head(endRun - 1);
+    long entries = (end - last.firstOffset()) / last.count();
+    return last.count() == count && last.index() + entries == index;
   }
 }

@@ -26,6 +26,25 @@ final class OffsetIndexTest {
     assertThat(index.locate(77_777)).isEqualTo(new OffsetIndex.Location(77_778, 77_777, 1));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 255, 256, 257, 512})
+  void shouldContinueAfterForgettingAnyNumberOfRuns(int runs) {
+    OffsetIndex index = new OffsetIndex();
+    long logIndex = 0;
+    for (int round = 0; round < 3; round++) {
+      long start = index.end();
+      for (int run = 0; run < runs; run++) {
+        index.append(logIndex + 2L * run, 1);
+      }
+      assertThat(index.runs()).isEqualTo(runs);
+      for (int run = 0; run < runs; run++) {
+        assertThat(index.locate(start + run).index()).isEqualTo(logIndex + 2L * run);
+      }
+      logIndex += 2L * runs;
+      index.startAt(index.end());
+    }
+  }
+
   @Test
   void shouldRefuseAnOffsetBeyondItsEnd() {
     OffsetIndex index = new OffsetIndex();
