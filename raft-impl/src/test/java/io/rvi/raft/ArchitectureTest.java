@@ -18,13 +18,14 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.rvi.raft.tuning.internal.Members;
+import io.rvi.raft.tuning.internal.PrivateConstructor;
 import io.rvi.raft.tuning.internal.PrivateField;
 import io.rvi.raft.tuning.internal.PrivateMethod;
 
 @AnalyzeClasses(packages = "io.rvi.raft", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
   private static final DescribedPredicate<JavaClass> WRAPPERS =
-      belongToAnyOf(PrivateField.class, PrivateMethod.class);
+      belongToAnyOf(PrivateField.class, PrivateMethod.class, PrivateConstructor.class);
 
   @ArchTest
   static final ArchRule MESSAGES_KNOW_NOTHING_ELSE_OF_THE_BACKEND =

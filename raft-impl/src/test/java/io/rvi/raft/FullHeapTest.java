@@ -12,8 +12,10 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
+import io.rvi.raft.node.internal.LogHeap;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Fills the heap of a small JVM with the logs of three nodes. */
+/** Fills the heap of a small JVM with logs. */
 @Tag("slow")
 final class FullHeapTest {
   private static final int IN_FLIGHT = 32;
@@ -33,6 +35,40 @@ final class FullHeapTest {
   @ParameterizedTest
   @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
   void shouldRefuseAppendsNameTheHeapAndServeReads(String collector, @TempDir Path directory)
+      throws Exception {
+    runInSmallJvm(FullHeapTest.class, collector, directory);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
+  void shouldReplayAFullLogOfTheSmallestEntries(String collector, @TempDir Path directory)
+      throws Exception {
+    runInSmallJvm(SmallestEntries.class, collector, directory);
+  }
+
+  /** Fills a follower to its limit with more entries than Ratis's own index has room for. */
+  static final class SmallestEntries {
+    private SmallestEntries() {}
+
+    public static void main(String[] arguments) throws Exception {
+      long heapBytes = Runtime.getRuntime().maxMemory();
+      LogHeap heap = new LogHeap(new NodeId(1), heapBytes);
+      var settings = Map.of("raft.server.log.segment.size.max", "240KiB");
+      try (var partition = new ScriptedPartition(Files.createTempDirectory("log"), settings)) {
+        while (heap.refusalAsFollower().isEmpty()) {
+          partition.appendSmallest(1_000);
+          heap.update(List.of(partition.replica()));
+        }
+        assertThat(partition.log().getNextIndex()).isGreaterThan(heapBytes / 150);
+
+        partition.restart();
+        partition.commitInNewTerm();
+      }
+      System.exit(0);
+    }
+  }
+
+  private static void runInSmallJvm(Class<?> main, String collector, Path directory)
       throws Exception {
     Path output = directory.resolve("output");
     Process jvm =
@@ -46,7 +82,7 @@ final class FullHeapTest {
                 "-Djava.io.tmpdir=" + directory,
                 "-cp",
                 System.getProperty("java.class.path"),
-                FullHeapTest.class.getName())
+                main.getName())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
@@ -58,7 +94,7 @@ final class FullHeapTest {
     }
   }
 
-  /** The entry point of the child JVM, which has a small heap. */
+  /** Fills the logs of three nodes in the child JVM. */
   public static void main(String[] arguments) throws Exception {
     Map<String, String> settings =
         Map.of(

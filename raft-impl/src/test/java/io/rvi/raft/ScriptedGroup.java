@@ -105,11 +105,18 @@ final class ScriptedGroup implements AutoCloseable {
     return start(node, new BaseStateMachine(), voters);
   }
 
+  /** Starts a node, or restarts it on its files if it is running. */
   RaftServer.Division start(int node, StateMachine machine, int... voters) throws IOException {
+    boolean isNew = !servers.containsKey(node);
+    if (!isNew) {
+      replica(node).close();
+      Objects.requireNonNull(servers.remove(node)).close();
+    }
     Settings resolved = Settings.resolve(RaftSettings.all(), settings);
     RaftProperties properties = RatisProperties.server(resolved, NODES, endpoints.get(node - 1));
     RatisProperties.segments(properties, resolved, Runtime.getRuntime().maxMemory(), 1);
-    RatisProperties.storage(properties, root.resolve("n" + node));
+    // Like a node, keep Ratis from opening the stored group by itself.
+    RatisProperties.storage(properties, root.resolve("none" + node));
     Parameters parameters = new Parameters();
     RaftServer server =
         RaftServer.newBuilder()
@@ -119,10 +126,11 @@ final class ScriptedGroup implements AutoCloseable {
             .setStateMachine(machine)
             .build();
     servers.put(node, server);
+    RatisProperties.storage(properties, root.resolve("n" + node));
     server.start();
     RaftGroup group = RaftGroup.valueOf(GROUP, peers(voters));
     server.groupManagement(
-        GroupManagementRequest.newAdd(ClientId.randomId(), peer(node), 0, group, true));
+        GroupManagementRequest.newAdd(ClientId.randomId(), peer(node), 0, group, isNew));
     return replica(node);
   }
 

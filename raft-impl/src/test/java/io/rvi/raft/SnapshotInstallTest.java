@@ -6,26 +6,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.machine.PartitionMachine;
-import io.rvi.raft.machine.ReplicaHost;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.internal.Snapshot;
 import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.transport.internal.SnapshotMessages;
 import io.rvi.raft.tuning.internal.DiscardedEntries;
-import io.rvi.raft.wire.Topic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -59,7 +55,7 @@ final class SnapshotInstallTest {
   void fillFollower(@TempDir Path root) throws IOException {
     group = new ScriptedGroup(root, transport);
     group.set("raft.server.rpc.request.timeout", "20s");
-    follower = group.start(1, new PartitionMachine(new Host()), 1, 2, 3);
+    follower = group.start(1, new PartitionMachine(new FollowerHost(logFailure)), 1, 2, 3);
     assertThat(group.send(1, entries(1, 0, 0, 10).setLeaderCommit(2)).join()).isEqualTo(9);
     await("the commit to be applied", () -> follower.getInfo().getLastAppliedIndex() == 2);
   }
@@ -191,25 +187,5 @@ final class SnapshotInstallTest {
 
   private Path home() {
     return follower.getRaftStorage().getStorageDir().getRoot().toPath();
-  }
-
-  private final class Host implements ReplicaHost {
-    @Override
-    public Executor readers() {
-      return Runnable::run;
-    }
-
-    @Override
-    public CompletableFuture<Boolean> stillLeads(RaftServer.Division division) {
-      return CompletableFuture.completedFuture(false);
-    }
-
-    @Override
-    public void topicChanged(Topic topic) {}
-
-    @Override
-    public void logFailed(RaftGroupId failed, Throwable cause) {
-      logFailure.complete(cause);
-    }
   }
 }

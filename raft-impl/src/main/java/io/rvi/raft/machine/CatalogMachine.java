@@ -2,6 +2,7 @@ package io.rvi.raft.machine;
 
 import io.rvi.api.NodeId;
 import io.rvi.raft.tuning.VoteFile;
+import io.rvi.raft.tuning.internal.PackedLog;
 import io.rvi.raft.wire.CatalogCommand;
 import io.rvi.raft.wire.ChangeRow;
 import io.rvi.raft.wire.CreateTopic;
@@ -46,6 +47,7 @@ public final class CatalogMachine extends BaseStateMachine {
       throws IOException {
     super.initialize(server, group, storage);
     VoteFile.install(storage, failure -> host.logFailed(group, failure));
+    PackedLog.install(server.getDivision(group), storage);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.rvi.raft.storage.internal.Snapshot;
 import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.tuning.UnsyncedWrites;
 import io.rvi.raft.tuning.VoteFile;
+import io.rvi.raft.tuning.internal.PackedLog;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReadReply;
@@ -63,6 +64,7 @@ public final class PartitionMachine extends BaseStateMachine {
       throws IOException {
     super.initialize(server, group, storage);
     VoteFile.install(storage, failure -> host.logFailed(group, failure));
+    PackedLog.install(server.getDivision(group), storage);
     unsynced = UnsyncedWrites.applyTo(server.getProperties()) ? new UnsyncedWrites() : null;
     snapshots.init(storage);
     snapshots.latest().ifPresent(this::restore);

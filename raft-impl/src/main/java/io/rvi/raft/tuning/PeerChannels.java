@@ -41,6 +41,6 @@ public final class PeerChannels {
 
   /** Whether an appender's next message opens a new stream. Call it under the appender's lock. */
   public static boolean lacksStream(GrpcLogAppender appender) {
-    return Members.get().appendStreams.isNull(appender);
+    return Members.get().appendStreams.getOrNull(appender) == null;
   }
 }

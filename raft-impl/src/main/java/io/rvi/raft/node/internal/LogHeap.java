@@ -1,27 +1,39 @@
 package io.rvi.raft.node.internal;
 
 import io.rvi.api.NodeId;
+import io.rvi.raft.tuning.internal.ReplicaCaches;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Stops a node's logs from filling the heap. Every retained log entry has an index entry on the
- * heap.
+ * heap, and takes much more while its segment is open or cached.
  *
  * <p>This class counts entries instead of asking the garbage collector, whose figures include
  * garbage. The limit is therefore the same in every run and after a restart. Thread-safe.
  */
 public final class LogHeap {
   /**
-   * The heap bytes that one log entry takes in Ratis's index and the state machine's index
-   * together. This is the highest value measured.
+   * The heap bytes to plan for each entry of a log that fills the heap, including a share of the
+   * cached segments. This suffices on TCP for a node with its own heap of 512 MiB or more, up to 16
+   * partitions, and records of 16 bytes or more.
    */
-  public static final int BYTES_PER_ENTRY = 440;
+  public static final int BYTES_PER_ENTRY = 128;
+
+  /**
+   * The heap bytes of an entry in the packed index and the state machine's index together. This and
+   * {@link #CACHED_BYTES} are {@code LogIndexBench}'s figures, rounded up.
+   */
+  static final int INDEXED_BYTES = 40;
+
+  /** The heap bytes of an entry of an open or cached segment, beyond its size on the disk. */
+  static final int CACHED_BYTES = 440;
 
   private static final Logger LOG = LoggerFactory.getLogger(LogHeap.class);
 
@@ -41,44 +53,48 @@ public final class LogHeap {
    */
   private static final AtomicLong ENTRIES_IN_JVM = new AtomicLong();
 
-  private final long entriesMax;
-  private final String reason;
+  /** The heap bytes that those entries can take. */
+  private static final AtomicLong BYTES_IN_JVM = new AtomicLong();
+
+  private final NodeId node;
+  private final long heapBytes;
+  private final long bytesMax;
   private long ownEntries;
+  private long ownBytes;
   private boolean wasFull;
 
   /**
-   * Derives the entry limit from the heap size. The logs may use two thirds of the heap beyond
-   * {@code RESERVED_BYTES}. Two thirds is the old generation's usual share.
+   * Derives the limit from the heap size. The logs may use two thirds of the heap beyond {@code
+   * RESERVED_BYTES}. Two thirds is the old generation's usual share.
    */
   public LogHeap(NodeId node, long heapBytes) {
-    this.entriesMax =
-        Math.max(heapBytes / 8, (heapBytes - RESERVED_BYTES) / 3 * 2) / BYTES_PER_ENTRY;
-    this.reason =
-        String.format(
-            Locale.ROOT,
-            "%s refuses appends, because its heap of %d MiB has room for only %,d log entries;"
-                + " restart it with a larger heap (-Xmx, or nodeHeap in a run), or with a"
-                + " log.retention.bytes or log.retention.ms that keeps fewer",
-            node,
-            heapBytes >> 20,
-            entriesMax);
+    this.node = node;
+    this.heapBytes = heapBytes;
+    this.bytesMax = Math.max(heapBytes / 8, (heapBytes - RESERVED_BYTES) / 3 * 2);
   }
 
   /**
    * Counts the entries of the node's open replicas. A node that is stopping passes an empty list.
    */
   public synchronized void update(List<RaftServer.Division> open) {
-    long entries =
-        open.stream()
-            .map(RaftServer.Division::getRaftLog)
-            .mapToLong(log -> log.getFlushIndex() - log.getSnapshotIndex())
-            .sum();
-    boolean isFull = ENTRIES_IN_JVM.addAndGet(entries - ownEntries) >= entriesMax;
-    if (isFull && !wasFull) {
-      LOG.warn(reason);
+    long entries = 0;
+    long bytes = 0;
+    for (RaftServer.Division replica : open) {
+      RaftLog log = replica.getRaftLog();
+      long retained = log.getFlushIndex() - log.getSnapshotIndex();
+      long cached = ReplicaCaches.cachedEntriesMax(replica, retained);
+      entries += retained;
+      bytes += cached * CACHED_BYTES + (retained - cached) * INDEXED_BYTES;
     }
+    ENTRIES_IN_JVM.addAndGet(entries - ownEntries);
+    BYTES_IN_JVM.addAndGet(bytes - ownBytes);
     ownEntries = entries;
-    wasFull = isFull;
+    ownBytes = bytes;
+    Optional<String> refusal = refusalAsLeader();
+    if (!wasFull) {
+      refusal.ifPresent(LOG::warn);
+    }
+    wasFull = refusal.isPresent();
   }
 
   /**
@@ -86,7 +102,7 @@ public final class LogHeap {
    * them.
    */
   public Optional<String> refusalAsLeader() {
-    return ENTRIES_IN_JVM.get() >= entriesMax ? Optional.of(reason) : Optional.empty();
+    return refusalFrom(bytesMax);
   }
 
   /**
@@ -94,8 +110,22 @@ public final class LogHeap {
    * needs this check because the leader may have a larger heap or fewer replicas than this node.
    */
   public Optional<String> refusalAsFollower() {
-    return ENTRIES_IN_JVM.get() >= entriesMax * FOLLOWER_MARGIN
-        ? Optional.of(reason)
-        : Optional.empty();
+    return refusalFrom((long) (bytesMax * FOLLOWER_MARGIN));
+  }
+
+  private Optional<String> refusalFrom(long limitBytes) {
+    long bytes = BYTES_IN_JVM.get();
+    if (bytes < limitBytes) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            "%s refuses appends, because its heap of %d MiB has room for only %,d log entries;"
+                + " restart it with a larger heap (-Xmx, or nodeHeap in a run), or with a"
+                + " log.retention.bytes or log.retention.ms that keeps fewer",
+            node,
+            heapBytes >> 20,
+            Math.round((double) ENTRIES_IN_JVM.get() * bytesMax / bytes)));
   }
 }

@@ -2,8 +2,6 @@ package io.rvi.raft.tuning.internal;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 
@@ -24,21 +22,11 @@ public final class DiscardedEntries {
    * until the follower has caught up. Ratis creates a missing context when it applies the entry.
    */
   public static void keepNoContexts(RaftServer.Division replica) {
-    RATIS.contexts.set(RATIS.transactions.get(replica), new Forgetful());
+    RATIS.contexts.set(RATIS.transactions.get(replica), new ForgetfulMap());
   }
 
   /** Ratis's contexts, by the term and index of their entries. */
   public static Map<?, ?> contexts(RaftServer.Division replica) {
     return (Map<?, ?>) RATIS.contexts.get(RATIS.transactions.get(replica));
-  }
-
-  /** A map that stays empty, because Ratis adds to it only through {@code computeIfAbsent}. */
-  private static final class Forgetful extends ConcurrentHashMap<Object, Object> {
-    private static final long serialVersionUID = 1;
-
-    @Override
-    public Object computeIfAbsent(Object key, Function<? super Object, ?> context) {
-      return context.apply(key);
-    }
   }
 }

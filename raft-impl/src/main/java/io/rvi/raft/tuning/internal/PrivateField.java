@@ -17,23 +17,21 @@ public final class PrivateField<T> {
     field.setAccessible(true);
   }
 
-  @SuppressWarnings("unchecked") // The constructor has checked the type, which may be primitive.
   public T get(Object owner) {
-    return (T) Objects.requireNonNull(read(owner), field.getName());
+    return Objects.requireNonNull(getOrNull(owner), field.getName());
   }
 
-  public boolean isNull(Object owner) {
-    return read(owner) == null;
-  }
-
-  private @Nullable Object read(Object owner) {
+  /** Reads the field. The owner of a static field is ignored. */
+  @SuppressWarnings("unchecked") // The constructor has checked the type, which may be primitive.
+  public @Nullable T getOrNull(Object owner) {
     try {
-      return field.get(owner);
+      return (T) field.get(owner);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("can't read " + field, e);
     }
   }
 
+  /** Writes the field, even if it is final. */
   public void set(Object owner, T value) {
     try {
       field.set(owner, value);

@@ -46,6 +46,20 @@ public final class ReplicaCaches {
   }
 
   /**
+   * Returns how many of its retained {@code entries} a replica can have in memory at once, now or
+   * after a restart. The result depends only on the log, and not on what happens to be cached. Does
+   * not block.
+   */
+  public static long cachedEntriesMax(RaftServer.Division replica, long entries) {
+    RaftLog log = replica.getRaftLog();
+    if (!(RATIS.eviction.get(log) instanceof Eviction eviction)) {
+      return entries; // Ratis's own eviction has no bound.
+    }
+    // The open segment and the one being applied come on top of the cache's limit.
+    return Math.min(entries, (Math.max(1, eviction.segmentsMax) + 2L) * Segment.entriesMax(log));
+  }
+
+  /**
    * Evicts segments on the thread that is about to cache another one. Ratis's own thread can miss
    * its signal, usually evicts only one segment for each, and evicts none between a restart and the
    * next roll.
@@ -69,7 +83,7 @@ public final class ReplicaCaches {
       if (mayBeTruncating(log)) {
         return;
       }
-      List<Segment> cached = Segment.closedAndCached(log);
+      List<Segment> cached = Segment.closed(log).filter(Segment::hasCache).toList();
       long applying = replica.getInfo().getLastAppliedIndex() + 1;
       int segments = cached.size();
       long bytes = cached.stream().mapToLong(Segment::bytes).sum();

@@ -4,6 +4,7 @@ import java.io.File;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -20,14 +21,24 @@ record Segment(LogSegment hidden) {
     return found == null ? null : new Segment(found);
   }
 
-  /** Returns the closed segments that have entries in memory, oldest first. */
-  static List<Segment> closedAndCached(RaftLog log) {
+  /** Returns the closed segments, oldest first. Takes no lock. */
+  static Stream<Segment> closed(RaftLog log) {
     return ((List<?>) RATIS.segmentList.get(RATIS.closedSegments.get(RATIS.logCache.get(log))))
-        .stream()
-            .map(LogSegment.class::cast)
-            .filter(segment -> Boolean.TRUE.equals(RATIS.hasCache.call(segment)))
-            .map(Segment::new)
-            .toList();
+        .stream().map(segment -> new Segment((LogSegment) segment));
+  }
+
+  /** Returns the number of entries in the segment that has the most. Takes no lock. */
+  static long entriesMax(RaftLog log) {
+    LogSegment open = RATIS.openSegment.getOrNull(RATIS.logCache.get(log));
+    return Stream.concat(Stream.ofNullable(open).map(Segment::new), closed(log))
+        .mapToLong(Segment::entries)
+        .max()
+        .orElse(0);
+  }
+
+  /** Whether any of the entries is in memory. */
+  boolean hasCache() {
+    return Boolean.TRUE.equals(RATIS.hasCache.call(hidden));
   }
 
   /** Returns an entry if it is in memory. */
@@ -48,7 +59,11 @@ record Segment(LogSegment hidden) {
   }
 
   boolean isEmpty() {
-    return lastIndex() < RATIS.startIndex.get(hidden);
+    return entries() <= 0;
+  }
+
+  private long entries() {
+    return lastIndex() - RATIS.startIndex.get(hidden) + 1;
   }
 
   long lastIndex() {

@@ -1,6 +1,6 @@
 /**
- * Decides, for both transports, which appends a network thread may handle itself. Also makes Ratis
- * forget entries that will never be applied.
+ * Lists Ratis's private members, and bounds what Ratis keeps in memory of a log. Also decides, for
+ * both transports, which appends a network thread may handle itself.
  */
 @NullMarked
 package io.rvi.raft.tuning.internal;

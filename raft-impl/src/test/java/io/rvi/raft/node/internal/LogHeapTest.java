@@ -3,33 +3,102 @@ package io.rvi.raft.node.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.NodeId;
-import io.rvi.raft.Fakes;
+import io.rvi.raft.ScriptedPartition;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that only the entries that a log retains count against the heap. */
+/** Tests what the entries of a real log count against the heap. */
+@Tag("slow")
 final class LogHeapTest {
-  @Test
-  void shouldNameRetentionAndTakeAppendsAgainOnceItHasPurgedTheLog() {
-    LogHeap heap = new LogHeap(new NodeId(1), 512 << 20);
-    try {
-      heap.update(List.of(replica(-1, 1_000_000)));
-      assertThat(heap.refusalAsLeader().orElseThrow()).contains("-Xmx", "log.retention.bytes");
+  private static final String SEGMENT = "raft.server.log.segment.size.max";
 
-      heap.update(List.of(replica(900_000, 1_000_000)));
-      assertThat(heap.refusalAsLeader()).isEmpty();
-    } finally {
-      heap.update(List.of());
+  /** The logs may take an eighth of so small a heap. */
+  private static final int ROOM_BYTES = 1 << 20;
+
+  /** A segment of 16 KiB holds about 200 entries. */
+  private static final Map<String, String> SMALL_SEGMENTS = Map.of(SEGMENT, "16KiB");
+
+  private final LogHeap heap = new LogHeap(new NodeId(1), 8 * ROOM_BYTES);
+
+  @TempDir private Path root;
+
+  @AfterEach
+  void stopCounting() {
+    heap.update(List.of());
+  }
+
+  @Test
+  void shouldNameRetentionAndTakeAppendsAgainOnceItHasPurgedTheLog() throws IOException {
+    try (var partition = new ScriptedPartition(root, SMALL_SEGMENTS)) {
+      assertThat(isFullAfter(partition, ROOM_BYTES / LogHeap.INDEXED_BYTES / 2)).isFalse();
+      assertThat(isFullAfter(partition, ROOM_BYTES / LogHeap.INDEXED_BYTES / 2)).isTrue();
+      String refusal = heap.refusalAsLeader().orElseThrow();
+      assertThat(refusal).contains("-Xmx", "log.retention.bytes");
+
+      partition.restart();
+      assertThat(isFullAfter(partition, 0)).isTrue();
+      assertThat(heap.refusalAsLeader()).contains(refusal);
+
+      partition.commitInNewTerm();
+      partition.retain(10);
+      assertThat(isFullAfter(partition, 0)).isFalse();
     }
   }
 
-  private static RaftServer.Division replica(long snapshotIndex, long flushIndex) {
-    RaftLog log =
-        Fakes.answering(
-            RaftLog.class, Map.of("getSnapshotIndex", snapshotIndex, "getFlushIndex", flushIndex));
-    return Fakes.answering(RaftServer.Division.class, Map.of("getRaftLog", log));
+  @Test
+  void shouldCountAnOpenSegmentAsCachedAndGiveAFollowerItsMargin() throws IOException {
+    try (var partition = new ScriptedPartition(root, Map.of(SEGMENT, "16MiB"))) {
+      assertOnlyCachedEntriesFit(partition);
+      assertThat(heap.refusalAsFollower()).isEmpty();
+
+      assertThat(isFullAfter(partition, ROOM_BYTES / LogHeap.CACHED_BYTES / 10)).isTrue();
+      assertThat(heap.refusalAsFollower()).isPresent();
+    }
+  }
+
+  @Test
+  void shouldCountAnEvictedSegmentThatAReplayWouldLoadAgain() throws IOException {
+    try (var partition = new ScriptedPartition(root, Map.of(SEGMENT, "16MiB"))) {
+      assertOnlyCachedEntriesFit(partition);
+      for (int rolls = 0; rolls < 5; rolls++) {
+        partition.commitInNewTerm();
+      }
+
+      assertThat(isFullAfter(partition, 0)).isTrue();
+    }
+  }
+
+  @Test
+  void shouldCountEveryEntryAsCachedOnGrpc() throws IOException {
+    var settings = Map.of(SEGMENT, "16KiB", "raft.transport", "grpc");
+    try (var partition = new ScriptedPartition(root, settings)) {
+      assertOnlyCachedEntriesFit(partition);
+    }
+  }
+
+  @Test
+  void shouldCountAsManySegmentsAsTheCacheMayHold() throws IOException {
+    var settings = Map.of(SEGMENT, "16KiB", "raft.server.log.segment.cache.num.max", "20");
+    try (var partition = new ScriptedPartition(root, settings)) {
+      assertOnlyCachedEntriesFit(partition);
+    }
+  }
+
+  private void assertOnlyCachedEntriesFit(ScriptedPartition partition) throws IOException {
+    // The log starts with one entry.
+    assertThat(isFullAfter(partition, ROOM_BYTES / LogHeap.CACHED_BYTES - 1)).isFalse();
+    assertThat(isFullAfter(partition, 1)).isTrue();
+  }
+
+  private boolean isFullAfter(ScriptedPartition partition, int entries) throws IOException {
+    partition.appendSmallest(entries);
+    heap.update(List.of(partition.replica()));
+    return heap.refusalAsLeader().isPresent();
   }
 }
