@@ -47,6 +47,7 @@ final class Replay {
           "show",
           "verify");
 
+  /** The exit code and the two streams of a command. */
   record Ending(int code, String out, String err) {}
 
   private Replay() {}

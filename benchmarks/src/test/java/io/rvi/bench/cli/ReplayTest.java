@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests which commands the replay runs, without running any. */
 final class ReplayTest {
   @Test
   void shouldNotReplayACommandThatConnectsOrChangesABundle() {
