@@ -71,7 +71,10 @@ abstract class LinkContract extends FaultPart {
   void shouldNotRepeatAppendsThatAreOnlySlowToReplicate() throws Exception {
     // given a client whose own timeouts are far shorter than the replication will take
     startCluster(NO_FAILOVER);
-    log = cluster.connect("wary", Map.of("failureDetection", "600ms", "request.deadline", "50s")).open(TOPIC, 0);
+    log =
+        cluster
+            .connect("wary", Map.of("failureDetection", "600ms", "request.deadline", "50s"))
+            .open(TOPIC, 0);
     followers.forEach(follower -> cluster.limit(leader, follower, 512 * KIB));
     long before = cluster.carried(leader, followers.get(0));
 

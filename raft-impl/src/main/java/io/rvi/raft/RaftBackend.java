@@ -104,7 +104,13 @@ public final class RaftBackend implements LogBackend {
 
   @Override
   public int heapBytesPerEntry() {
-    return LogHeap.BYTES_PER_ENTRY;
+    return LogHeap.CACHED_BYTES;
+  }
+
+  @Override
+  public long logHeapBytes(
+      Settings settings, long heapBytes, int partitions, long entries, int recordBytes) {
+    return LogHeap.plannedBytes(settings, heapBytes, partitions, entries, recordBytes);
   }
 
   @Override

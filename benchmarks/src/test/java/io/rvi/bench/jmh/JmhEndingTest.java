@@ -222,7 +222,9 @@ final class JmhEndingTest {
     String places =
         " -p topology=embedded -p dataDir="
             + temp.resolve("data")
-            + (line.startsWith(CRASHES) || line.startsWith("OpenLoopLatency") ? " -p rawDir=" + temp.resolve("raw") : "");
+            + (line.startsWith(CRASHES) || line.startsWith("OpenLoopLatency")
+                ? " -p rawDir=" + temp.resolve("raw")
+                : "");
     return List.of((line + places).split(" ", -1));
   }
 

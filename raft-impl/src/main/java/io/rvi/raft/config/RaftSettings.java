@@ -96,6 +96,11 @@ public final class RaftSettings {
           "16MiB",
           "Segment size; derived as 1/32 of the heap divided by the node's partitions,"
               + " from 1 to 32 MiB.");
+  public static final Setting<Integer> CACHED_SEGMENTS =
+      count(
+          "raft.server.log.segment.cache.num.max",
+          "1",
+          "Maximum closed segments cached per group.");
   static final Setting<Integer> MESSAGE_BYTES_MAX =
       bytes(
           "raft.grpc.message.size.max",
@@ -205,10 +210,7 @@ public final class RaftSettings {
               "256KiB",
               "Space preallocated in a segment at a time, whose zeros the next fsync waits for; 0B"
                   + " disables this."),
-          count(
-              "raft.server.log.segment.cache.num.max",
-              "1",
-              "Maximum closed segments cached per group."),
+          CACHED_SEGMENTS,
           bytes(
               "raft.server.log.segment.cache.size.max",
               "64MiB",

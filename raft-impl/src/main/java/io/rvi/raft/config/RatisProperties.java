@@ -109,12 +109,14 @@ public final class RatisProperties {
    */
   public static void segments(
       RaftProperties properties, Settings settings, long heapBytes, int partitions) {
+    put(properties, RaftSettings.SEGMENT_BYTES, segmentBytes(settings, heapBytes, partitions));
+  }
+
+  /** Returns the size that {@link #segments} sets. */
+  public static int segmentBytes(Settings settings, long heapBytes, int partitions) {
     long share = heapBytes / HEAP_SHARES / partitions;
     int derived = (int) Math.max(SEGMENT_BYTES_MIN, Math.min(SEGMENT_BYTES_MAX, share));
-    put(
-        properties,
-        RaftSettings.SEGMENT_BYTES,
-        orDerived(settings, RaftSettings.SEGMENT_BYTES, derived));
+    return orDerived(settings, RaftSettings.SEGMENT_BYTES, derived);
   }
 
   /** The configuration of a client. */

@@ -24,7 +24,8 @@ final class LinkedLabClusters extends LabClusters implements LinkedCluster.Facto
   }
 
   @Override
-  public LinkedCluster createLinked(int nodes, Map<String, String> overrides) throws StartException {
+  public LinkedCluster createLinked(int nodes, Map<String, String> overrides)
+      throws StartException {
     // The tests slow down the links of one leader.
     Map<String, String> settings = new HashMap<>(overrides);
     settings.put("leader.imbalance.check.interval", "0ms");

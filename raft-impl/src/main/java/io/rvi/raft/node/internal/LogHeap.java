@@ -1,11 +1,16 @@
 package io.rvi.raft.node.internal;
 
 import io.rvi.api.NodeId;
+import io.rvi.raft.config.RaftSettings;
+import io.rvi.raft.config.RatisProperties;
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.tuning.internal.ReplicaCaches;
+import io.rvi.spi.Settings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
@@ -20,20 +25,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogHeap {
   /**
-   * The heap bytes to plan for each entry of a log that fills the heap, including a share of the
-   * cached segments. This suffices on TCP for a node with its own heap of 512 MiB or more, up to 16
-   * partitions, and records of 16 bytes or more.
-   */
-  public static final int BYTES_PER_ENTRY = 128;
-
-  /**
    * The heap bytes of an entry in the packed index and the state machine's index together. This and
    * {@link #CACHED_BYTES} are {@code LogIndexBench}'s figures, rounded up.
    */
   static final int INDEXED_BYTES = 40;
 
   /** The heap bytes of an entry of an open or cached segment, beyond its size on the disk. */
-  static final int CACHED_BYTES = 440;
+  public static final int CACHED_BYTES = 440;
+
+  /** The least that a segment holds for an entry beside its record: two headers and a checksum. */
+  private static final int STORED_OVERHEAD_BYTES = 64;
 
   private static final Logger LOG = LoggerFactory.getLogger(LogHeap.class);
 
@@ -73,6 +74,26 @@ public final class LogHeap {
     this.bytesMax = Math.max(heapBytes / 8, (heapBytes - RESERVED_BYTES) / 3 * 2);
   }
 
+  /** Returns the most that {@link #update} will count for the logs of a planned load. */
+  public static long plannedBytes(
+      Settings settings, long heapBytes, int partitions, long entries, int recordBytes) {
+    if (RaftSettings.requiredTransport(settings).equals(Optional.of(Transport.GRPC))) {
+      return bytes(entries, entries);
+    }
+    // Partitions are opened one by one, and each keeps the segment size of that time.
+    long segmentBytes =
+        IntStream.rangeClosed(1, partitions)
+            .mapToLong(open -> RatisProperties.segmentBytes(settings, heapBytes, open))
+            .sum();
+    long segmentEntries = partitions + segmentBytes / (recordBytes + STORED_OVERHEAD_BYTES);
+    long segments = ReplicaCaches.segmentsInMemory(settings.get(RaftSettings.CACHED_SEGMENTS));
+    return bytes(entries, Math.min(entries, segments * segmentEntries));
+  }
+
+  private static long bytes(long entries, long cached) {
+    return cached * CACHED_BYTES + (entries - cached) * INDEXED_BYTES;
+  }
+
   /**
    * Counts the entries of the node's open replicas. A node that is stopping passes an empty list.
    */
@@ -84,7 +105,7 @@ public final class LogHeap {
       long retained = log.getFlushIndex() - log.getSnapshotIndex();
       long cached = ReplicaCaches.cachedEntriesMax(replica, retained);
       entries += retained;
-      bytes += cached * CACHED_BYTES + (retained - cached) * INDEXED_BYTES;
+      bytes += bytes(retained, cached);
     }
     ENTRIES_IN_JVM.addAndGet(entries - ownEntries);
     BYTES_IN_JVM.addAndGet(bytes - ownBytes);

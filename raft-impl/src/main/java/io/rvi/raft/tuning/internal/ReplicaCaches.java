@@ -55,8 +55,12 @@ public final class ReplicaCaches {
     if (!(RATIS.eviction.get(log) instanceof Eviction eviction)) {
       return entries; // Ratis's own eviction has no bound.
     }
-    // The open segment and the one being applied come on top of the cache's limit.
-    return Math.min(entries, (Math.max(1, eviction.segmentsMax) + 2L) * Segment.entriesMax(log));
+    return Math.min(entries, segmentsInMemory(eviction.segmentsMax) * Segment.entriesMax(log));
+  }
+
+  /** The open segment and the one being applied come on top of the cache's limit. */
+  public static long segmentsInMemory(int cachedMax) {
+    return Math.max(1, cachedMax) + 2L;
   }
 
   /**

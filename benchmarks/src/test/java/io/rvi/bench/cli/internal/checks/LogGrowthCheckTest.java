@@ -34,8 +34,10 @@ final class LogGrowthCheckTest {
 
   @TempDir private Path temp;
 
-  /** Settings that make the warnings appear for any plausible size of an entry. */
-  private static final String TIGHT = MILLION + " nodeHeap=64MiB";
+  /** On this transport, every entry counts with its largest size. */
+  private static final String GRPC = " raft.raft.transport=grpc";
+
+  private static final String TIGHT = MILLION + GRPC + " nodeHeap=64MiB";
 
   /** The guide's example of a long run. */
   private static final String LONG =
@@ -70,7 +72,7 @@ final class LogGrowthCheckTest {
 
   @Test
   void shouldAcceptExactlyTheHeapThatItNames() {
-    String keys = MILLION + " saturation=0s nodeHeap=";
+    String keys = MILLION + GRPC + " saturation=0s nodeHeap=";
     long needed = mebibytes(1_005_000);
 
     assertThat(check(keys + needed + "MiB").heap(GIB)).isEmpty();
@@ -85,7 +87,7 @@ final class LogGrowthCheckTest {
   @ParameterizedTest
   @ValueSource(strings = {"log.retention.bytes=64MiB", "log.retention.ms=2min"})
   void shouldAcceptALoadWhoseRetainedPartFits(String retention) {
-    String keys = MILLION + " nodeHeap=" + Math.max(64, mebibytes(200_000)) + "MiB ";
+    String keys = MILLION + GRPC + " nodeHeap=" + Math.max(64, mebibytes(200_000)) + "MiB ";
     LogGrowthCheck check = check(keys + retention);
 
     assertThat(check(keys.strip()).heap(GIB)).isPresent();
@@ -114,12 +116,28 @@ final class LogGrowthCheckTest {
   @Test
   void shouldWarnIfTheIndexCanFillBeforeRetentionDeletesAnything() {
     assertThat(
-            check(LONG + " nodeHeap=" + mebibytes(2_076_180) + "MiB")
+            check(LONG + GRPC + " nodeHeap=" + mebibytes(2_076_180) + "MiB")
                 .heap(GIB)
                 .orElseThrow()
                 .text())
         .contains("its retention keeps too much", "lower log.retention.bytes, raise nodeHeap");
-    assertThat(check(LONG + " nodeHeap=" + mebibytes(2_300_000) + "MiB").heap(GIB)).isEmpty();
+    assertThat(check(LONG + GRPC + " nodeHeap=" + mebibytes(2_300_000) + "MiB").heap(GIB))
+        .isEmpty();
+  }
+
+  /** Each partition adds segments whose entries take their largest size. */
+  @ParameterizedTest
+  @CsvSource({
+    "seed=1, false",
+    "nodeHeap=128MiB, true",
+    "log.retention.bytes=4GiB, true",
+    "raft.raft.transport=grpc, true",
+    "raft.raft.server.log.segment.size.max=128MiB, true",
+    "raft.raft.server.log.segment.cache.num.max=20, true",
+    "partitions=24 log.retention.bytes=8MiB, true"
+  })
+  void shouldWarnOfTheGuidesExampleOnlyIfItsPackedIndexCanFill(String keys, boolean warns) {
+    assertThat(check(LONG + " " + keys).heap(GIB).isPresent()).isEqualTo(warns);
   }
 
   @Test

@@ -168,8 +168,8 @@ final class InboundRequests extends ChannelInboundHandlerAdapter implements Fram
 
   /**
    * Closes the connection if its peer has stalled, and otherwise tells the peer if its requests are
-   * arriving, waiting or being served. The peer could not tell those from a dead connection,
-   * and would add to an overload by sending them again.
+   * arriving, waiting or being served. The peer could not tell those from a dead connection, and
+   * would add to an overload by sending them again.
    *
    * @param periodNanos the interval of the calls. A pause of this node counts as only one period.
    * @return whether the connection still carries frames
