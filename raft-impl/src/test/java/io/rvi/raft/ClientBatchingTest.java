@@ -58,6 +58,20 @@ final class ClientBatchingTest {
     }
   }
 
+  @Test
+  void shouldHaveFailedAnAppendThatTheNetworkThreadHasNotSeenWhenCloseReturns() throws Exception {
+    try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(1, Map.of())) {
+      for (int i = 0; i < 50; i++) {
+        LogClient client = cluster.connect("client-" + i, Map.of());
+        CompletableFuture<Appended> append = client.open("t", 0).append(new byte[1]);
+
+        client.close();
+
+        assertThat(append).isCompletedExceptionally();
+      }
+    }
+  }
+
   /** An append's callback runs on the network thread, unless the append has already completed. */
   private static void holdNetworkThread(ReplicatedLog log, CompletableFuture<Void> until)
       throws Exception {

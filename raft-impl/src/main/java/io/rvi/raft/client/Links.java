@@ -93,7 +93,7 @@ final class Links {
       return Runnable::run;
     }
     return task -> {
-      if (!network.submit(task)) {
+      if (network.loop().inEventLoop() || !network.submit(task)) {
         task.run();
       }
     };

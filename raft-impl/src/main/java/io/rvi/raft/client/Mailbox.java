@@ -1,9 +1,13 @@
 package io.rvi.raft.client;
 
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.thirdparty.com.google.common.util.concurrent.Uninterruptibles;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Mailbox implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(Mailbox.class);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(5);
 
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
@@ -24,6 +29,9 @@ final class Mailbox implements Executor {
   private final AtomicInteger waiting = new AtomicInteger();
 
   private final Runnable whenIdle;
+
+  /** The thread that is running a task or the idle task, if any. */
+  private volatile @Nullable Thread running;
 
   /** Creates a mailbox with no idle task. */
   Mailbox() {
@@ -37,27 +45,31 @@ final class Mailbox implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    execute(task, Runnable::run);
-  }
-
-  /**
-   * Submits a task, and lets {@code runner} run the tasks if the mailbox is idle. The runner must
-   * not drop that work.
-   */
-  void execute(Runnable task, Executor runner) {
     tasks.add(task);
-    if (waiting.getAndIncrement() == 0) {
-      runner.execute(this::drain);
+    if (waiting.getAndIncrement() > 0) {
+      return;
     }
-  }
-
-  private void drain() {
     do {
+      running = Thread.currentThread();
       run(tasks.remove());
       if (waiting.get() == 1) {
         run(whenIdle);
       }
+      running = null;
     } while (waiting.decrementAndGet() > 0);
+  }
+
+  /**
+   * Submits a task and waits until it has run, unless the caller is itself a task. The wait is
+   * bounded, because an earlier task may run a user's callback that waits for the caller.
+   */
+  void executeAndWait(Runnable task) {
+    CountDownLatch done = new CountDownLatch(1);
+    execute(task);
+    execute(done::countDown);
+    if (!Thread.currentThread().equals(running)) {
+      var unused = Uninterruptibles.awaitUninterruptibly(done, WAIT_MAX);
+    }
   }
 
   private static void run(Runnable task) {

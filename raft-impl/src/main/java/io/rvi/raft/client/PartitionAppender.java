@@ -10,9 +10,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * carries a floor: the lowest sequence number in the window. The floor prevents an abandoned batch
  * from being stored after later ones.
  *
- * <p>All mutable state is confined to the mailbox, a serial executor. Records are sent when the
- * mailbox drains or a batch is full. An append leaves the draining to the {@linkplain Links#sender
- * sender}, so the appends of a burst share one request without any timer.
+ * <p>Appends wait in an inbox until the {@linkplain Links#sender sender} collects them, so those of
+ * a burst share one request without any timer. All other mutable state is confined to the mailbox,
+ * a serial executor. Records are sent when the mailbox drains or a batch is full.
  */
 final class PartitionAppender {
   private static final Duration PAUSE_STEP = Duration.ofMillis(5);
@@ -49,6 +52,11 @@ final class PartitionAppender {
   private final PartitionLeaders leaders;
   private final Mailbox mailbox = new Mailbox(this::pump);
   private final UUID producer = UUID.randomUUID();
+
+  /** The appends that the mailbox has yet to see. The budget bounds them. */
+  private final Queue<PendingRecord> inbox = new ConcurrentLinkedQueue<>();
+
+  private final AtomicBoolean collectQueued = new AtomicBoolean();
 
   private final RecordQueue queue;
   private final ArrayDeque<SentBatch> window = new ArrayDeque<>();
@@ -105,18 +113,22 @@ final class PartitionAppender {
           ErrorCode.OVERLOADED,
           "the client has reached pendingBytes, "
               + budget.bytesMax()
-              + " bytes; wait for appends to complete");
+              + " bytes; wait until the cluster has answered earlier appends, including expired ones");
     }
     PendingRecord pending = new PendingRecord(payload.clone(), clock.now(), budget);
-    mailbox.execute(() -> enqueue(pending), sender);
+    inbox.add(pending);
+    if (!collectQueued.getAndSet(true)) {
+      sender.execute(() -> mailbox.execute(this::collect));
+    }
     return pending.future();
   }
 
   /** Fails all pending appends and closes the connection. */
   void close() {
-    mailbox.execute(
+    mailbox.executeAndWait(
         () -> {
           closed = true;
+          collect();
           failAll(ErrorCode.CLOSED, "the client was closed");
           dropRoute();
         });
@@ -124,6 +136,13 @@ final class PartitionAppender {
 
   private CompletableFuture<Appended> failed(ErrorCode code, String why) {
     return CompletableFuture.failedFuture(new NotCommittedException(code, name + ": " + why));
+  }
+
+  private void collect() {
+    collectQueued.set(false);
+    for (PendingRecord next = inbox.poll(); next != null; next = inbox.poll()) {
+      enqueue(next);
+    }
   }
 
   private void enqueue(PendingRecord pending) {
@@ -446,7 +465,11 @@ final class PartitionAppender {
   }
 
   private String lateText(String how) {
-    String why = leaders.obstacle().orElse(lastFailure);
+    boolean isWaiting = route != null && losses == 0 && !route.equals(leaving);
+    String why =
+        leaders
+            .obstacle()
+            .orElse(isWaiting ? "the leader has not answered, and may be overloaded" : lastFailure);
     return name + ": the record " + how + ", and request.deadline passed; " + why;
   }
 

@@ -26,21 +26,6 @@ final class MailboxTest {
   }
 
   @Test
-  void shouldWakeItsRunnerOnceForTheTasksThatComeBeforeItRuns() {
-    Mailbox mailbox = new Mailbox(() -> done.add("idle"));
-    List<Runnable> wakeUps = new ArrayList<>();
-
-    mailbox.execute(() -> done.add("first"), wakeUps::add);
-    mailbox.execute(() -> done.add("second"), wakeUps::add);
-    mailbox.execute(() -> done.add("third"));
-
-    assertThat(done).isEmpty();
-    assertThat(wakeUps).hasSize(1);
-    wakeUps.get(0).run();
-    assertThat(done).containsExactly("first", "second", "third", "idle");
-  }
-
-  @Test
   void shouldGoOnAfterATaskThatFails() {
     Mailbox mailbox =
         new Mailbox(
