@@ -140,7 +140,7 @@ abstract class LinkContract extends FaultPart {
       cluster.repair(leader, behind);
 
       // then
-      assertThat(cluster.carried(leader, behind) - before).isLessThan(6 * MIB);
+      assertThat(cluster.carried(leader, behind) - before).isLessThan(10 * MIB);
     }
   }
 

@@ -8,11 +8,15 @@ import static io.rvi.bench.survival.Scene.SPEC;
 import static io.rvi.bench.survival.Scene.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.api.Appended;
 import io.rvi.api.Consistency;
+import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.api.NotCommittedException;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.TopicDescription;
+import io.rvi.api.UnknownOutcomeException;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Party;
@@ -31,6 +35,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -121,19 +126,14 @@ class NodeMemoryTest {
   /** Nothing commits here, so no append can get its memory by waiting for another one's. */
   @Test
   void shouldAdmitAPartitionsAppendsWhileAnothersLargeRecordsWaitForFollowers() throws Exception {
-    Map<String, String> patient = new HashMap<>(SPEC.settings());
-    patient.put("failureDetection", "5m");
-    try (Scene scene =
-        new Scene(directory, SPEC.withSettings(patient).withWiring(Wiring.PROXIED), 2)) {
+    try (Scene scene = withoutFailover(2)) {
       List<ReplicatedLog> small = new ArrayList<>();
       for (int i = 0; i < 12; i++) {
         small.add(scene.cluster.connect("small" + i, Map.of()).open(TOPIC, 1));
         scene.await(small.get(i).append(new byte[1]));
       }
       scene.append(scene.client, 1, 1, 1);
-      for (NodeId follower : List.of(N2, N3)) {
-        scene.links().shape(Party.node(N1), Party.node(follower), new LinkShape(Delay.NONE, 4_000));
-      }
+      throttleFollowers(scene);
       for (int i = 0; i < 5; i++) {
         var unused = scene.client.open(TOPIC, 0).append(new byte[MIB]);
       }
@@ -146,6 +146,68 @@ class NodeMemoryTest {
       Waits.until("the leader has them all", () -> partition(scene, 1).logEnd() == 24);
       assertThat(partition(scene, 0).highWatermark()).isOne();
     }
+  }
+
+  @Test
+  void shouldCountAnExpiredAppendAsPendingUntilItIsAnswered() throws Exception {
+    try (Scene scene = withoutFailover(1)) {
+      Map<String, String> hasty = Map.of("request.deadline", "3s", "pendingBytes", "1MiB");
+      ReplicatedLog log = scene.cluster.connect("hasty", hasty).open(TOPIC, 0);
+      Waits.until("an append succeeds", () -> scene.await(failure(log, 1)) == null);
+      throttleFollowers(scene);
+
+      assertThat(scene.await(failure(log, MIB))).isInstanceOf(UnknownOutcomeException.class);
+      assertThat(scene.await(failure(log, 1)))
+          .isInstanceOfSatisfying(
+              NotCommittedException.class,
+              refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.OVERLOADED));
+
+      scene.links().healAll();
+      Waits.until("all of pendingBytes is free", () -> scene.await(failure(log, MIB)) == null);
+    }
+  }
+
+  /** The slow uploads ask for more than the whole bound for uploads. */
+  @Test
+  void shouldServeLargeRecordsWhileMoreClientsUploadSlowlyThanItHasMemoryFor() throws Exception {
+    try (Scene scene = withoutFailover(1)) {
+      List<Party> parties = new ArrayList<>();
+      List<ReplicatedLog> logs = new ArrayList<>();
+      for (int i = 0; i < HEAP_MIB / 4 + 4; i++) {
+        parties.add(Party.client("slow" + i));
+        logs.add(scene.cluster.connect("slow" + i, Map.of()).open(TOPIC, 0));
+        scene.await(logs.get(i).append(new byte[1]));
+        scene.links().shape(parties.get(i), Party.node(N1), new LinkShape(Delay.NONE, 40_000));
+      }
+      List<CompletableFuture<Appended>> uploads =
+          logs.stream().map(log -> log.append(new byte[MIB])).toList();
+      for (Party party : parties) {
+        Waits.until(
+            party + " needs more than its first part",
+            () -> scene.links().traffic(party, Party.node(N1)).passedBytes() > MIB / 3);
+      }
+
+      scene.append(scene.client, 3, MIB, 1);
+
+      assertThat(uploads).noneMatch(CompletableFuture::isDone);
+    }
+  }
+
+  /** Starts a cluster whose leader stays however slow its links are. */
+  private Scene withoutFailover(int partitions) throws Exception {
+    Map<String, String> patient = new HashMap<>(SPEC.settings());
+    patient.put("failureDetection", "5m");
+    return new Scene(directory, SPEC.withSettings(patient).withWiring(Wiring.PROXIED), partitions);
+  }
+
+  private static void throttleFollowers(Scene scene) {
+    for (NodeId follower : List.of(N2, N3)) {
+      scene.links().shape(Party.node(N1), Party.node(follower), new LinkShape(Delay.NONE, 4_000));
+    }
+  }
+
+  private static CompletableFuture<@Nullable Throwable> failure(ReplicatedLog log, int bytes) {
+    return log.append(new byte[bytes]).handle((appended, failure) -> failure);
   }
 
   private static TopicDescription.Partition partition(Scene scene, int number) throws Exception {

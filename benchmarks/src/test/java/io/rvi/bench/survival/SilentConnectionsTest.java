@@ -13,6 +13,7 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.lab.Party;
 import io.rvi.bench.lab.Waits;
 import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.link.CutStyle;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.lab.link.Firewall;
 import io.rvi.bench.lab.link.Link;
@@ -105,6 +106,30 @@ class SilentConnectionsTest {
 
     assertThat(passed(Party.node(N1), Party.node(N3)) - before).isLessThan(3 * MIB / 2);
     assertThat(scene.cluster.status(N1).detail()).doesNotContain("n3");
+  }
+
+  @Test
+  void shouldKeepWhatAStalledLinkHasCarriedOfALargeRecord() throws Exception {
+    Party leader = Party.node(N1);
+    Party follower = Party.node(N3);
+    appendAndRead();
+    scene.awaitRecords(N3, 1);
+    Firewall.discardAfterClose(scene.links().link(leader, follower).orElseThrow());
+    scene.links().shape(leader, follower, SLOW);
+    long before = passed(leader, follower);
+    scene.append(scene.client, 1, MIB, 1);
+    Waits.until("half has passed", () -> passed(leader, follower) - before > MIB / 2);
+
+    scene.links().cut(leader, follower, CutStyle.SILENCE);
+    scene.links().shape(leader, follower, new LinkShape(Delay.NONE, 1));
+    Waits.until(
+        "the status names n3",
+        () -> scene.cluster.status(N1).detail().contains("a connection to n3 at "));
+    scene.links().shape(leader, follower, SLOW);
+    scene.links().heal(leader, follower);
+
+    scene.awaitRecords(N3, 2);
+    assertThat(passed(leader, follower) - before).isLessThan(5 * MIB / 4);
   }
 
   @Test

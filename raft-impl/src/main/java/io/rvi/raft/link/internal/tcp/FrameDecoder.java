@@ -23,6 +23,9 @@ public final class FrameDecoder extends ByteToMessageDecoder {
   /** The bytes of a body that a {@link Gate} sees. Heartbeats, votes and most queries fit. */
   private static final int HEAD_BYTES = 4 << 10;
 
+  /** The bytes of a frame that a connection gathers without asking. Several batches fit. */
+  static final int FIRST_PART_BYTES = 256 << 10;
+
   /** The length and type of a short SETTINGS frame, which a gRPC server sends first. */
   private static final int GRPC_SERVER = 0x04;
 
@@ -34,7 +37,7 @@ public final class FrameDecoder extends ByteToMessageDecoder {
    * or all of a small body.
    */
   public interface Gate {
-    /** Whether the decoder may allocate a buffer for a frame that has arrived only in part. */
+    /** Whether the decoder may gather more of a frame than {@link #FIRST_PART_BYTES}. */
     default boolean mayGather(Frame.Kind kind, int bodyBytes, ByteBuffer head) {
       return true;
     }
@@ -43,7 +46,7 @@ public final class FrameDecoder extends ByteToMessageDecoder {
     boolean admits(Frame.Kind kind, int bodyBytes, ByteBuffer head);
   }
 
-  /** A frame that is being gathered. {@code body} has its head, and the capacity for all of it. */
+  /** A frame that is being gathered. {@code body} has its head, and may grow to its length. */
   private record Partial(Frame.Kind kind, long id, ByteBuf body) {}
 
   private final int bodyBytesMax;
@@ -169,10 +172,9 @@ public final class FrameDecoder extends ByteToMessageDecoder {
     ByteBuffer head = in.nioBuffer(body, headBytes);
     long id = in.getLong(in.readerIndex() + 3);
     if (in.writerIndex() - body < bodyBytes) {
-      if (gate.mayGather(kind, bodyBytes, head)) {
-        partial = new Partial(kind, id, context.alloc().directBuffer(bodyBytes, bodyBytes));
-        partial.body().writeBytes(in.readerIndex(body));
-      }
+      ByteBuf first =
+          context.alloc().directBuffer(Math.min(bodyBytes, FIRST_PART_BYTES), bodyBytes);
+      partial = new Partial(kind, id, first.writeBytes(in.readerIndex(body), headBytes));
       return null;
     }
     if (!gate.admits(kind, bodyBytes, head)) {
@@ -184,12 +186,19 @@ public final class FrameDecoder extends ByteToMessageDecoder {
 
   private @Nullable Frame gather(Partial frame, ByteBuf in) throws MalformedFrameException {
     ByteBuf body = frame.body();
-    if (in.readableBytes() < body.writableBytes()) {
+    int bodyBytes = body.maxCapacity();
+    if (in.readableBytes() > body.writableBytes() && body.capacity() < bodyBytes) {
+      if (!gate.mayGather(frame.kind(), bodyBytes, body.nioBuffer(0, HEAD_BYTES))) {
+        return null;
+      }
+      body.capacity(bodyBytes);
+    }
+    if (in.readableBytes() < body.maxWritableBytes()) {
       body.writeBytes(in);
       return null;
     }
     // The last bytes stay unread until then, because the superclass decodes only while it has some.
-    if (!gate.admits(frame.kind(), body.capacity(), body.nioBuffer(0, HEAD_BYTES))) {
+    if (!gate.admits(frame.kind(), bodyBytes, body.nioBuffer(0, HEAD_BYTES))) {
       return null;
     }
     body.writeBytes(in, body.writableBytes());

@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
  * thread accesses this object.
  */
 final class Admission implements FrameDecoder.Gate {
-  /** A connection may gather a request of this size without a claim. Several batches fit. */
-  private static final int UPLOAD_ALLOWANCE_BYTES = 256 << 10;
+  /**
+   * The owner of all uploads whose first part took longer than a check's period. However many there
+   * are, they leave half of the budget to those that could complete at once.
+   */
+  private static final Object SLOW = new Object();
 
   private final Budgets budgets;
   private final Runnable onGrant;
@@ -22,6 +25,7 @@ final class Admission implements FrameDecoder.Gate {
   private Budget.@Nullable Claim upload;
   private Budget.@Nullable Claim claim;
 
+  private int checksWhileArriving;
   private boolean closed;
 
   /** Creates a gate that calls {@code onGrant}, on any thread, when a wait has ended. */
@@ -36,11 +40,12 @@ final class Admission implements FrameDecoder.Gate {
     if (closed) {
       return false;
     }
-    if (kind != Frame.Kind.CLIENT || bodyBytes <= UPLOAD_ALLOWANCE_BYTES) {
+    if (kind != Frame.Kind.CLIENT) {
       return true;
     }
     if (upload == null) {
-      upload = budgets.uploads().claim(RequestHead.group(head), bodyBytes, onGrant);
+      Object owner = checksWhileArriving > 1 ? SLOW : RequestHead.group(head);
+      upload = budgets.uploads().claim(owner, bodyBytes, onGrant);
     }
     return upload.isGranted();
   }
@@ -65,8 +70,14 @@ final class Admission implements FrameDecoder.Gate {
     return claim.isGranted();
   }
 
+  /** Records that a periodic check has found the node waiting for the rest of a request. */
+  void stillArriving() {
+    checksWhileArriving++;
+  }
+
   /** Hands over the claim of the request that has just been decoded. */
   Budget.@Nullable Claim take() {
+    checksWhileArriving = 0;
     if (upload != null) {
       upload.release();
       upload = null;

@@ -182,6 +182,9 @@ final class InboundRequests extends ChannelInboundHandlerAdapter implements Fram
     boolean arrived = decoder.receivedBytes() != receivedAtCheck;
     receivedAtCheck = decoder.receivedBytes();
     boolean isAwaited = decoder.isInFrame() && channel.config().isAutoRead();
+    if (isAwaited) {
+      admission.stillArriving();
+    }
     notSendingNanos = isAwaited && !arrived ? notSendingNanos + periodNanos : 0;
     ReplyWriter.Flow flow = replies.flowSinceLastCall();
     notReadingNanos = flow == ReplyWriter.Flow.STUCK ? notReadingNanos + periodNanos : 0;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -89,6 +90,42 @@ final class FrameTest {
       FrameDecoder.resume(channel);
     }
     assertThat(frames).isEqualTo(sent);
+    assertThat(decoder.isInFrame()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 4096", "1, 4096", "1, 65536", "700000, 5000", "700000, 300000"})
+  void shouldGatherMoreThanTheFirstPartAndDeliverOnlyAsItsGateAllows(int beyond, int readBytes)
+      throws IOException {
+    Frame sent = Frame.failure(1, "x".repeat(FrameDecoder.FIRST_PART_BYTES + beyond - 4));
+    ByteBuffer bytes = ByteBuffer.allocate(sent.size(Integer.MAX_VALUE));
+    sent.writeTo(bytes);
+    AtomicInteger permits = new AtomicInteger();
+    FrameDecoder decoder = new FrameDecoder(Integer.MAX_VALUE);
+    decoder.setGate(
+        new FrameDecoder.Gate() {
+          @Override
+          public boolean mayGather(Frame.Kind kind, int bodyBytes, ByteBuffer head) {
+            return permits.get() > 0;
+          }
+
+          @Override
+          public boolean admits(Frame.Kind kind, int bodyBytes, ByteBuffer head) {
+            return permits.get() > (beyond > 0 ? 1 : 0);
+          }
+        });
+    channel.pipeline().replace(FrameDecoder.class, "large", decoder);
+
+    for (int at = 0; at < bytes.capacity(); at += readBytes) {
+      int length = Math.min(readBytes, bytes.capacity() - at);
+      channel.writeInbound(Unpooled.copiedBuffer(bytes.array(), at, length));
+    }
+
+    for (int needed = beyond > 0 ? 2 : 1; permits.getAndIncrement() < needed; ) {
+      assertThat(frames).isEmpty();
+      FrameDecoder.resume(channel);
+    }
+    assertThat(frames).containsExactly(sent);
     assertThat(decoder.isInFrame()).isFalse();
   }
 

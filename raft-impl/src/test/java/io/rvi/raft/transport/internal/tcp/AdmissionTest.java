@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.wire.Names;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.client.impl.ClientProtoUtils;
@@ -93,16 +94,19 @@ final class AdmissionTest {
   }
 
   @Test
-  void shouldLetASlowUploadHoldBackOnlyLargeUploadsToItsGroup() {
+  void shouldLetASlowUploadHoldBackOnlyOtherSlowUploads() {
     Admission slow = connection();
     Admission waiting = connection();
+    for (Admission late : List.of(slow, waiting)) {
+      late.stillArriving();
+      late.stillArriving();
+    }
     assertThat(mayGather(slow, write("t", 1 << 20))).isTrue();
 
     assertThat(mayGather(waiting, write("t", 1 << 20))).isFalse();
     assertThat(waiting.isWaiting()).isTrue();
     assertThat(slow.isInTheWay()).isTrue();
-    assertThat(mayGather(connection(), write("other", 1 << 20))).isTrue();
-    assertThat(mayGather(connection(), write("t", 64 << 10))).isTrue();
+    assertThat(mayGather(connection(), write("t", 1 << 20))).isTrue();
     assertThat(admits(connection(), write("t", 64 << 10))).isTrue();
     assertThat(connection().mayGather(Frame.Kind.APPEND, 2 << 20, head(ENTRIES))).isTrue();
 

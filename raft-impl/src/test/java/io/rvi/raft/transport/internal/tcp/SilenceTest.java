@@ -47,6 +47,18 @@ final class SilenceTest {
   }
 
   @Test
+  void shouldCallASilenceLongFromTwoPeriodsUntilBytesArrive() {
+    steps(2 * PERIOD - 1);
+    assertThat(silence.isLong()).isFalse();
+
+    steps(1);
+    assertThat(silence.isLong()).isTrue();
+
+    silence.heard(0);
+    assertThat(silence.isLong()).isFalse();
+  }
+
+  @Test
   void shouldLeaveAnIdleConnectionAlone() {
     assertThat(silence.passed(1_000 * PERIOD, false)).isEqualTo(Silence.Step.NOTHING);
     silence.reached();
