@@ -115,7 +115,7 @@ final class SideBySideBench {
     String[] words = name.split(",", -1);
     // These timeouts are long enough that a saturated machine causes no failover.
     Map<String, String> settings =
-        new HashMap<>(Map.of("flush", "none", "failureDetection", "3s", "request.deadline", "60s"));
+        new HashMap<>(Map.of("flush", "none", "failureDetection", "3s", "request.deadline", "10s"));
     // A warm-up at full speed writes many GiB.
     settings.put("log.retention.ms", "20s");
     // Disable leader balancing, because a new leader would run code that is not compiled yet.
