@@ -76,6 +76,17 @@ final class RefusedLoadTest {
 
   @Tag("slow")
   @Test
+  void shouldKeepTheLatenciesIfRetentionCouldHaveEndedABurstsRefusal() throws IOException {
+    Bundle bundle =
+        run(ExitCode.FINE, "ratePerSecond=100 duration=1s saturation=45min log.retention.ms=1h");
+
+    assertThat(bundle.validity()).isEqualTo(Validity.DEGRADED);
+    assertThat(bundle.reasons()).anyMatch(one -> one.contains(FillsUp.ERROR));
+    shell.run(ExitCode.FINE, "verify", bundle.directory());
+  }
+
+  @Tag("slow")
+  @Test
   void shouldNameTheErrorThatEndedARateSweep() throws IOException {
     Bundle bundle =
         run(ExitCode.FINE, "experiment=rate rates=1000 rateTime=9s rateSteps=0 duration=1s");

@@ -25,6 +25,7 @@ import io.rvi.spi.Service;
 import io.rvi.spi.Setting;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
+import io.rvi.spi.internal.RetentionLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Deliberately broken in-memory backends. Each has a distinct name, so that a {@code Lab} can look
@@ -220,6 +222,12 @@ public final class FlawedBackends {
 
     public FillsUp() {
       super(NAME, Flaw.NONE);
+    }
+
+    /** It takes a retention by age, although no test lasts until a record would expire. */
+    @Override
+    public List<Setting<?>> settings() {
+      return Stream.concat(super.settings().stream(), Stream.of(RetentionLimits.AGE)).toList();
     }
 
     @Override

@@ -43,8 +43,9 @@ public final class LogHeap {
 
   /**
    * The ratio of a follower's limit to a leader's limit. If a follower and its leader have the same
-   * heap size, the follower must accept every entry that the leader has logged. Otherwise reads
-   * could stop, because a new leader serves none until it has committed the entries in its log.
+   * heap and segments, the follower must accept every entry that the leader has logged. Otherwise
+   * reads could stop, because a new leader serves none until it has committed the entries in its
+   * log.
    */
   private static final double FOLLOWER_MARGIN = 1.1;
 
@@ -128,7 +129,7 @@ public final class LogHeap {
 
   /**
    * Returns why the node refuses records from a leader, or empty if it accepts them. A follower
-   * needs this check because the leader may have a larger heap or fewer replicas than this node.
+   * needs this check because the leader may have a larger heap, fewer replicas or smaller segments.
    */
   public Optional<String> refusalAsFollower() {
     return refusalFrom((long) (bytesMax * FOLLOWER_MARGIN));

@@ -70,10 +70,9 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
   public String warning(String remedy) {
     return String.format(
         Locale.ROOT,
-        "%s may exhaust the heap: it keeps up to %d bytes for each log entry, and %s, so up to"
+        "%s may exhaust the heap: it keeps an index of its log entries there, and %s, so up to"
             + " %,d entries need %s of %d MiB; %s%s, or lower %s",
         load.backend(),
-        bytesPerEntry(),
         log().cause(),
         Math.round(entries()),
         load.isEmbedded() ? "a heap in this JVM" : "a nodeHeap",

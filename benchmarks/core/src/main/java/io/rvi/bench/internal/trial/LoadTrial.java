@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.api.LogException;
+import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.LoadFinding;
@@ -333,7 +334,7 @@ public final class LoadTrial implements AutoCloseable {
     if (load.achievedPerSecond() == 0 && load.counts().of(Outcome.COMMITTED) == 0) {
       throw nothingCommitted("the open loop", load.counts(), open.refusal(), open.firstError());
     }
-    if (!saturations.isEmpty() && throughput == 0) {
+    if (!saturations.isEmpty() && throughput == 0 && !mayPass(throughputRefusal)) {
       throw nothingCommitted(
           "the load at full speed", new OutcomeCounts(counts), throughputRefusal, throughputError);
     }
@@ -377,6 +378,14 @@ public final class LoadTrial implements AutoCloseable {
 
   private OpenLoad.Storage storage(RawFiles raw, Step step, String name) {
     return new OpenLoad.Storage(file -> raw.file(step, file), name, slicing, keepsSlowest);
+  }
+
+  /** Whether retention could have ended a refusal, so that later bursts would have committed. */
+  private boolean mayPass(Optional<LogException> refusal) {
+    return refusal.isPresent()
+        && RetentionPolicy.of(cluster.backend(), cell.settings())
+            .filter(policy -> !policy.keepsAll())
+            .isPresent();
   }
 
   private static TrialException nothingCommitted(
