@@ -70,8 +70,13 @@ final class ManyPartitionsTest {
   void shouldPipelineOnlyFullBatchesWhileOtherPartitionsFillTheLeadersWindow() throws Exception {
     CompletableFuture<Void> arrived = new CompletableFuture<>();
     CompletableFuture<Void> released = new CompletableFuture<>();
+    // On gRPC, the client has decided on each append by the time that the call returns.
     Map<String, String> settings =
-        Map.of("request.deadline", "60s", "inFlight", "3", "batchBytes", BATCH_BYTES + "B");
+        Map.of(
+            "request.deadline", "60s",
+            "inFlight", "3",
+            "batchBytes", BATCH_BYTES + "B",
+            "raft.transport", "grpc");
     try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(1, settings)) {
       // given two partitions whose leader has stopped replying
       LogClient client = cluster.connect("client", Map.of("failureDetection", "60s"));
