@@ -27,29 +27,45 @@ abstract class LinkContract extends FaultPart {
   /** Keeps a leader whose links are slow from giving way to one whose links are not. */
   private static final Map<String, String> NO_FAILOVER = Map.of("failureDetection", "30s");
 
-  private LinkedCluster cluster;
-  private LogClient client;
-  private ReplicatedLog log;
-  private NodeId leader;
-  private List<NodeId> followers;
+  /** A cluster with one record in its log, and the roles of its nodes. */
+  private record Group(
+      LinkedCluster cluster, LogClient client, NodeId leader, List<NodeId> followers) {
+    ReplicatedLog log() {
+      return client.open(TOPIC, 0);
+    }
 
-  private void startCluster(Map<String, String> settings) throws Exception {
+    void limitReplication(long bytesPerSecond) {
+      followers.forEach(follower -> cluster.limit(leader, follower, bytesPerSecond));
+    }
+
+    long carriedTo(NodeId follower) {
+      return cluster.carried(leader, follower);
+    }
+
+    boolean hasStored(NodeId node, long end) {
+      return partition(client).replicaStates().stream()
+          .anyMatch(replica -> replica.node().equals(node) && replica.logEnd() == end);
+    }
+  }
+
+  private Group start(Map<String, String> settings) throws Exception {
     assumeTrue(clusters() instanceof LinkedCluster.Factory, "these clusters have no proxies");
-    cluster = own(((LinkedCluster.Factory) clusters()).createLinked(3, settings));
-    client = clientWithTopic(cluster);
-    log = client.open(TOPIC, 0);
-    Outcomes.append(log, "first");
-    leader = leader(cluster, client);
-    followers = cluster.nodes().stream().filter(node -> !node.equals(leader)).toList();
+    LinkedCluster cluster = own(((LinkedCluster.Factory) clusters()).createLinked(3, settings));
+    LogClient client = clientWithTopic(cluster);
+    Outcomes.append(client.open(TOPIC, 0), "first");
+    NodeId leader = leader(cluster, client);
+    List<NodeId> followers = cluster.nodes().stream().filter(node -> !node.equals(leader)).toList();
+    return new Group(cluster, client, leader, followers);
   }
 
   @Test
   void shouldLeaveNoMoreWorkAfterAnOverloadThanTheClientMayHavePending() throws Exception {
     // given six times the load that the links can carry
-    startCluster(NO_FAILOVER);
+    Group group = start(NO_FAILOVER);
+    LinkedCluster cluster = group.cluster();
     int recordBytes = 256 * KIB;
     int pendingRecords = 128;
-    followers.forEach(follower -> cluster.limit(leader, follower, 2 * MIB));
+    group.limitReplication(2 * MIB);
     Map<String, String> hasty =
         Map.of("request.deadline", "2s", "pendingBytes", pendingRecords * recordBytes + "B");
     ReplicatedLog flooded = cluster.connect("flood", hasty).open(TOPIC, 0);
@@ -59,55 +75,57 @@ abstract class LinkContract extends FaultPart {
     }
 
     // when
-    long storedAtEnd = partition(client).highWatermark();
+    long storedAtEnd = partition(group.client()).highWatermark();
     Await.until("an append succeeds", () -> succeeds(flooded.append(new byte[1])));
 
     // then
-    assertThat(partition(client).highWatermark() - storedAtEnd)
+    assertThat(partition(group.client()).highWatermark() - storedAtEnd)
         .isLessThan(pendingRecords + pendingRecords / 4);
   }
 
   @Test
   void shouldNotRepeatAppendsThatAreOnlySlowToReplicate() throws Exception {
     // given a client whose own timeouts are far shorter than the replication will take
-    startCluster(NO_FAILOVER);
-    log =
+    Group group = start(NO_FAILOVER);
+    LinkedCluster cluster = group.cluster();
+    ReplicatedLog log =
         cluster
             .connect("wary", Map.of("failureDetection", "600ms", "request.deadline", "50s"))
             .open(TOPIC, 0);
-    followers.forEach(follower -> cluster.limit(leader, follower, 512 * KIB));
-    long before = cluster.carried(leader, followers.get(0));
+    group.limitReplication(512 * KIB);
+    long before = group.carriedTo(group.followers().get(0));
 
     // when
-    appendAll(5, MIB);
+    appendAll(log, 5, MIB);
     Outcomes.append(log, "last");
 
     // then
-    awaitLevel(cluster, client);
-    assertThat(cluster.carried(leader, followers.get(0)) - before).isLessThan(7 * MIB);
+    awaitLevel(cluster, group.client());
+    assertThat(group.carriedTo(group.followers().get(0)) - before).isLessThan(7 * MIB);
   }
 
   @Test
   void shouldServeAProducerWhileOthersUploadSlowly() throws Exception {
     // given
-    startCluster(NO_FAILOVER);
+    Group group = start(NO_FAILOVER);
+    LinkedCluster cluster = group.cluster();
     List<String> names = Stream.generate(this::freshName).limit(24).toList();
     List<ReplicatedLog> slowLogs = new ArrayList<>();
     for (String name : names) {
       ReplicatedLog slow = cluster.connect(name, PATIENT).open(TOPIC, 0);
       Outcomes.append(slow, name);
-      cluster.limit(name, leader, 40 * KIB);
+      cluster.limit(name, group.leader(), 40 * KIB);
       slowLogs.add(slow);
     }
     List<CompletableFuture<Appended>> uploads =
         slowLogs.stream().map(slow -> slow.append(new byte[MIB])).toList();
     for (String name : names) {
-      Await.until(name + " is uploading", () -> cluster.carried(name, leader) > 32 * KIB);
+      Await.until(name + " is uploading", () -> cluster.carried(name, group.leader()) > 32 * KIB);
     }
 
     // when
     for (int recordBytes : List.of(1, 64 * KIB, MIB)) {
-      appendAll(3, recordBytes);
+      appendAll(group.log(), 3, recordBytes);
     }
 
     // then
@@ -117,30 +135,31 @@ abstract class LinkContract extends FaultPart {
   @Test
   void shouldCatchUpOverASlowLinkThatKeepsStalling() throws Exception {
     // given
-    startCluster(Map.of());
-    NodeId behind = followers.get(0);
+    Group group = start(Map.of());
+    LinkedCluster cluster = group.cluster();
+    NodeId behind = group.followers().get(0);
     cluster.kill(behind);
-    appendAll(80, 64 * KIB);
-    long end = partition(client).logEnd();
+    appendAll(group.log(), 80, 64 * KIB);
+    long end = partition(group.client()).logEnd();
     long bytesPerSecond = 800 * KIB;
-    cluster.limit(leader, behind, bytesPerSecond);
-    long before = cluster.carried(leader, behind);
+    cluster.limit(group.leader(), behind, bytesPerSecond);
+    long before = group.carriedTo(behind);
 
     // when
     cluster.start(behind);
-    while (!hasStored(behind, end)) {
-      long stallAt = cluster.carried(leader, behind) + 5 * MIB / 4;
+    while (!group.hasStored(behind, end)) {
+      long stallAt = group.carriedTo(behind) + 5 * MIB / 4;
       Await.until(
           "the link carries the backlog",
-          () -> cluster.carried(leader, behind) > stallAt || hasStored(behind, end));
-      cluster.stall(leader, behind);
-      cluster.limit(leader, behind, 1); // Otherwise the link would make up for the stall.
+          () -> group.carriedTo(behind) > stallAt || group.hasStored(behind, end));
+      cluster.stall(group.leader(), behind);
+      cluster.limit(group.leader(), behind, 1); // Otherwise the link would make up for the stall.
       let(Duration.ofSeconds(2));
-      cluster.limit(leader, behind, bytesPerSecond);
-      cluster.repair(leader, behind);
+      cluster.limit(group.leader(), behind, bytesPerSecond);
+      cluster.repair(group.leader(), behind);
 
       // then
-      assertThat(cluster.carried(leader, behind) - before).isLessThan(10 * MIB);
+      assertThat(group.carriedTo(behind) - before).isLessThan(10 * MIB);
     }
   }
 
@@ -148,9 +167,10 @@ abstract class LinkContract extends FaultPart {
   @Test
   void shouldUseARepairedLinkHoweverLongItWasSilent() throws Exception {
     // given
-    startCluster(Map.of());
-    NodeId repaired = followers.get(0);
-    List<NodeId> others = List.of(leader, followers.get(1));
+    Group group = start(Map.of());
+    LinkedCluster cluster = group.cluster();
+    NodeId repaired = group.followers().get(0);
+    List<NodeId> others = List.of(group.leader(), group.followers().get(1));
     ReplicatedLog hasty =
         cluster.connect("hasty", Map.of("request.deadline", "10s")).open(TOPIC, 0);
     others.forEach(other -> cluster.stall(repaired, other));
@@ -160,22 +180,17 @@ abstract class LinkContract extends FaultPart {
     // when
     others.forEach(other -> cluster.loseConnections(repaired, other));
     others.forEach(other -> cluster.repair(repaired, other));
-    cluster.kill(followers.get(1));
+    cluster.kill(group.followers().get(1));
 
     // then
     assertThat(Outcomes.append(hasty, "after the repair").offset()).isEqualTo(2);
   }
 
-  private void appendAll(int records, int recordBytes) {
+  private static void appendAll(ReplicatedLog log, int records, int recordBytes) {
     Stream.generate(() -> log.append(new byte[recordBytes]))
         .limit(records)
         .toList()
         .forEach(Outcomes::result);
-  }
-
-  private boolean hasStored(NodeId node, long end) {
-    return partition(client).replicaStates().stream()
-        .anyMatch(replica -> replica.node().equals(node) && replica.logEnd() == end);
   }
 
   private static boolean succeeds(CompletableFuture<Appended> append) {
