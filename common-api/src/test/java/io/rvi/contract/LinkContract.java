@@ -60,12 +60,14 @@ abstract class LinkContract extends FaultPart {
 
   @Test
   void shouldLeaveNoMoreWorkAfterAnOverloadThanTheClientMayHavePending() throws Exception {
-    // given six times the load that the links can carry
-    Group group = start(NO_FAILOVER);
+    // given six times the load that the links can carry, whichever node leads
+    Group group = start(Map.of("failureDetection", "1200ms"));
     LinkedCluster cluster = group.cluster();
     int recordBytes = 256 * KIB;
     int pendingRecords = 128;
-    group.limitReplication(2 * MIB);
+    for (NodeId from : cluster.nodes()) {
+      cluster.nodes().forEach(to -> cluster.limit(from, to, 2 * MIB));
+    }
     Map<String, String> hasty =
         Map.of("request.deadline", "2s", "pendingBytes", pendingRecords * recordBytes + "B");
     ReplicatedLog flooded = cluster.connect("flood", hasty).open(TOPIC, 0);
