@@ -1,5 +1,9 @@
 package io.rvi.bench.cli;
 
+import org.jspecify.annotations.Nullable;
+import io.rvi.bench.config.ExperimentKind;
+import io.rvi.bench.config.Origin;
+import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.Preset;
@@ -81,6 +85,28 @@ final class Citability {
       keys.add("topology=processes");
     }
     return keys;
+  }
+
+  /**
+   * Returns the JMH command for a citable latency. It is empty if the run measures no latency, or
+   * has {@code -P} settings, which that command would not keep.
+   */
+  static Optional<String> latencyUnderJmh(PlannedRun run, @Nullable ConfigFile file) {
+    boolean hasOptions =
+        run.config().assignments().stream()
+            .filter(one -> !one.key().equals("preset"))
+            .anyMatch(one -> one.origin().kind() == Origin.Kind.COMMAND_LINE);
+    if (hasOptions || !run.config().experiments().has(ExperimentKind.LATENCY)) {
+      return Optional.empty();
+    }
+    List<String> words = new ArrayList<>(List.of("jmh", "LatencyByReplicas"));
+    if (file != null) {
+      words.addAll(List.of("-c", file.path().toString()));
+    }
+    if (run.config().assignments().stream().noneMatch(one -> one.origin().isUsers() && List.of("duration", "ratePerSecond").contains(one.key()))) {
+      words.addAll(List.of("-p", "seconds=4"));
+    }
+    return Optional.of(ShellCommand.of(words));
   }
 
   /** Returns the settings with which another preset measures the same replicas and fsync. */

@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
+import io.rvi.bench.internal.engine.TimeRange;
+import java.time.Duration;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
@@ -85,7 +88,11 @@ final class PlanCommand implements Callable<Integer> {
       return ExitCode.FINE;
     }
     List<Trial> trials = JmhTrials.after(run);
-    terminal.print("This run takes " + duration(run) + " on an idle two-core machine.");
+    terminal.print(
+        "This run takes "
+            + run.range().explained()
+            + (run.jmhCells().isEmpty() ? "" : " Its JMH steps come on top."));
+    printBaselineHint(run);
     printCitability(run);
     hosts.forEach(terminal::print);
     StringJoiner shares = new StringJoiner(", ");
@@ -94,7 +101,7 @@ final class PlanCommand implements Callable<Integer> {
             (kind, time) ->
                 shares.add(
                     String.format(Locale.ROOT, "%s %.1f min", kind, time.toSeconds() / 60.0)));
-    terminal.print("\n" + trials.size() + " steps, seed " + plan.seed() + ": " + shares);
+    terminal.print("\n" + Figures.count(trials.size(), "step", "steps") + ", seed " + plan.seed() + ": " + shares);
     if (terminal.isInteractive() && !root.isVerbose()) {
       // Listing hundreds of steps would scroll the summary off the screen.
       terminal.print("--verbose lists the steps, and what theory expects of them.");
@@ -112,6 +119,22 @@ final class PlanCommand implements Callable<Integer> {
       }
     }
     return ExitCode.FINE;
+  }
+
+  /** Says what leaving out the baselines would save, if that is a quarter of the run or more. */
+  private void printBaselineHint(PlannedRun run) {
+    String key = LatencyExperiment.BASELINE.key();
+    if (run.config().origin(LatencyExperiment.BASELINE).isUsers()) {
+      return;
+    }
+    TimeRange without =
+        PlanDraft.plan(options.read(context, List.of(key + "=false"), note -> {})).range();
+    Duration saved = run.range().middle().minus(without.middle());
+    if (saved.toMinutes() > 0 && saved.multipliedBy(4).compareTo(run.range().middle()) >= 0) {
+      context
+          .terminal()
+          .print("Without its baselines (-P " + key + "=false), it takes " + without.text() + ".");
+    }
   }
 
   private void printCitability(PlannedRun run) {
@@ -138,10 +161,11 @@ final class PlanCommand implements Callable<Integer> {
     } catch (ConfigException e) {
       terminal.print("A run with citable times needs other settings: " + e.problems().get(0));
     }
+    Citability.latencyUnderJmh(run, options.file())
+        .ifPresent(command -> terminal.print("A citable latency alone is quicker: " + command));
   }
 
   static String duration(PlannedRun run) {
-    long minutes = PlannedRun.total(run.times()).plusSeconds(59).toMinutes();
-    return "about " + minutes + " min" + (run.jmhCells().isEmpty() ? "" : " plus JMH steps");
+    return run.range().text() + (run.jmhCells().isEmpty() ? "" : " plus JMH steps");
   }
 }

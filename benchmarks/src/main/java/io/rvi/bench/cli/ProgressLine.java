@@ -108,7 +108,10 @@ final class ProgressLine {
    * Estimates the remaining time from the pace so far. Returns an empty string during an overdue
    * step, whose end cannot be estimated.
    */
-  private String timeLeft(long nowNs) {
+  synchronized String timeLeft(long nowNs) {
+    if (step < 0 || step >= plannedS.size()) {
+      return "";
+    }
     double position = positionS(nowNs);
     if (position <= firstPositionS || shareOfPlannedTime(nowNs) > 1) {
       return "";

@@ -50,7 +50,8 @@ final class RunProgress implements AutoCloseable {
     if (terminal.isInteractive()) {
       draw();
     } else {
-      heartbeat.due(System.nanoTime()).ifPresent(this::say);
+      long nowNs = System.nanoTime();
+      heartbeat.due(nowNs).ifPresent(text -> say(text + line.timeLeft(nowNs)));
     }
   }
 

@@ -39,7 +39,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 0)
 @Measurement(iterations = 1)
-@Fork(3)
+@Fork(5)
 @Threads(1)
 @Timeout(time = 1, timeUnit = TimeUnit.HOURS) // One iteration includes the whole warm-up.
 public class AgainstFloor {

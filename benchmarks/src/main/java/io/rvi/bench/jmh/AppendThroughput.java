@@ -38,7 +38,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 2, time = 3)
 @Measurement(iterations = 3, time = 3)
-@Fork(3)
+@Fork(5)
 @Threads(1)
 @State(Scope.Benchmark)
 public class AppendThroughput extends LayoutParams {

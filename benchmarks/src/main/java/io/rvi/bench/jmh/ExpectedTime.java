@@ -1,5 +1,7 @@
 package io.rvi.bench.jmh;
 
+import java.util.LinkedHashMap;
+import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.experiment.Cell;
@@ -29,7 +31,7 @@ import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** Estimates how long a JMH command takes on an idle two-core machine. */
+/** Estimates how long a JMH command takes on two idle cores. */
 final class ExpectedTime {
 
   /** The time to start and stop a fork's JVM. */
@@ -48,24 +50,27 @@ final class ExpectedTime {
   private static final int LOADS_AROUND_BASELINE = 3;
 
   /**
-   * A class data sharing archive is built only if the crash trials start at least this many nodes
-   * in total. With fewer nodes, building the archive takes more time than it saves.
+   * A class data sharing archive is built only if the trials start at least this many nodes in
+   * total. With fewer nodes, building the archive takes more time than it saves.
    */
   private static final int NODES_FOR_ARCHIVE = 10;
+
+  /** The share of a fork's warm-ups that {@link LatencyByReplicas#THRESHOLDS} leaves. */
+  private static final double LOWERED_WARM_UP_SHARE = 0.7;
 
   private ExpectedTime() {}
 
   /**
    * Whether to build a class data sharing archive for the servers before the benchmarks run. The
-   * archive helps crash trials, which spend most of their time starting servers. Returns false if
+   * archive helps the two benchmarks that start many servers in each fork. Returns false if
    * {@code -jvm} is given, because a different JVM could not use the archive.
    */
   static boolean sharesClasses(JmhOptions options, Selection selection) {
     int nodes = 0;
     for (BenchmarkListEntry entry : selection.entries()) {
-      if (entry.getUserClassQName().equals(FailuresTolerated.class.getName())) {
-        for (Combination one : Combinations.of(options, entry)) {
-          Cell cell = one.cells().get(0);
+      boolean crashes = entry.getUserClassQName().equals(FailuresTolerated.class.getName());
+      for (Combination one : Combinations.of(options, entry)) {
+        for (Cell cell : crashes || one.isPaired() ? one.cells() : List.<Cell>of()) {
           if (cell.topology() == Topology.PROCESSES && !cell.has(Cell.Trait.EXTERNAL)) {
             nodes += one.forks() * cell.replicas();
           }
@@ -75,21 +80,31 @@ final class ExpectedTime {
     return nodes >= NODES_FOR_ARCHIVE && !options.getJvm().hasValue();
   }
 
-  static Duration of(JmhOptions options, Selection selection) {
-    double seconds = sharesClasses(options, selection) ? PlannedRun.REHEARSAL_S : 0;
+  static TimeRange of(JmhOptions options, Selection selection) {
+    TimeRange all =
+        TimeRange.ofStarts(sharesClasses(options, selection) ? PlannedRun.REHEARSAL_S : 0);
+    for (Map.Entry<Combination, TimeRange> one : ofEachFork(options, selection).entrySet()) {
+      all = all.plus(one.getValue().times(forks(options, one.getKey())));
+    }
+    return all;
+  }
+
+  /** Returns the time of one fork of each combination. */
+  static Map<Combination, TimeRange> ofEachFork(JmhOptions options, Selection selection) {
+    Map<Combination, TimeRange> times = new LinkedHashMap<>();
     for (BenchmarkListEntry entry : selection.entries()) {
       for (Combination one : Combinations.of(options, entry)) {
-        seconds += forks(options, one) * (FORK_S + fork(options, entry, one));
+        times.put(one, TimeRange.ofStarts(FORK_S).plus(fork(options, entry, one)));
       }
     }
-    return Duration.ofSeconds(Math.round(seconds));
+    return times;
   }
 
   /**
    * Estimates a command line that rvi is about to suggest. The result is empty if the command would
    * be refused, or if its configuration comes from a pipe, which cannot be read a second time.
    */
-  static Optional<Duration> ofSuggestion(List<String> arguments, Map<String, String> environment)
+  static Optional<TimeRange> ofSuggestion(List<String> arguments, Map<String, String> environment)
       throws IOException {
     List<String> forJmh = new ArrayList<>(arguments);
     Path file = JmhOptions.removeFile(forJmh);
@@ -133,36 +148,47 @@ final class ExpectedTime {
             options.getWarmupTime().orElse(entry.getWarmupTime().orElse(Defaults.WARMUP_TIME)));
   }
 
-  static double fork(JmhOptions options, BenchmarkListEntry entry, Combination one) {
+  private static TimeRange fork(JmhOptions options, BenchmarkListEntry entry, Combination one) {
     Cell cell = one.cells().get(0);
-    int warmUps = options.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(0));
-    int measured =
-        options.getMeasurementIterations().orElse(entry.getMeasurementIterations().orElse(1));
     if (entry.getMode() != Mode.SingleShotTime) {
-      return Estimates.start(cell, 1)
-          + warmUp(
+      double warmUp =
+          warmUp(
               cell,
-              new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(number(one, "warmUpMaxSeconds"))))
-          + warmUpIterations(options, entry)
-          + (options.isTimed(entry) ? measured : 0)
-              * seconds(
-                  options
-                      .getMeasurementTime()
-                      .orElse(entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME)))
-          + Estimates.READ_BACK_S;
+              new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(number(one, "warmUpMaxSeconds"))));
+      return TimeRange.ofLoads(warmUp + afterWarmUp(options, entry, cell), warmUp, one.cells());
     }
+    int iterations =
+        options.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(0))
+            + measuredIterations(options, entry);
     return entry.getUserClassQName().equals(Failover.class.getName())
-        ? Estimates.start(cell, 1) + (warmUps + measured) * EVENT_S
-        : (warmUps + measured) * trial(entry.getUserClassQName(), one);
+        ? TimeRange.ofStarts(Estimates.start(cell, 1) + iterations * EVENT_S)
+        : trial(entry.getUserClassQName(), one).times(iterations);
   }
 
-  private static double trial(String benchmark, Combination one) {
+  /** The seconds that a fork which JMH itself times spends outside its automatic warm-up. */
+  static double afterWarmUp(JmhOptions options, BenchmarkListEntry entry, Cell cell) {
+    return Estimates.start(cell, 1)
+        + warmUpIterations(options, entry)
+        + (options.isTimed(entry) ? measuredIterations(options, entry) : 0)
+            * seconds(
+                options
+                    .getMeasurementTime()
+                    .orElse(entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME)))
+        + Estimates.READ_BACK_S;
+  }
+
+  private static int measuredIterations(JmhOptions options, BenchmarkListEntry entry) {
+    return options.getMeasurementIterations().orElse(entry.getMeasurementIterations().orElse(1));
+  }
+
+  private static TimeRange trial(String benchmark, Combination one) {
     Cell cell = one.cells().get(0);
     int seconds = number(one, "seconds");
     if (one.isPaired()) {
-      return seconds(
+      return range(
           LatencyByReplicas.plan(
-              one.cells(), number(one, "ratePerSecond"), number(one, "warmUpSeconds"), seconds, 1));
+              one.cells(), number(one, "ratePerSecond"), number(one, "warmUpSeconds"), seconds, 1),
+          LOWERED_WARM_UP_SHARE);
     }
     if (benchmark.equals(FailuresTolerated.class.getName())) {
       FailuresTolerated.Faults faults = new FailuresTolerated.Faults();
@@ -170,16 +196,21 @@ final class ExpectedTime {
       faults.resumeMaxMs = number(one, "resumeMaxMs");
       faults.lossRecords = number(one, "lossRecords");
       List<Cell> cells = List.of(Repetitions.withCrashes(cell, true));
-      return seconds(
+      return range(
           Planner.plan(
-              one.name(), 1, 1, faults.shape(), cells, new Plan.Trials(null, null, null, null)));
+              one.name(), 1, 1, faults.shape(), cells, new Plan.Trials(null, null, null, null)),
+          1);
     }
     WarmUpLimits limits = JmhWarmUp.limits(number(one, "warmUpSeconds"));
     double loads =
         benchmark.equals(OpenLoopLatency.class.getName())
             ? Estimates.seconds(limits.min()) + seconds + 2.0 * number(one, "floorSeconds")
             : LOADS_AROUND_BASELINE * (double) seconds;
-    return Estimates.start(cell, 1) + warmUp(cell, limits) + loads + Estimates.READ_BACK_S;
+    double warmUp = warmUp(cell, limits);
+    return TimeRange.ofLoads(
+        Estimates.start(cell, 1) + warmUp + loads + Estimates.READ_BACK_S,
+        warmUp - Estimates.seconds(limits.min()),
+        one.cells());
   }
 
   static double warmUp(Cell cell, WarmUpLimits limits) {
@@ -191,8 +222,10 @@ final class ExpectedTime {
         : Estimates.warmUp(shape, cell);
   }
 
-  private static double seconds(Plan plan) {
-    return Trial.of(plan).stream().mapToDouble(trial -> trial.task().seconds()).sum();
+  private static TimeRange range(Plan plan, double warmUpShare) {
+    return Trial.of(plan).stream()
+        .map(trial -> trial.task().range(trial.cells(), warmUpShare))
+        .reduce(TimeRange.ZERO, TimeRange::plus);
   }
 
   private static double seconds(TimeValue time) {

@@ -67,7 +67,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Warmup(iterations = 1)
 @Measurement(iterations = 10)
-@Fork(1)
+@Fork(2)
 @Threads(1)
 public class Failover {
   private static final double NS_PER_MS = 1e6;

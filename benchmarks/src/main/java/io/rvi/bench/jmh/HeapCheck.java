@@ -71,7 +71,7 @@ final class HeapCheck {
       WarmUpLimits limits =
           new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(number(one, "warmUpMaxSeconds")));
       double warmUp = ExpectedTime.warmUp(cells.get(0), limits);
-      Unpaced all = new Unpaced(warmUp, ExpectedTime.fork(options, entry, one) - warmUp);
+      Unpaced all = new Unpaced(warmUp, ExpectedTime.afterWarmUp(options, entry, cells.get(0)));
       return Optional.of(new PlannedLoad(cells, List.of(), all, isEmbedded, "-i, -r, -wi or -w"));
     }
     int seconds = number(one, "seconds");

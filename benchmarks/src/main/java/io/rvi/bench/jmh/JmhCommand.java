@@ -1,5 +1,6 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
@@ -12,7 +13,6 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,10 +65,10 @@ public final class JmhCommand {
                                     results).
       """;
 
-  /** The suggested first commands, which take a few minutes each. */
+  /** The suggested first commands, which are the shortest with citable results. */
   private static final List<String> FIRST_COMMANDS =
       List.of(
-          "LatencyByReplicas -p replicas=1,2,3,5 -p topology=embedded -p ratePerSecond=300 -p seconds=10 -f 1",
+          "LatencyByReplicas -p replicas=3 -p seconds=4",
           "FailuresTolerated -p replicas=1,2,3,5 -f 1");
 
   private static final int PIPE_COLUMNS = 160;
@@ -243,7 +243,7 @@ public final class JmhCommand {
     JmhSession session = new JmhSession(terminal, launcher, options, selection, warnings);
     Habits.warnings(options, selection).forEach(session::warn);
     if (!options.isSilent()) {
-      announce(options, ExpectedTime.of(options, selection), request);
+      announce(options, selection, request);
     }
     return request.version == null
         ? session.run()
@@ -251,18 +251,26 @@ public final class JmhCommand {
             request.file == null ? null : ConfigFile.read(request.file), jvm, request.version);
   }
 
-  private void announce(JmhOptions options, Duration expected, Request request) throws IOException {
+  private void announce(JmhOptions options, Selection selection, Request request) throws IOException {
     String program = program(request);
+    TimeRange expected = ExpectedTime.of(options, selection);
     if (options.runsDefaultBenchmark()) {
       err.println(
           "No benchmark is named, so OpenLoopLatency runs. To compare replica counts, use:");
       FIRST_COMMANDS.forEach(command -> err.println(program + command));
     }
-    err.println("Expected duration: " + JmhProgress.about(expected) + " on two idle cores.");
+    err.println("Expected duration: " + expected.explained());
+    List<String> shorter =
+        new JmhPreview(options, selection, true)
+            .shorterLoads(program, request.arguments, request.environment);
+    if (!shorter.isEmpty()) {
+      shorter.forEach(err::println);
+      return;
+    }
     Optional<QuickerCommand> quicker =
         QuickerCommand.than(request.arguments, expected, request.environment);
     if (quicker.isPresent()) {
-      err.println("For a first look in " + JmhProgress.about(quicker.get().expected()) + ", use:");
+      err.println("For a first look in " + quicker.get().expected().text() + ", use:");
       err.println(program + quoted(quicker.get().arguments()));
     }
   }

@@ -1,5 +1,7 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.stats.SampleSize;
+import java.util.Optional;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.figures.description.Figures;
@@ -16,6 +18,11 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /** Describes a JMH command for {@code rvi plan}: its duration, what can be cited, and its forks. */
 final class JmhPreview {
+  private static final String SECONDS = "seconds";
+
+  /** Four seconds give each load eight turns, so that one disturbed turn moves no median. */
+  private static final int SECONDS_MIN = 4;
+
   private final JmhOptions options;
   private final Selection selection;
   private final boolean hasParity;
@@ -41,34 +48,71 @@ final class JmhPreview {
   List<String> lines(String program, List<String> typed, Map<String, String> environment)
       throws IOException {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "This command takes "
-            + JmhProgress.about(ExpectedTime.of(options, selection))
-            + " on an idle two-core machine.");
+    lines.add("This command takes " + ExpectedTime.of(options, selection).explained());
     if (!hasParity) {
       lines.add("It will end as DEGRADED, because the backends' settings differ.");
     } else if (obstacles.isEmpty()) {
       lines.add("Its results can be cited if it ends as VALID.");
     }
+    lines.addAll(shorterLoads(program, typed, environment));
     if (!obstacles.isEmpty()) {
       if (selection.entries().stream().anyMatch(entry -> is(entry, FailuresTolerated.class))) {
         lines.add("Its counts of failures survived can be cited.");
       }
       lines.add("Its times cannot be cited, because " + String.join(" and ", obstacles) + ".");
-      List<String> citable = typed;
+      List<String> citable = shortestLoads().map(edit -> edit.apply(typed)).orElse(typed);
       for (ArgumentEdit remedy : remedies) {
         citable = remedy.apply(citable);
       }
       lines.add(
           ExpectedTime.ofSuggestion(citable, environment)
-              .map(time -> "Citable times take " + JmhProgress.about(time) + ":")
+              .map(time -> "Citable times take " + time.text() + ":")
               .orElse("Citable times need this command:"));
-      lines.add(
-          program + citable.stream().map(ShellWords::quoted).collect(Collectors.joining(" ")));
+      lines.add(command(program, citable));
     }
     lines.add("");
     combinations.forEach(one -> lines.add(describe(one)));
     return lines;
+  }
+
+  /** Offers shorter loads if the command is citable and would stay so, and otherwise nothing. */
+  List<String> shorterLoads(String program, List<String> typed, Map<String, String> environment)
+      throws IOException {
+    Optional<List<String>> shorter = shortestLoads().map(edit -> edit.apply(typed));
+    if (!obstacles.isEmpty() || shorter.isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        ExpectedTime.ofSuggestion(shorter.get(), environment)
+            .map(time -> "A citable median, p99 and ratio take only " + time.text() + ":")
+            .orElse("A citable median, p99 and ratio take less time with:"),
+        command(program, shorter.get()));
+  }
+
+  /**
+   * Shortens the default loads of {@link LatencyByReplicas} until all forks together have just
+   * enough appends for a p99. A length that the user has chosen stays.
+   */
+  private Optional<ArgumentEdit> shortestLoads() {
+    if (options.getParameter(SECONDS).hasValue()
+        || !combinations.stream().allMatch(Combination::isPaired)) {
+      return Optional.empty();
+    }
+    int seconds = combinations.stream().mapToInt(JmhPreview::secondsNeeded).max().orElseThrow();
+    return seconds < ExpectedTime.number(combinations.get(0), SECONDS)
+        ? Optional.of(ArgumentEdit.ofParameter(SECONDS, Integer.toString(seconds)))
+        : Optional.empty();
+  }
+
+  private static int secondsNeeded(Combination one) {
+    double perSecond =
+        (double) Math.max(one.forks(), CitingRule.MEASUREMENTS_MIN)
+            * ExpectedTime.number(one, "ratePerSecond");
+    return (int) Math.max(SECONDS_MIN, Math.ceil(SampleSize.carriedFrom(0.99) / perSecond));
+  }
+
+  private static String command(String program, List<String> arguments) {
+    return program + arguments.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
   }
 
   private String describe(Combination one) {

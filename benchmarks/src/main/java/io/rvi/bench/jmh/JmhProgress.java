@@ -1,5 +1,7 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.internal.engine.TimeRange;
+import java.util.Optional;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -22,7 +24,8 @@ final class JmhProgress implements AutoCloseable {
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final long startNs = System.nanoTime();
   private final PrintStream err;
-  private final Duration expected;
+  private final TimeRange expected;
+  private final ForkPace pace;
   private final List<Combination> combinations;
   private final int forks;
   private final boolean replacesLog;
@@ -38,6 +41,8 @@ final class JmhProgress implements AutoCloseable {
     expected = ExpectedTime.of(options, selection);
     combinations = Combinations.of(options, selection);
     forks = combinations.stream().mapToInt(one -> ExpectedTime.forks(options, one)).sum();
+    pace =
+        new ForkPace(ExpectedTime.ofEachFork(options, selection), one -> ExpectedTime.forks(options, one));
     int period = replacesLog ? 1 : PERIOD_S;
     if (!options.isSilent()) {
       var unused = timer.scheduleAtFixedRate(this::showTime, period, period, TimeUnit.SECONDS);
@@ -45,7 +50,7 @@ final class JmhProgress implements AutoCloseable {
   }
 
   synchronized void showTime() {
-    String text = timeText(Duration.ofNanos(System.nanoTime() - startNs), expected);
+    String text = timeText(elapsed(), expected, pace.total());
     if (!timer.isShutdown()) {
       // If JMH's log is shown, start a new line, because JMH has not yet ended the line of the
       // running iteration.
@@ -53,17 +58,31 @@ final class JmhProgress implements AutoCloseable {
     }
   }
 
-  static String timeText(Duration elapsed, Duration expected) {
+  /** Shows the planned range until the finished forks give a corrected total. */
+  static String timeText(Duration elapsed, TimeRange planned, Optional<Duration> corrected) {
+    boolean isOverdue =
+        corrected
+            .map(total -> elapsed.compareTo(total) > 0)
+            .orElse(elapsed.toSeconds() > Math.max(60, planned.all().slowS()));
     return String.format(
         Locale.ROOT,
         "Running for %d:%02d%s %s",
         elapsed.toMinutes(),
         elapsed.toSecondsPart(),
-        elapsed.compareTo(expected) > 0 ? ", longer than the estimate of" : " of",
-        about(expected));
+        isOverdue ? ", longer than the estimate of" : " of",
+        corrected.map(JmhProgress::about).orElse(planned.text()));
+  }
+
+  private Duration elapsed() {
+    return Duration.ofNanos(System.nanoTime() - startNs);
   }
 
   synchronized void forkBegan(BenchmarkParams fork) {
+    combinations.stream()
+        .filter(one -> one.benchmark().equals(fork.getBenchmark()))
+        .filter(one -> one.params().entrySet().stream().allMatch(param -> param.getValue().equals(fork.getParam(param.getKey()))))
+        .findFirst()
+        .ifPresent(one -> pace.began(one, elapsed()));
     if (replacesLog) {
       String varied =
           fork.getParamsKeys().stream()
@@ -90,7 +109,7 @@ final class JmhProgress implements AutoCloseable {
     }
   }
 
-  static String about(Duration time) {
+  private static String about(Duration time) {
     return "about "
         + (time.toMinutes() < 2
             ? time.toSeconds() + " s"

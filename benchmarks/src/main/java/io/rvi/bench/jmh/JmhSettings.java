@@ -1,5 +1,6 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
@@ -55,8 +56,8 @@ final class JmhSettings {
   private final Map<String, List<String>> values = new TreeMap<>();
 
   /**
-   * The run configurations, one for each value of the {@code settings} parameter. A value is
-   * skipped if no cluster can start with it.
+   * The run configurations, one for each value of the {@code settings} parameter and of the JIT
+   * thresholds. A value is skipped if no cluster can start with it.
    */
   private final List<RunConfig> configs = new ArrayList<>();
 
@@ -80,12 +81,12 @@ final class JmhSettings {
     values.keySet().removeAll(Combination.LOCATIONS);
     List<ConfigException> refusals = new ArrayList<>();
     for (String settings : values.getOrDefault(SettingsParameter.NAME, List.of())) {
-      List<Cell> cells =
+      List<Combination> own =
           combinations.stream()
               .filter(one -> settings.equals(one.params().get(SettingsParameter.NAME)))
-              .flatMap(one -> one.cells().stream())
               .toList();
-      read(cells, refusals).ifPresent(configs::add);
+      Groups.by(own, Combination::isPaired)
+          .forEach(alike -> read(alike, refusals).ifPresent(configs::add));
     }
     if (configs.isEmpty()) {
       throw refusals.get(0);
@@ -97,12 +98,12 @@ final class JmhSettings {
   }
 
   /**
-   * Returns the run configuration for the given cells. With {@code -foe false}, their settings may
+   * Returns the run configuration for the given combinations. With {@code -foe false}, their settings may
    * be invalid. Their forks will then fail, and the result is empty.
    */
-  private Optional<RunConfig> read(List<Cell> cells, List<ConfigException> refusals) {
+  private Optional<RunConfig> read(List<Combination> alike, List<ConfigException> refusals) {
     try {
-      return Optional.of(read(cells));
+      return Optional.of(read(alike));
     } catch (ConfigException e) {
       if (options.shouldFailOnError().get()) {
         throw e;
@@ -112,8 +113,12 @@ final class JmhSettings {
     }
   }
 
-  private RunConfig read(List<Cell> cells) {
+  private RunConfig read(List<Combination> alike) {
+    List<Cell> cells = alike.stream().flatMap(one -> one.cells().stream()).toList();
     List<String> keys = new ArrayList<>();
+    if (alike.get(0).isPaired()) {
+      keys.add("compileThresholdPercent=" + Math.round(100 * LatencyByReplicas.THRESHOLDS));
+    }
     keys.add("backend=" + join(cells.stream().map(Cell::backend)));
     keys.add("replicas=" + join(cells.stream().map(Cell::replicas)));
     keys.add("flush=" + join(cells.stream().map(Cell::flush)));
@@ -219,11 +224,13 @@ final class JmhSettings {
               FsyncDelay.KEY.key(), options.fsyncDelay(), origin, FsyncDelay.KEY.meaning()));
     }
     given.compared().forEach((option, text) -> assignments.add(assignment(option, text, true)));
+    boolean hasOneSetting =
+        configs.size() == 1 || values.getOrDefault(SettingsParameter.NAME, List.of()).size() == 1;
     first.assignments().stream()
         .filter(
             one ->
                 one.key().equals("backendPath")
-                    || (configs.size() == 1 && isBackends(one.key(), first)))
+                    || (hasOneSetting && isBackends(one.key(), first)))
         .forEach(assignments::add);
     return new RunConfig(
         first.preset(),

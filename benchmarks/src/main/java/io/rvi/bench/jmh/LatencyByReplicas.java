@@ -1,5 +1,6 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadScope;
@@ -54,19 +55,25 @@ import org.openjdk.jmh.annotations.Warmup;
  * in {@code raft.n3.group.p50.against-isr-flush-none}.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p
- * backend=isr,raft -p replicas=1,3,5}
+ * replicas=3 -p seconds=4}
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 0)
 @Measurement(iterations = 1)
-@Fork(3)
+@Fork(value = 5, jvmArgsPrepend = "-XX:CompileThresholdScaling=" + LatencyByReplicas.THRESHOLDS)
 @Threads(1)
 @Timeout(time = 365, timeUnit = TimeUnit.DAYS) // One iteration includes every warm-up and load.
 public class LatencyByReplicas {
 
   /** The separator in a list value. With commas, JMH would run each element in a separate fork. */
   static final String AND = "+";
+
+  /**
+   * The factor on the JIT thresholds of the client and the nodes. Their code is then compiled after
+   * fewer appends, which shortens every warm-up.
+   */
+  static final double THRESHOLDS = 0.25;
 
   /**
    * The maximum number of slices into which a load is divided. This constant and the next two match
@@ -91,7 +98,7 @@ public class LatencyByReplicas {
             loads.seconds,
             ThreadLocalRandom.current().nextInt());
     Findings findings =
-        new TrialRun(loads.testbed, Path.of(loads.dataDir).toAbsolutePath(), loads.rawDir).of(plan);
+        new TrialRun(loads.testbed, Path.of(loads.dataDir).toAbsolutePath(), loads.rawDir).of(plan, JvmSpec.DEFAULT.withThresholdScaling(THRESHOLDS));
     findings
         .cells()
         .forEach(found -> OpenLoopLatency.requireFigures(Objects.requireNonNull(found.load())));
@@ -125,7 +132,11 @@ public class LatencyByReplicas {
         new LoadScope(
             cells.stream().map(Cell::name).toList(),
             1,
-            cells.get(0).topology() == Topology.EMBEDDED);
+            cells.get(0).topology() == Topology.EMBEDDED,
+            null,
+            null,
+            null,
+            true);
     return Planner.plan(
         LatencyByReplicas.class.getSimpleName(),
         seed,

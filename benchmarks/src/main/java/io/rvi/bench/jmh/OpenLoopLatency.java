@@ -83,7 +83,7 @@ import org.slf4j.LoggerFactory;
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 0)
 @Measurement(iterations = 1)
-@Fork(3)
+@Fork(5)
 @Threads(1)
 @Timeout(time = 3, timeUnit = TimeUnit.DAYS) // One iteration includes the warm-up and the load.
 public class OpenLoopLatency {

@@ -1,5 +1,6 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.internal.engine.TimeRange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -7,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A shorter variant of a long JMH command. It gives a quick preview of the same results. */
-record QuickerCommand(List<String> arguments, Duration expected) {
-  private static final Duration LONG = Duration.ofMinutes(10);
+record QuickerCommand(List<String> arguments, TimeRange expected) {
+  private static final Duration LONG = Duration.ofMinutes(15);
 
   /** The ways to shorten a command, ordered from least to most effect on what is measured. */
   private static final List<ArgumentEdit> SHORTCUTS =
@@ -25,10 +26,10 @@ record QuickerCommand(List<String> arguments, Duration expected) {
    * shortcut shortens it.
    */
   static Optional<QuickerCommand> than(
-      List<String> typed, Duration expected, Map<String, String> environment) throws IOException {
+      List<String> typed, TimeRange expected, Map<String, String> environment) throws IOException {
     QuickerCommand best = new QuickerCommand(typed, expected);
     for (ArgumentEdit shortcut : SHORTCUTS) {
-      if (best.expected.compareTo(LONG) > 0) {
+      if (best.expected.middle().compareTo(LONG) > 0) {
         best = best.shortenedBy(shortcut, environment);
       }
     }
@@ -39,7 +40,7 @@ record QuickerCommand(List<String> arguments, Duration expected) {
       throws IOException {
     List<String> changed = shortcut.apply(arguments);
     return ExpectedTime.ofSuggestion(changed, environment)
-        .filter(time -> time.compareTo(expected) < 0)
+        .filter(time -> time.middle().compareTo(expected.middle()) < 0)
         .map(time -> new QuickerCommand(changed, time))
         .orElse(this);
   }

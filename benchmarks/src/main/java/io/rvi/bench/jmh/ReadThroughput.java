@@ -35,7 +35,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 2, time = 2)
 @Measurement(iterations = 3, time = 2)
-@Fork(3)
+@Fork(5)
 @Threads(1)
 public class ReadThroughput {
   /** Reads the next batch of records, wrapping around at the end of the log. */

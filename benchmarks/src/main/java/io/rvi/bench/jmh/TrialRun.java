@@ -1,5 +1,6 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
@@ -25,7 +26,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /** Runs one cell of an experiment on a fresh cluster, using the same code as {@code rvi run}. */
 final class TrialRun {
@@ -55,7 +55,7 @@ final class TrialRun {
     Plan plan =
         Planner.plan(
             step.name(), 1, 1, shape, List.of(cell), new Plan.Trials(null, null, null, null));
-    return run(plan, Trial.of(plan, step, 1), cell.name()).cells().get(0);
+    return run(plan, Trial.of(plan, step, 1), cell.name(), JvmSpec.DEFAULT).cells().get(0);
   }
 
   /**
@@ -63,8 +63,8 @@ final class TrialRun {
    *
    * @throws IllegalStateException if any cell failed
    */
-  Findings of(Plan plan) throws IOException, StartException, InterruptedException {
-    return run(plan, Trial.of(plan), "");
+  Findings of(Plan plan, JvmSpec nodes) throws IOException, StartException, InterruptedException {
+    return run(plan, Trial.of(plan), "", nodes);
   }
 
   /**
@@ -72,7 +72,7 @@ final class TrialRun {
    * cell runs. It is empty if a whole plan runs, and each of the plan's steps then gets its own
    * subdirectory.
    */
-  private Findings run(Plan plan, List<Trial> trials, String onlyCell)
+  private Findings run(Plan plan, List<Trial> trials, String onlyCell, JvmSpec nodes)
       throws IOException, StartException, InterruptedException {
     Path raw = Files.createDirectories(Path.of(rawDir).toAbsolutePath());
     Path directory = Files.createTempDirectory(raw, plan.name() + "-");
@@ -81,16 +81,24 @@ final class TrialRun {
           new TrialRunner(
               lab,
               base,
-              UnaryOperator.identity(),
+              spec -> spec.withJvm(nodes),
               (step, name) ->
                   Files.createDirectories(directory.resolve(onlyCell.isEmpty() ? step.name() : ""))
                       .resolve(name));
       Thread hook = new Thread(() -> keepUnfinished(runner, directory), "keep-unfinished-loads");
       Runtime.getRuntime().addShutdownHook(hook);
+      PhaseTimes times = new PhaseTimes();
       try {
         for (Trial trial : trials) {
-          runner.run(plan.seed(), trial, phase -> System.out.printf("%n# %s%n", phase));
+          runner.run(
+              plan.seed(),
+              trial,
+              phase -> {
+                times.began(phase, System.nanoTime());
+                System.out.printf("%n# %s%n", phase);
+              });
         }
+        times.text(System.nanoTime()).ifPresent(text -> System.out.printf("%n# %s%n", text));
       } finally {
         if (!ProcessEnd.hasBegun()) {
           Runtime.getRuntime().removeShutdownHook(hook);

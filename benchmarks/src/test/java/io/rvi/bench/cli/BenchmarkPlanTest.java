@@ -21,11 +21,11 @@ final class BenchmarkPlanTest {
       })
   void shouldSayHowLongItTakesAndWhatCanBeCited(String arguments) {
     assertThat(plan(arguments))
-        .startsWith("This command takes about ")
+        .containsPattern("^This command takes \\d+ to \\d+ min on two idle cores")
         .containsSubsequence(
             "counts of failures survived can be cited",
             "times cannot be cited, because it has fewer than 5 forks",
-            "Citable times take about ",
+            "Citable times take ",
             MINE,
             "1 fork of FailuresTolerated: isr-n3-m2-each-4096")
         .doesNotContain("of LatencyByReplicas");
@@ -33,8 +33,9 @@ final class BenchmarkPlanTest {
 
   @ParameterizedTest
   @CsvSource({
-    "LatencyByReplicas -p flush=none+group, LatencyByReplicas -p flush=none+group -f 5",
-    "Failover, Failover -f 2",
+    "LatencyByReplicas -f 3 -p flush=none+group, LatencyByReplicas -p flush=none+group -p seconds=4 -f 5",
+    "LatencyByReplicas -f 3 -p seconds=9, LatencyByReplicas -p seconds=9 -f 5",
+    "Failover -f 1, Failover -f 2",
     "Failover -i 1, Failover -i 1 -f 5",
     "AppendLatency -f 5 -p topology=embedded, AppendLatency -f 5 -p topology=processes",
     "AppendLatency -f 5 -wi 1, AppendLatency -f 5 -p warmUpMaxSeconds=480",
@@ -43,6 +44,65 @@ final class BenchmarkPlanTest {
   void shouldSuggestTheSameQuestionWithCitableTimes(String typed, String citable) {
     assertThat(plan(typed)).contains(" jmh " + citable + "\n");
     assertThat(plan(citable)).contains("can be cited if it ends as VALID");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "LatencyByReplicas",
+        "OpenLoopLatency",
+        "AppendLatency",
+        "AppendThroughput",
+        "ReadLatency",
+        "ReadThroughput",
+        "AgainstFloor",
+        "Failover"
+      })
+  void shouldTimeWithEnoughForksByDefault(String benchmark) {
+    assertThat(plan(benchmark)).contains("can be cited if it ends as VALID");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LatencyByReplicas, 4",
+    "LatencyByReplicas -p ratePerSecond=100, 6",
+    "LatencyByReplicas -p ratePerSecond=50 -f 10, 6",
+    "LatencyByReplicas -p ratePerSecond=2000, 4"
+  })
+  void shouldOfferTheShortestLoadsThatGiveAP99(String typed, int seconds) {
+    String shorter = typed + " -p seconds=" + seconds;
+
+    assertThat(plan(typed)).contains(" jmh " + shorter + "\n");
+    assertThat(plan(shorter)).contains("can be cited if it ends as VALID").doesNotContain(" jmh ");
+  }
+
+  @Test
+  void shouldNotOfferLoadsThatAreTooShortForAP99() {
+    assertThat(plan("LatencyByReplicas -p ratePerSecond=20")).doesNotContain(" jmh ");
+  }
+
+  @Test
+  void shouldSayWhichPartIsWarmUpUnlessItsLengthIsFixed() {
+    assertThat(plan("LatencyByReplicas")).containsPattern("Warming up takes \\d+ to \\d+ min");
+    assertThat(plan("LatencyByReplicas -p warmUpSeconds=300")).doesNotContain("Warming up");
+  }
+
+  @Test
+  void shouldPointFromAPreviewToTheCitableLatency() {
+    assertThat(plan("--preset brief")).contains(" jmh LatencyByReplicas -p seconds=4\n");
+    assertThat(plan("--preset brief " + MINE))
+        .contains(" jmh LatencyByReplicas " + MINE + " -p seconds=4\n");
+    assertThat(plan("--preset brief -P linger=1ms")).doesNotContain("LatencyByReplicas");
+  }
+
+  @Test
+  void shouldOfferToLeaveOutBaselinesThatTakeMostOfALoad() {
+    String load =
+        "-P backend=isr -P experiment=latency -P replicas=3 -P flush=none -P duration=60s";
+
+    assertThat(plan(load)).contains("-P latencyBaseline=false");
+    assertThat(plan(load + " -P latencyBaseline=false"))
+        .doesNotContain("Without its baselines");
   }
 
   @Test

@@ -42,7 +42,7 @@ final class JmhBundleTest {
         BundleText.key(bundle) + "#jmh/memory-n2-none-1024/LatencyByReplicas.p50.against-isr";
 
     assertThat(run.err())
-        .contains("Expected duration: about", "To quote this table: ")
+        .contains("Expected duration: ", "To quote this table: ")
         .endsWith(" cite " + bundle.directory() + "\n");
     assertThat(run.out()).contains("Median latency relative to isr", "all nodes in one JVM");
     JsonNode own = Json.parse(bundle.read("raw/jmh.json"));

@@ -110,7 +110,7 @@ final class OwnQuestionTest {
     String plan = Typed.onTerminal(("plan --preset brief " + MINE).split(" ", -1)).out();
 
     assertThat(plan)
-        .startsWith("This run takes about ")
+        .startsWith("This run takes ")
         .containsSubsequence(
             "failures survived can be cited", "times cannot be cited", "Citable times take", MINE);
     assertThat(plan.lines()).hasSizeLessThan(10);

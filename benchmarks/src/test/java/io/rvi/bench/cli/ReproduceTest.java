@@ -9,8 +9,6 @@ import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,26 +18,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the script that repeats the published results, without starting its clusters. */
 @Tag("slow")
 final class ReproduceTest {
-  /** The factor by which a stated duration may differ from the planned one. */
-  private static final double TIME_WITHIN = 1.25;
-
   @ParameterizedTest
   @MethodSource("io.rvi.bench.docs.Question#all")
   void shouldPlanACitableRunOfTheStatedLength(Question question) {
     String plan =
         new Shell().run(0, Stream.concat(Stream.of("plan"), question.options().stream()).toArray());
 
-    Matcher minutes = Pattern.compile("about (\\d+) min").matcher(plan);
-    assertThat(minutes.find()).as(plan).isTrue();
-    assertThat(Double.parseDouble(minutes.group(1)) / question.minutes())
-        .as(minutes.group())
-        .isBetween(1 / TIME_WITHIN, TIME_WITHIN);
+    assertThat(plan)
+        .contains(" takes " + question.fastMinutes() + " to " + question.slowMinutes() + " min on");
     assertThat(plan).contains("can be cited");
   }
 
   @Test
   void shouldRepeatTheReadmeWithinTwoHours() throws IOException {
-    assertThat(Question.ofReadme().stream().mapToInt(Question::minutes).sum()).isBetween(1, 120);
+    assertThat(
+            Question.ofReadme().stream()
+                .mapToInt(one -> (one.fastMinutes() + one.slowMinutes()) / 2)
+                .sum())
+        .isBetween(1, 120);
   }
 
   @Test

@@ -40,7 +40,7 @@ final class ReviewCommandTest {
             "11.7 ms at 100 appends/s",
             "round trip 0.86 ms",
             "one host with 2 CPUs")
-        .containsPattern("\\(about \\d+ min\\): ./rvi run .*backend=kafka");
+        .containsPattern("\\(\\d+ to \\d+ min\\): ./rvi run .*backend=kafka");
     assertThat(out.resolve("review.md"))
         .content()
         .contains(

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  *
  * @param options the arguments after {@code run} or {@code jmh}, with absolute paths
  */
-public record Question(String name, int minutes, boolean isJmh, List<String> options) {
+public record Question(String name, int fastMinutes, int slowMinutes, boolean isJmh, List<String> options) {
   public static final Path SCRIPT = Checkout.RESULTS.resolve("reproduce");
 
-  private static final Pattern LINE = Pattern.compile("(?m)^([a-z-]+) +(\\d+) +(run|jmh) (.+)$");
+  private static final Pattern LINE = Pattern.compile("(?m)^([a-z-]+) +(\\d+)-(\\d+) +(run|jmh) (.+)$");
 
   /** Matches a row of the manual's table of runs. */
   private static final Pattern ROW =
@@ -37,8 +37,9 @@ public record Question(String name, int minutes, boolean isJmh, List<String> opt
                 new Question(
                     line.group(1),
                     Integer.parseInt(line.group(2)),
-                    line.group(3).equals("jmh"),
-                    Stream.of(line.group(4).split(" ", -1))
+                    Integer.parseInt(line.group(3)),
+                    line.group(4).equals("jmh"),
+                    Stream.of(line.group(5).split(" ", -1))
                         .map(word -> word.endsWith(".yaml") ? inCheckout(word) : word)
                         .toList()))
         .toList();

@@ -59,8 +59,8 @@ final class ReferencePagesTest {
       inventoryGroup sshConfig hostWork hostJava hostSudo kubeContext kubeNamespace kubeSelector
 
       Latency and throughput
-      latencyReplicas latencyRepetitions latencyRounds latencyInOneJvm highRatePerSecond arrivals
-      linkDelay saturation jmh
+      latencyReplicas latencyRepetitions latencyRounds latencyBaseline latencyInOneJvm
+      highRatePerSecond arrivals linkDelay saturation jmh
 
       Crashes, disk losses and custom faults
       crashes resumeMax lossRecords colocatedReplicas faults

@@ -3,6 +3,7 @@ package io.rvi.bench.jmh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
@@ -86,6 +87,8 @@ final class JmhSetupTest {
     "FailuresTolerated -p replicas=2 -f 1, false",
     "FailuresTolerated -p replicas=5 -p topology=embedded, false",
     "FailuresTolerated -p replicas=5 -jvm java, false",
+    "LatencyByReplicas, true",
+    "LatencyByReplicas -f 1, false",
     "AppendLatency -p replicas=5, false"
   })
   void shouldArchiveClassesOnlyForManyServerStarts(String line, boolean shares) throws Exception {
@@ -248,8 +251,11 @@ final class JmhSetupTest {
     "LatencyByReplicas -f 1 -p seconds=600, LatencyByReplicas -f 1 -p seconds=10"
   })
   void shouldShortenOnlyALongCommand(String line, @Nullable String quicker) throws Exception {
+    JmhOptions options = options(line);
+    TimeRange expected = ExpectedTime.of(options, new Selection(options));
+
     assertThat(
-            QuickerCommand.than(List.of(line.split(" ", -1)), expected(line), Map.of())
+            QuickerCommand.than(List.of(line.split(" ", -1)), expected, Map.of())
                 .map(found -> String.join(" ", found.arguments())))
         .isEqualTo(Optional.ofNullable(quicker));
   }
@@ -290,6 +296,21 @@ final class JmhSetupTest {
         .isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "LatencyByReplicas, 'C1 and C2 at 0.25 times [^;]*;[^;]*'",
+    "AppendLatency, 'C1 and C2;[^;]*'",
+    "LatencyByReplicas AppendLatency, 'C1 and C2;.* or C1 and C2 at 0.25 .*'"
+  })
+  void shouldRecordTheThresholdsThatTheNodesHave(String line, String compiler) throws Exception {
+    JmhOptions options = options(line);
+
+    assertThat(new JmhSettings(options, new Selection(options), null).parity().rows())
+        .filteredOn(row -> row.key().equals("compiler"))
+        .singleElement()
+        .satisfies(row -> assertThat(row.values().get("raft")).matches(compiler));
+  }
+
   @Test
   void shouldExpectEachForkAndIterationToTakeTime() throws Exception {
     Duration one = expected("AppendLatency -p backend=isr -f 1 -wi 0 -i 1 -r 10s");
@@ -317,13 +338,20 @@ final class JmhSetupTest {
     progress.showTime();
 
     assertThat(bytes.toString(StandardCharsets.UTF_8).strip())
-        .matches("# Running for \\d+:\\d\\d of about \\d+ min");
+        .matches("# Running for \\d+:\\d\\d of \\d+ to \\d+ min");
   }
 
   @Test
   void shouldSayWhenARunOutlastsItsEstimate() {
-    assertThat(JmhProgress.timeText(Duration.ofSeconds(250), Duration.ofMinutes(2)))
+    Duration elapsed = Duration.ofSeconds(250);
+    TimeRange planned = TimeRange.ofStarts(120);
+
+    assertThat(JmhProgress.timeText(elapsed, planned, Optional.empty()))
+        .isEqualTo("Running for 4:10, longer than the estimate of 1 to 3 min");
+    assertThat(JmhProgress.timeText(elapsed, planned, Optional.of(Duration.ofMinutes(2))))
         .isEqualTo("Running for 4:10, longer than the estimate of about 2 min");
+    assertThat(JmhProgress.timeText(elapsed, planned, Optional.of(Duration.ofMinutes(9))))
+        .isEqualTo("Running for 4:10 of about 9 min");
   }
 
   @Test
@@ -346,7 +374,7 @@ final class JmhSetupTest {
 
   private static Duration expected(String line) throws Exception {
     JmhOptions options = options(line);
-    return ExpectedTime.of(options, new Selection(options));
+    return ExpectedTime.of(options, new Selection(options)).middle();
   }
 
   private static List<String> differences(String line) throws Exception {

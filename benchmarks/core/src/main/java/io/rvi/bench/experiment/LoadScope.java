@@ -15,13 +15,28 @@ import org.jspecify.annotations.Nullable;
  * @param highRatePerSecond the rate of a second open loop on the same clusters; null for none
  * @param haltsNodes true if crash trials may also run in the client's JVM, where they halt nodes
  *     instead of killing processes; otherwise null
+ * @param skipsBaselines true if the loads run without baselines; otherwise null
+ * @param onlyLatency true if the nodes' idle CPU time and the baselines under jitter are not
+ *     measured, because nothing would report them; otherwise null
  */
 public record LoadScope(
     List<String> cells,
     int repetitions,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean oneJvm,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer highRatePerSecond,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean haltsNodes) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean haltsNodes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean skipsBaselines,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean onlyLatency) {
+  /** A scope with all baselines and the nodes' idle CPU time. */
+  public LoadScope(
+      List<String> cells,
+      int repetitions,
+      @Nullable Boolean oneJvm,
+      @Nullable Integer highRatePerSecond,
+      @Nullable Boolean haltsNodes) {
+    this(cells, repetitions, oneJvm, highRatePerSecond, haltsNodes, null, null);
+  }
+
   /** A scope whose crash trials kill processes. */
   public LoadScope(
       List<String> cells,

@@ -1,5 +1,8 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.internal.figures.Pairing;
+import java.util.function.ToDoubleFunction;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
@@ -183,7 +186,7 @@ public record PlannedRun(
 
   /** Returns the estimated total duration of each kind of trial, in order of first appearance. */
   public static Map<String, Duration> times(List<Trial> trials) {
-    return times(trials, 1);
+    return times(trials, trial -> 1);
   }
 
   /**
@@ -191,13 +194,31 @@ public record PlannedRun(
    * thresholds into account.
    */
   public Map<String, Duration> times() {
-    return times(trials, config.thresholdScaling());
+    return times(trials, this::warmUpShare);
   }
 
-  private static Map<String, Duration> times(List<Trial> trials, double thresholdScaling) {
+  /** Returns how long the whole run takes, from fast cores to slow ones. */
+  public TimeRange range() {
+    return trials.stream()
+        .map(trial -> trial.task().range(trial.cells(), warmUpShare(trial)))
+        .reduce(TimeRange.ofStarts(REHEARSAL_S), TimeRange::plus);
+  }
+
+  /**
+   * Returns the share of a trial's warm-ups that lower JIT thresholds leave. Compilation itself
+   * takes as long as before, so a quarter of the thresholds only halves a warm-up. The run's own JVM
+   * keeps the default ones, and its code is cold in the first repetition.
+   */
+  private double warmUpShare(Trial trial) {
+    return trial.fork() == 0 || Pairing.isInOneJvm(plan) || config.topology() == Topology.EMBEDDED
+        ? 1
+        : Math.sqrt(config.thresholdScaling());
+  }
+
+  private static Map<String, Duration> times(List<Trial> trials, ToDoubleFunction<Trial> share) {
     Map<String, Duration> times = new LinkedHashMap<>();
     trials.forEach(
-        trial -> times.merge(trial.kind(), trial.task().likely(thresholdScaling), Duration::plus));
+        trial -> times.merge(trial.kind(), trial.task().likely(share.applyAsDouble(trial)), Duration::plus));
     return times;
   }
 

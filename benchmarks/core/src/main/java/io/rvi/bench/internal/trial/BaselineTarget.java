@@ -29,12 +29,14 @@ public final class BaselineTarget implements LoadTarget {
   }
 
   /**
-   * Returns the baselines of these cells, with the same link delay as the cells. If the links are
-   * not delayed, an extra baseline runs over links with jitter. It uses the first of the cells'
-   * flush classes in enum order, and the smallest replica count at which waiting for all followers
-   * differs from waiting for a majority.
+   * Returns the baselines of these cells, with the same link delay as the cells.
+   *
+   * @param addsJitter whether an extra baseline runs over links with jitter. It uses the first of
+   *     the cells' flush classes in enum order, and the smallest replica count at which waiting for
+   *     all followers differs from waiting for a majority.
    */
-  public static List<SlicedBaseline> under(List<Cell> cells, Shape shape, long seed) {
+  public static List<SlicedBaseline> under(
+      List<Cell> cells, Shape shape, boolean addsJitter, long seed) {
     List<SlicedBaseline> baselines = new ArrayList<>();
     Flush first = Collections.min(cells.stream().map(Cell::flush).toList());
     int fewest =
@@ -45,9 +47,7 @@ public final class BaselineTarget implements LoadTarget {
             .orElse(0);
     for (List<FloorSpec> rules : cells.stream().map(BaselineSpecs::rules).distinct().toList()) {
       baselines.add(new SlicedBaseline(rules, shape, false, seed));
-      if (rules.get(0).replicas() == fewest
-          && rules.get(0).flush() == first
-          && shape.linkDelay() == null) {
+      if (addsJitter && rules.get(0).replicas() == fewest && rules.get(0).flush() == first) {
         baselines.add(new SlicedBaseline(rules, shape, true, seed));
       }
     }

@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.trial;
 
+import java.lang.management.ManagementFactory;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.api.Consistency;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
@@ -35,12 +37,22 @@ public final class ClusterWarmUp {
    */
   private static final double SHARED_JVM_SCALING = 1 / 3.0;
 
+  /** The factor on this JVM's JIT thresholds, which decide how soon client code is compiled. */
+  private static final double CLIENT_SCALING =
+      new JvmSpec(JvmSpec.DEFAULT.heapMiB(), ManagementFactory.getRuntimeMXBean().getInputArguments())
+          .thresholdScaling();
+
   /**
-   * The backends whose client code this JVM has already compiled. This JVM keeps the default JIT
-   * thresholds. Lowering the nodes' thresholds therefore shortens the warm-up only if the client
-   * code is already compiled.
+   * The backends whose client code this JVM has already compiled. For any other backend, lower
+   * thresholds in the nodes shorten the warm-up only as far as this JVM has them too.
    */
   private static final Set<String> WARM_CLIENTS = ConcurrentHashMap.newKeySet();
+
+  /** The largest share of the time for which a light load has an operation outstanding. */
+  private static final double LIGHT_SHARE_MAX = 0.1;
+
+  /** The median latency in the last window of priming, or 0 if it had no success. */
+  private long primedNs;
 
   private boolean isPrimed;
   private boolean isWarm;
@@ -73,9 +85,9 @@ public final class ClusterWarmUp {
               return compilation.nextMs();
             },
             LoadClock.system());
-    if (WARM_CLIENTS.contains(cluster.backend().name())) {
-      warmUp.scaleThresholds(cluster.spec().jvm().thresholdScaling());
-    }
+    double nodes = cluster.spec().jvm().thresholdScaling();
+    warmUp.scaleThresholds(
+        WARM_CLIENTS.contains(cluster.backend().name()) ? nodes : Math.max(nodes, CLIENT_SCALING));
   }
 
   /** Runs the whole warm-up for a closed loop with {@code depth} operations in flight. */
@@ -112,13 +124,26 @@ public final class ClusterWarmUp {
    */
   public void prepare(WarmUpLoad openLoop, WarmUpLoad closedLoop) throws InterruptedException {
     if (!isPrimed) {
-      warmUp.prime(openLoop, closedLoop);
+      warmUp.prime(
+          openLoop,
+          new WarmUpLoad(
+              closedLoop.name(),
+              length -> {
+                WarmUpLoad.Sample sample = closedLoop.driver().run(length);
+                primedNs = sample.p50Ns();
+                return sample;
+              }));
       isPrimed = true;
       if (warmUp.hasRunEnough()) {
         WARM_CLIENTS.add(cluster.backend().name());
       }
     }
     Heaps.collect(cluster);
+  }
+
+  /** Whether priming has shown that this rate leaves the cluster idle for most of the time. */
+  public boolean isLight(double ratePerSecond) {
+    return primedNs > 0 && ratePerSecond * primedNs / 1e9 <= LIGHT_SHARE_MAX;
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.api.Flush;
+import java.util.List;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
@@ -39,10 +41,22 @@ public final class Estimates {
   public static final double RESTART_S = 1.6;
 
   /** The time to warm up one JVM (a node or the client) until it is steady. */
-  private static final double WARM_JVM_S = 7;
+  public record WarmUpPace(double typicalS, double fastS, double slowS) {
+    private WarmUpPace plus(WarmUpPace other) {
+      return new WarmUpPace(typicalS + other.typicalS, fastS + other.fastS, slowS + other.slowS);
+    }
 
-  private static final double MAJORITY_WARM_JVM_S = 45;
-  private static final double EXTERNAL_WARM_JVM_S = 40;
+    /** Priming sends one append at a time, so each fsync delays it. */
+    private WarmUpPace withFsync() {
+      return new WarmUpPace(typicalS, fastS, FSYNC_SLOWDOWN * slowS);
+    }
+  }
+
+  private static final double FSYNC_SLOWDOWN = 1.4;
+  private static final WarmUpPace IN_SYNC_PACE = new WarmUpPace(7, 7, 16);
+  private static final WarmUpPace MAJORITY_PACE = new WarmUpPace(45, 14, 45);
+  private static final WarmUpPace EXTERNAL_PACE = new WarmUpPace(40, 14, 40);
+
   private static final double ONE_JVM_S = 30;
   private static final double MAJORITY_ONE_JVM_S = 60;
 
@@ -101,12 +115,23 @@ public final class Estimates {
 
   /** The time to warm up a fresh cluster. */
   public static double warmUp(Shape shape, Cell cell) {
+    int jvms = 1 + (cell.has(Cell.Trait.NATIVE) ? 0 : cell.replicas());
+    return within(shape.warmUpLimits(), pace(cell).typicalS() * jvms);
+  }
+
+  /** The time to warm up one JVM of each cell. There must be at least one cell. */
+  public static WarmUpPace pace(List<Cell> cells) {
+    return cells.stream()
+        .map(cell -> cell.flush() == Flush.NONE ? pace(cell) : pace(cell).withFsync())
+        .reduce(WarmUpPace::plus)
+        .orElseThrow();
+  }
+
+  private static WarmUpPace pace(Cell cell) {
     if (cell.has(Cell.Trait.EXTERNAL)) {
-      int jvms = 1 + (cell.has(Cell.Trait.NATIVE) ? 0 : cell.replicas());
-      return within(shape.warmUpLimits(), EXTERNAL_WARM_JVM_S * jvms);
+      return EXTERNAL_PACE;
     }
-    double jvm = Replication.of(cell) == Replication.MAJORITY ? MAJORITY_WARM_JVM_S : WARM_JVM_S;
-    return within(shape.warmUpLimits(), jvm * (cell.replicas() + 1));
+    return Replication.of(cell) == Replication.MAJORITY ? MAJORITY_PACE : IN_SYNC_PACE;
   }
 
   /** The part of {@link #warmUp} that lower JIT thresholds shorten. */

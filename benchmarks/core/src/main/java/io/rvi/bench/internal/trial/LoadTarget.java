@@ -27,7 +27,7 @@ public interface LoadTarget extends PairedGroup.Member {
           one.start(number);
         });
     phases.accept("waiting for steady latency");
-    set.each(LoadTarget::warmsBesideOthers, LoadTarget::settle);
+    set.each(LoadTarget::settlesBesideOthers, LoadTarget::settle);
     set.each(LoadTarget::level);
     phases.accept("measuring latency");
     set.inRounds(rounds, LoadTarget::latencySlices);
@@ -58,6 +58,11 @@ public interface LoadTarget extends PairedGroup.Member {
 
   /** Starts the target's processes and runs them until their code is JIT-compiled. */
   void start(int set) throws StartException, TrialException, IOException, InterruptedException;
+
+  /** Whether {@link #settle} can run at the same time as that of other targets. */
+  default boolean settlesBesideOthers() {
+    return warmsBesideOthers();
+  }
 
   /**
    * Applies the load that will be measured, until it is steady. Called after every target has

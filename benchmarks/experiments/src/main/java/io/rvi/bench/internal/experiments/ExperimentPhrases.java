@@ -20,6 +20,7 @@ public final class ExperimentPhrases implements Phrasebook {
     add("warmup", When.SET_BY_USER, "# of unmeasured load", "", LOADS);
     add("warmupMax", When.SET_BY_USER, "a warm-up of at most #", "0ms", LOADS);
     add("latencyRounds", When.SET_BY_USER, "each load measured in # parts", "", LOADS);
+    add("latencyBaseline", When.SET, "no baselines", "true", "latency");
     add(
         "compileThresholdPercent",
         When.SET_BY_USER,

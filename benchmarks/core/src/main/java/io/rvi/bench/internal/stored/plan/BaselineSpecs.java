@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.stored.plan;
 
+import java.util.Objects;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
@@ -46,6 +47,9 @@ public final class BaselineSpecs {
   public static Optional<String> whyNone(Plan plan) {
     if (!Layouts.isSingle(plan.shape())) {
       return Optional.of(Layouts.SINGLE_ONLY);
+    }
+    if (plan.load() != null && Objects.equals(plan.load().skipsBaselines(), true)) {
+      return Optional.of("was left out on request");
     }
     Rules rules = Rules.of(plan);
     double rate = plan.shape().ratePerSecond();

@@ -174,20 +174,17 @@ public final class DeploymentExperiment implements Experiment {
     Random order = new Random(config.seed());
     String size = plan.failures() + " failures" + (cells.size() > 1 ? " each" : "");
     double seconds = cells.stream().mapToDouble(cell -> seconds(cell, shape, plan)).sum();
+    double warmUp =
+        cells.stream()
+            .mapToDouble(
+                cell -> Estimates.scalableWarmUp(shape, cell) + longerWarmUp(cell, shape, plan))
+            .sum();
     for (int fork = 0; fork < config.repetitions(); fork++) {
       Collections.shuffle(cells, order);
-      double scalable =
-          fork == 0
-              ? 0
-              : cells.stream()
-                  .mapToDouble(
-                      cell ->
-                          Estimates.scalableWarmUp(shape, cell) + longerWarmUp(cell, shape, plan))
-                  .sum();
       draft.trial(
           cells,
           fork,
-          places -> new Task(size, seconds, scalable, trial -> run(trial, places, shape, plan)));
+          places -> new Task(size, seconds, warmUp, trial -> run(trial, places, shape, plan)));
     }
   }
 

@@ -233,7 +233,7 @@ public final class DistanceExperiment implements Experiment {
     return new Task(
         run.shapes().size() + " round trips" + matched,
         run.seconds(),
-        run.scalableSeconds(),
+        run.warmUpSeconds(),
         new Measurement(run));
   }
 

@@ -98,10 +98,9 @@ record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
         + Estimates.seconds(shape.warmUp().plus(shape.measured()));
   }
 
-  /** Returns the part of {@link #seconds} that can be shortened by lowering the JIT thresholds. */
-  double scalableSeconds() {
+  /** Returns the part of {@link #seconds} in which cold JVMs wait for a steady state. */
+  double warmUpSeconds() {
     return contenders.stream()
-        .filter(one -> one.place().fork() > 0)
         .mapToDouble(one -> Estimates.scalableWarmUp(shape(), one.cell()))
         .sum();
   }

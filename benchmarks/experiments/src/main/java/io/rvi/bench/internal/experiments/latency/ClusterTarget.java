@@ -321,6 +321,16 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     return WarmUpLoad.inTurn(topics.stream().map(topic -> topic.trial(level).openLoop()).toList());
   }
 
+  /**
+   * Light loads do not compete for the CPUs, so each can be judged beside the others. With delayed
+   * links, settling includes a measurement, which must run alone.
+   */
+  @Override
+  public boolean settlesBesideOthers() {
+    return warmsBesideOthers()
+        || (delay().isEmpty() && warmUp != null && warmUp.isLight(shape.ratePerSecond()));
+  }
+
   @Override
   public void settle() throws TrialException, IOException, InterruptedException {
     level();

@@ -80,6 +80,14 @@ public final class LatencyExperiment implements Experiment {
               + " turns, one slice at a time. rvi lowers a preset's number for short loads and"
               + " slow links.");
 
+  public static final Setting<Boolean> BASELINE =
+      Setting.of(
+          "latencyBaseline",
+          SettingType.BOOLEAN,
+          "true",
+          "Whether the latency experiment also measures the baselines, which show what the protocol"
+              + " alone costs. Without them, a load on one backend ends up to five times sooner.");
+
   public static final Setting<Integer> HIGH_RATE =
       KeyChecks.range(
           "highRatePerSecond",
@@ -155,7 +163,7 @@ public final class LatencyExperiment implements Experiment {
   @Override
   public List<Setting<?>> keys() {
     return List.of(
-        SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, HIGH_RATE, OneJvm.KEY, ARRIVALS);
+        SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, BASELINE, HIGH_RATE, OneJvm.KEY, ARRIVALS);
   }
 
   private static String validateReplicas(List<String> values) {
@@ -290,9 +298,10 @@ public final class LatencyExperiment implements Experiment {
           Boolean halts = (oneJvm != null && config.preset() == Preset.BRIEF) ? true : null;
           Integer highRate = hasHighRate(config) ? config.value(HIGH_RATE) : null;
           boolean isUsual = chosen.isOfAll() && names.size() == cells.size();
-          return isUsual && oneJvm == null && highRate == null
+          Boolean skipsBaselines = config.value(BASELINE) ? null : true;
+          return isUsual && oneJvm == null && highRate == null && skipsBaselines == null
               ? Optional.empty()
-              : Optional.of(new LoadScope(names, forks, oneJvm, highRate, halts));
+              : Optional.of(new LoadScope(names, forks, oneJvm, highRate, halts, skipsBaselines, null));
         });
   }
 
@@ -328,7 +337,7 @@ public final class LatencyExperiment implements Experiment {
         new Task(
             run.size(),
             run.seconds(),
-            run.scalableSeconds(),
+            run.warmUpSeconds(),
             trial -> LatencyProgress.run(trial, run)));
   }
 

@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.experiments.latency;
 
+import java.util.stream.DoubleStream;
+import java.util.Objects;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
@@ -98,9 +100,10 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
    * batching client can send.
    */
   private List<SlicedBaseline> baselines(long seed) {
+    boolean addsJitter = plan.shape().linkDelay() == null && !isOnlyLatency();
     List<SlicedBaseline> baselines =
         Pairing.applies(plan) && BaselineSpecs.whyNone(plan).isEmpty()
-            ? BaselineTarget.under(step.cells(), baselineShape(), seed)
+            ? BaselineTarget.under(step.cells(), baselineShape(), addsJitter, seed)
             : List.of();
     if (Pairing.hasOnlyMedians(plan)) {
       baselines.forEach(SlicedBaseline::setUpBriefly);
@@ -209,14 +212,15 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return Math.round(level.shape(plan).ratePerSecond()) + "/s";
   }
 
-  /**
-   * Returns how long to measure the nodes' idle CPU time. It is zero if the nodes are embedded or
-   * the loads are not paired.
-   */
+  /** Returns how long to measure the nodes' idle CPU time. */
   private Duration idle() {
-    return !Pairing.applies(plan) || isEmbedded()
+    return !Pairing.applies(plan) || isEmbedded() || isOnlyLatency()
         ? Duration.ZERO
         : Collections.min(List.of(IDLE_MAX, plan.shape().measured()));
+  }
+
+  private boolean isOnlyLatency() {
+    return plan.load() != null && Objects.equals(plan.load().onlyLatency(), true);
   }
 
   private boolean isEmbedded() {
@@ -267,11 +271,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
             + followUps().stream().mapToDouble(FollowUp::seconds).sum()
             + baselines(0).stream().mapToDouble(SlicedBaseline::seconds).sum();
     for (List<Cell> cells : clusters()) {
-      seconds +=
-          Estimates.start(cells.get(0), 1)
-              + warmUpSeconds(cells.get(0))
-              + (hasHighRate() ? Estimates.furtherWarmUp(shape) : 0)
-              + (shape.saturation().isZero() ? 0 : Estimates.furtherWarmUp(shape));
+      seconds += Estimates.start(cells.get(0), 1) + warmUps(cells.get(0)).sum();
     }
     for (Cell cell : step.cells()) {
       double perLevel =
@@ -290,13 +290,22 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return seconds;
   }
 
-  /** Returns the part of {@link #seconds} that can be shortened by lowering the JIT thresholds. */
-  double scalableSeconds() {
-    return step.fork() == 0 || isEmbedded()
-        ? 0
-        : clusters().stream()
-            .mapToDouble(cells -> Estimates.scalableWarmUp(plan.shape(), cells.get(0)))
-            .sum();
+  /** Returns the part of {@link #seconds} that waits for a steady state. */
+  double warmUpSeconds() {
+    double fixed = Estimates.seconds(plan.shape().warmUpLimits().min());
+    return clusters().stream()
+        .flatMapToDouble(cells -> warmUps(cells.get(0)))
+        .map(seconds -> Math.max(0, seconds - fixed))
+        .sum();
+  }
+
+  /** Returns the seconds of a cluster's warm-ups for the base rate, the high rate and bursts. */
+  private DoubleStream warmUps(Cell cell) {
+    double further = Estimates.furtherWarmUp(plan.shape());
+    return DoubleStream.of(
+        warmUpSeconds(cell),
+        hasHighRate() ? further : 0,
+        plan.shape().saturation().isZero() ? 0 : further);
   }
 
   private double warmUpSeconds(Cell cell) {

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.latency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.jspecify.annotations.Nullable;
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.TopicDescription;
@@ -183,6 +184,29 @@ final class LatencyRunTest {
       assertThat(runner.findings().floors())
           .hasSize(2)
           .allSatisfy(baseline -> assertThat(baseline.pacedOperations()).isEqualTo(60));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({",, 4, true", "true,, 0, true", ", true, 2, false"})
+  void shouldMeasureOnlyWhatItsScopeAsksFor(
+      @Nullable Boolean skipsBaselines,
+      @Nullable Boolean onlyLatency,
+      int baselines,
+      boolean hasCpuTime)
+      throws Exception {
+    Cell cell = new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
+    LoadScope scope =
+        new LoadScope(List.of(cell.name()), 1, null, null, null, skipsBaselines, onlyLatency);
+    Plan plan =
+        Plan.ofAll("test", 1, 1, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, scope));
+    try (Lab lab = Lab.open(directory.resolve("lab"))) {
+      TrialRunner runner = new TrialRunner(lab, directory, ClusterSpec::startingOften, this::raw);
+
+      runner.run(plan.seed(), Trial.of(plan, StepOrder.loadStep(List.of(cell), 0), 1).get(0));
+
+      assertThat(runner.findings().floors()).hasSize(baselines);
+      assertThat(slices(runner.findings().cells().get(0)).cpu() != null).isEqualTo(hasCpuTime);
     }
   }
 
