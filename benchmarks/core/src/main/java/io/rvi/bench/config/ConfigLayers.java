@@ -8,26 +8,16 @@ import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.config.internal.MinInSyncSweep;
-import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.SharedKeys;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.Variables;
-import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.config.internal.YamlNode;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.internal.cell.BackendSupport;
-import io.rvi.bench.internal.engine.Experiment;
-import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.stored.Deviations;
-import io.rvi.bench.internal.stored.plan.Loads;
-import io.rvi.bench.internal.trial.MemoryBudget;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
-import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.secret.Secrets;
-import io.rvi.bench.load.Arrivals;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -35,9 +25,6 @@ import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import io.rvi.spi.server.ServerBackend;
-import java.io.IOException;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -63,19 +50,7 @@ final class ConfigLayers implements HostKeys.Values {
    */
   static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
 
-  /**
-   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The
-   * default run ({@link #FIRST_LOOK_NODES}) adds three more nodes per backend, which run with
-   * fsync.
-   */
-  private static final int BRIEF_NODES = 10;
-
-  private static final int FIRST_LOOK_NODES = 16;
-
-  private static final Set<String> FIRST_LOOK_KEYS =
-      Set.of("preset", "backend", "replicas", "seed", "output", "work");
-
-  private static final String KEY_ADVICE = "\"rvi config\" lists the keys";
+  static final String KEY_ADVICE = "\"rvi config\" lists the keys";
   private static final Pattern RECORDED_AT_HOME = Pattern.compile("recorded\\s*\\(\\s*~/");
   private static final Origin DEFAULT = new Origin(Kind.DEFAULT, "");
 
@@ -83,10 +58,10 @@ final class ConfigLayers implements HostKeys.Values {
   private final Set<String> backends = new TreeSet<>();
   private final Map<String, Sourced> given = new LinkedHashMap<>();
   private final List<Deviation> deviations = new ArrayList<>();
-  private final List<Deviation> lostShortcuts = new ArrayList<>();
   private final List<Setting<?>> shared = new ArrayList<>();
   private final List<LogBackend> available;
   private final String home;
+  private final List<Deviation> lostShortcuts;
 
   /**
    * Merges the sources. Unknown keys and invalid values are reported to {@code problems} and left
@@ -133,9 +108,9 @@ final class ConfigLayers implements HostKeys.Values {
               + file.path()
               + ": is an OpenMessaging Benchmark workload; name it with the key workload, not with -c");
     }
-    loadBackends(inputs, problems);
+    given.putAll(BackendLoader.load(inputs, home, problems));
     available = List.copyOf(BackendPath.addTo(builtIn));
-    Collection<String> selected = chosen.isEmpty() ? selected(inputs) : chosen;
+    Collection<String> selected = chosen.isEmpty() ? BackendLoader.selected(inputs) : chosen;
     addKeys(available, selected);
     addSharedKeys(new SharedKeys(available, selected), inputs);
     // Ignore a backend's block if all of its keys are commented out.
@@ -150,12 +125,14 @@ final class ConfigLayers implements HostKeys.Values {
     deviations.addAll(values.overridden());
     given.keySet().forEach(this::register);
     Preset preset = value(RunKeys.PRESET);
-    Map<String, String> presets =
-        presetTexts(preset, overridden.isEmpty(), BackendPath.addTo(builtIn));
+    PresetValues suited = new PresetValues(this, Set.copyOf(given.keySet()));
+    Map<String, String> presets = suited.texts(preset, overridden.isEmpty(), available);
+    lostShortcuts = suited.lostShortcuts();
 
     Origin origin = new Origin(Kind.PRESET, preset.label());
     presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
-    loadWorkload(overridden, recordsEveryAppend, problems);
+    deviations.addAll(
+        new WorkloadLoader(this, given::putAll).load(overridden, recordsEveryAppend, problems));
     if (isUsers(RunKeys.WARMUP) && !isUsers(RunKeys.WARMUP_MAX)) {
       // The user's warm-up length wins over the preset's automatic warm-up.
       given.remove(RunKeys.WARMUP_MAX.key());
@@ -277,85 +254,12 @@ final class ConfigLayers implements HostKeys.Values {
     }
   }
 
-  /** A preset's values, without those that do not suit what the user has asked for. */
-  private Map<String, String> presetTexts(
-      Preset preset, boolean isRun, Collection<LogBackend> all) {
-    Map<String, String> texts = new TreeMap<>(preset.texts());
-
-    if (preset == Preset.QUICK
-        && isRun
-        && isFirstLook()
-        && fitsOneJvm(preset, all, FIRST_LOOK_NODES)) {
-      texts.putAll(Preset.firstLook());
-    }
-    boolean wantsProcesses =
-        isUsers(RunKeys.TOPOLOGY) && value(RunKeys.TOPOLOGY) == Topology.PROCESSES;
-    if (preset == Preset.BRIEF
-        && !(isRun && !wantsProcesses && fitsOneJvm(preset, all, BRIEF_NODES))) {
-      // Use the rate and warm-up limit of the quick preset, because separate processes need more
-      // CPU time for each append and take minutes to warm up.
-      texts.remove(OneJvm.KEY.key());
-      for (Setting<?> key : List.of(RunKeys.RATE_PER_SECOND, RunKeys.WARMUP_MAX)) {
-        texts.put(key.key(), Preset.QUICK.texts().getOrDefault(key.key(), key.defaultText()));
-      }
-    }
-    if (preset == Preset.THREE_ZONES && value(RunKeys.TOPOLOGY).isRemote()) {
-      // Drop the simulated delay between zones, because remote hosts have real network links.
-      texts.remove("linkDelay");
-    }
-    if (given.containsKey("experiment")) {
-      // To save time, a preset may turn off the extra slow-follower trials in which all backends
-      // keep equally many messages in flight. Ignore that if the user has chosen the experiments.
-      texts.remove("slowMatchedWindows");
-    }
-    return texts;
-  }
-
-  /**
-   * Whether this many nodes of the selected backends can run in this JVM. If one backend prevents
-   * that for the others, this is recorded in {@link #lostShortcuts}.
-   */
-  private boolean fitsOneJvm(Preset preset, Collection<LogBackend> all, int nodes) {
-    if (Runtime.getRuntime().maxMemory() < nodes * MemoryBudget.EMBEDDED_NODE_BYTES
-        || value(RunKeys.TOPOLOGY).isRemote()
-        || FsyncDelay.delays(value(FsyncDelay.KEY))) {
-      return false;
-    }
-    List<String> apart =
-        all.stream()
-            .filter(one -> value(RunKeys.BACKEND).contains(one.name()))
-            .filter(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isPresent())
-            .map(LogBackend::name)
-            .toList();
-    boolean affectsOthers = !apart.isEmpty() && !apart.containsAll(value(RunKeys.BACKEND));
-    if (affectsOthers && !isUsers(OneJvm.KEY) && !isUsers(RunKeys.TOPOLOGY)) {
-      String reason =
-          String.join(" and ", apart)
-              + " cannot run in the client's JVM, so every backend runs as separate processes and"
-              + " crashes are kills; this takes longer, and the times differ from those of a"
-              + " preview in one JVM";
-      Origin origin = new Origin(Kind.PRESET, preset.label());
-      lostShortcuts.add(
-          new Deviation(OneJvm.KEY.key(), origin, Deviations.Kind.UNSUPPORTED, reason));
-    }
-    return apart.isEmpty();
-  }
-
   /**
    * Returns a deviation if one backend cannot run in this JVM, which forces the default run or the
    * preset {@code brief} to start all backends as separate processes. Otherwise the list is empty.
    */
   List<Deviation> lostShortcuts() {
     return lostShortcuts;
-  }
-
-  /**
-   * Whether the user set only keys that allow the default run to stay in one JVM. Setting any other
-   * key selects separate processes, even if it is set to its default value. This ensures that runs
-   * that differ only in that key are measured in the same way.
-   */
-  private boolean isFirstLook() {
-    return FIRST_LOOK_KEYS.containsAll(given.keySet());
   }
 
   /** The lowest min ISR that the user set for one of these backends, or 0. */
@@ -425,67 +329,6 @@ final class ConfigLayers implements HostKeys.Values {
     }
   }
 
-  /**
-   * Returns the names of the selected backends. This runs before the other keys are parsed, so
-   * invalid values are ignored here and reported later with all other problems.
-   */
-  private static List<String> selected(List<Input> inputs) {
-    KeyNames only = new KeyNames().add("", List.of(RunKeys.BACKEND, RunKeys.PRESET));
-    List<Input> own = inputs.stream().filter(input -> only.find(input.key()).isPresent()).toList();
-    Map<String, String> texts = new GivenValues(only, own, new Problems(), KEY_ADVICE).texts();
-    String preset = texts.getOrDefault(RunKeys.PRESET.key(), RunKeys.PRESET.defaultText());
-    RunKeys.PRESET.parse(preset).texts().forEach(texts::putIfAbsent);
-    return RunKeys.BACKEND.parse(
-        texts.getOrDefault(RunKeys.BACKEND.key(), RunKeys.BACKEND.defaultText()));
-  }
-
-  /**
-   * Applies the workload file, if there is one. It overrides the preset, but not the user's keys.
-   */
-  private void loadWorkload(
-      Map<Setting<?>, String> overridden, boolean recordsEveryAppend, Problems problems) {
-    String path = value(WorkloadKeys.FILE);
-    if (path.equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
-      return;
-    }
-    // If JMH parameters set the partition count, do not limit the consumers here. The JMH command
-    // compares the two counts later.
-    int partitions =
-        overridden.containsKey(WorkloadKeys.PARTITIONS)
-            ? Integer.MAX_VALUE
-            : value(WorkloadKeys.PARTITIONS);
-    boolean isLimited =
-        recordsEveryAppend
-            || Experiments.all().stream().anyMatch(one -> one.recordsEveryAppend() && runs(one));
-    try {
-      WorkloadFile workload =
-          new WorkloadFile(
-              ConfigFile.read(Path.of(expand(path))),
-              key ->
-                  Optional.ofNullable(
-                      overridden.getOrDefault(key, isUsers(key) ? key.key() : null)),
-              partitions,
-              isLimited ? Loads.RECORDED_RATE_MAX : (int) Arrivals.RATE_MAX,
-              problems);
-      given.putAll(workload.values());
-      if (isLimited) {
-        workload.shorten(
-            value(RunKeys.RATE_PER_SECOND), value(RunKeys.WARMUP), value(RunKeys.DURATION));
-        given.putAll(workload.values());
-      }
-      deviations.addAll(workload.deviations());
-    } catch (ConfigException e) {
-      e.problems().forEach(problem -> problems.add(at(WorkloadKeys.FILE.key()) + problem));
-    }
-  }
-
-  /** Whether an experiment is selected or, if it cannot be, is turned on by one of its keys. */
-  private boolean runs(Experiment one) {
-    return one.isSelectable()
-        ? value(Experiments.KEY).contains(one.name())
-        : one.keys().stream().anyMatch(key -> isUsers(key));
-  }
-
   /** The keys, variables and workload fields that do not take effect as written. */
   List<Deviation> deviations() {
     return deviations;
@@ -523,22 +366,6 @@ final class ConfigLayers implements HostKeys.Values {
       }
     }
     return inputs;
-  }
-
-  /**
-   * Loads the backends on {@code backendPath}. That key is read first, because its backends add
-   * keys.
-   */
-  private void loadBackends(List<Input> inputs, Problems problems) {
-    KeyNames only = new KeyNames().add("", List.of(RunKeys.BACKEND_PATH));
-    List<Input> own = inputs.stream().filter(input -> only.find(input.key()).isPresent()).toList();
-    given.putAll(new GivenValues(only, own, problems, KEY_ADVICE).values());
-    List<String> paths = value(RunKeys.BACKEND_PATH).stream().map(this::expand).toList();
-    try {
-      BackendPath.use(paths.equals(List.of(RunKeys.NO_PATH)) ? List.of() : paths);
-    } catch (IOException | InvalidPathException e) {
-      throw new ConfigException(at(RunKeys.BACKEND_PATH.key()) + e.getMessage());
-    }
   }
 
   @Override
