@@ -5,6 +5,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.EffectiveSettings;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.ConfigJson;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -44,6 +45,7 @@ final class ConfigCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     RunConfig config = options.read(context);
+    noteDoubtfulSettings(config);
     if (json) {
       context.terminal().out().print(ConfigJson.write(EffectiveSettings.of(config)));
       return ExitCode.FINE;
@@ -61,6 +63,18 @@ final class ConfigCommand implements Callable<Integer> {
       context.terminal().print("\n--verbose lists all " + all.size() + " keys.");
     }
     return ExitCode.FINE;
+  }
+
+  private void noteDoubtfulSettings(RunConfig config) {
+    for (String name : config.grid().backends()) {
+      BackendSupport support = BackendSupport.of(name);
+      // The settings of a backend that cannot run have not been checked.
+      if (!support.among(config.grid().flushes()).isEmpty()) {
+        for (String text : support.backend().settingsWarnings(config.settingsOf(name))) {
+          context.terminal().say("note: " + name + ": " + text);
+        }
+      }
+    }
   }
 
   private void print(Assignment assignment) {

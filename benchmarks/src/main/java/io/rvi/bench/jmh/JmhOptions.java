@@ -262,6 +262,11 @@ final class JmhOptions extends CommandLineOptions {
     }
   }
 
+  /** Returns the first value of {@code settings} from the configuration, or an empty text. */
+  String configuredSettings() {
+    return configured.getOrDefault(SettingsParameter.NAME, List.of("")).get(0);
+  }
+
   /** Replaces a parameter's values by some of them. */
   void narrow(String name, List<String> values) {
     configured.put(name, values);

@@ -120,7 +120,12 @@ final class Preflight {
         });
     options.rewrite(
         SettingsParameter.NAME,
-        new SettingsParameter(values("backend"), problems, warnings, options::warnInTable)
+        new SettingsParameter(
+                values("backend"),
+                options.configuredSettings(),
+                problems,
+                warnings,
+                options::warnInTable)
             ::normalize);
   }
 
@@ -166,6 +171,9 @@ final class Preflight {
     for (String count : values("replicas")) {
       try {
         KeyChecks.checkSettings(backend, settings, Integer.parseInt(count));
+        for (String text : backend.settingsWarnings(settings)) {
+          warnings.add(backend.name() + ": " + text);
+        }
       } catch (SettingException e) {
         impossible(e.key() + ": " + e.complaint());
       }

@@ -6,6 +6,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.result.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,7 @@ final class NativeKeysTest {
   @CsvSource({
     "kafka.num.io.thread, 4, did you mean num.io.threads?",
     "kafka.num.io.threads, many, Not a number",
-    "kafka.batch.size, 1, kafka.producer.batch.size",
+    "kafka.consumer.fetch.min.bytes, 1, no consumer is configured",
     "kafka.log.dirs, data, remove the key",
     "kafka.node.id, 7, remove the key",
     "kafka.advertised.listeners, none, remove the key",
@@ -60,13 +61,15 @@ final class NativeKeysTest {
     "each, log.flush.interval.messages=1"
   })
   void shouldAcceptTheValueInEffect(String flush, String setting) {
-    shell.run(
-        ExitCode.FINE,
-        "config",
-        "-Pbackend=isr,kafka",
-        "-Preplicas=3",
-        "-Pflush=" + flush,
-        "-Pkafka." + setting);
+    for (String command : List.of("plan", "config")) {
+      shell.run(
+          ExitCode.FINE,
+          command,
+          "-Pbackend=isr,kafka",
+          "-Preplicas=3",
+          "-Pflush=" + flush,
+          "-Pkafka." + setting);
+    }
 
     assertThat(shell.errors()).isEmpty();
   }

@@ -156,6 +156,44 @@ final class PlainKeysTest {
         .anyMatch(line -> line.startsWith(key + " does not reach ratis (Ratis needs"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "raft.server.log.appender.buffer.byte-limit=16MB, raft.server.log.write.buffer.size=17MB",
+    "raft.server.log.write.buffer.size=17MB, raft.server.log.appender.buffer.byte-limit=16MB",
+    "raft.server.log.appender.buffer.byte-limit=16MB, ratis.raft.server.log.write.buffer.size=17MB"
+  })
+  void shouldCheckKeysThatDependOnEachOtherTogether(String first, String second) {
+    PlannedRun run = plan("raft,ratis", "flush=group", first, second);
+
+    assertThat(run.config().settingsOf("ratis").given()).hasSize(2);
+    assertThat(run.deviations().ofTable()).noneMatch(line -> line.contains("does not reach"));
+    String settings = "settings=" + first + ";" + second;
+    Typed jmh =
+        Typed.rvi(
+            "plan", "Failover", "-p", "backend=raft,ratis", "-p", "flush=group", "-p", settings);
+    assertThat(jmh.code()).as(jmh.err()).isEqualTo(ExitCode.FINE);
+    assertThat(jmh.err()).doesNotContain("does not reach");
+  }
+
+  @Test
+  void shouldWithholdOnlyTheKeyThatAProductRefuses() {
+    PlannedRun run =
+        plan(
+            "raft,ratis",
+            "flush=group",
+            "raft.server.log.appender.buffer.byte-limit=16MB",
+            "raft.server.log.write.buffer.size=17MB",
+            "raft.server.rpc.timeout.min=400ms",
+            "allow=failureDetection");
+
+    assertThat(run.config().settingsOf("ratis").given()).hasSize(2);
+    assertThat(run.deviations().ofTable())
+        .filteredOn(line -> line.contains("does not reach"))
+        .singleElement()
+        .asString()
+        .startsWith("raft.server.rpc.timeout.min does not reach ratis");
+  }
+
   private static PlannedRun plan(String backends, String... properties) {
     List<String> all =
         new ArrayList<>(

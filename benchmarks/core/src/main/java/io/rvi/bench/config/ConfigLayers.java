@@ -9,6 +9,8 @@ import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.config.internal.MinInSyncSweep;
 import io.rvi.bench.config.internal.SharedKeys;
+import io.rvi.bench.config.internal.SharedKeys.Offer;
+import io.rvi.bench.config.internal.SharedKeys.Reach;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.Variables;
 import io.rvi.bench.config.internal.YamlNode;
@@ -112,7 +114,9 @@ final class ConfigLayers implements HostKeys.Values {
     available = List.copyOf(BackendPath.addTo(builtIn));
     Collection<String> selected = chosen.isEmpty() ? BackendLoader.selected(inputs) : chosen;
     addKeys(available, selected);
-    addSharedKeys(new SharedKeys(available, selected), inputs);
+    SharedKeys sharedKeys = new SharedKeys(available, selected);
+    accepted(sharedKeys.declared()).forEach(this::addSharedKey);
+    inputs.replaceAll(input -> ofProduct(sharedKeys, input));
     // Ignore a backend's block if all of its keys are commented out.
     inputs.removeIf(
         input ->
@@ -153,22 +157,35 @@ final class ConfigLayers implements HostKeys.Values {
     List<LogBackend> compared =
         available.stream().filter(backend -> selected.contains(backend.name())).toList();
     compared.forEach(this::convertUnits);
-    plain.forEach((setting, value) -> share(setting, value, selected, problems));
+    List<Offer> offers = new ArrayList<>();
+    plain.forEach(
+        (setting, value) ->
+            offers.add(new Offer(setting.key(), value.text(), settled(setting, value, selected))));
+    Map<String, Reach> reaches =
+        new SharedKeys(available, selected).reach(offers, value(RunKeys.FLUSH), this::textsOf);
+    plain.forEach(
+        (setting, value) ->
+            share(
+                setting,
+                value,
+                Objects.requireNonNull(reaches.get(setting.key())),
+                settled(setting, value, selected),
+                problems));
     compared.forEach(this::noteSuperseded);
   }
 
+  /** Returns the backends whose own value of a setting wins over the shared one. */
+  private List<String> settled(Setting<?> setting, Sourced value, Collection<String> selected) {
+    return selected.stream()
+        .filter(
+            backend ->
+                spellings(backend, setting).stream()
+                    .anyMatch(own -> origin(own).kind().compareTo(value.origin().kind()) >= 0))
+        .toList();
+  }
+
   private void share(
-      Setting<?> setting, Sourced value, Collection<String> selected, Problems problems) {
-    List<String> settled =
-        selected.stream()
-            .filter(
-                backend ->
-                    spellings(backend, setting).stream()
-                        .anyMatch(own -> origin(own).kind().compareTo(value.origin().kind()) >= 0))
-            .toList();
-    SharedKeys.Reach reach =
-        new SharedKeys(available, selected)
-            .reach(setting.key(), value.text(), settled, value(RunKeys.FLUSH), this::textsOf);
+      Setting<?> setting, Sourced value, Reach reach, List<String> settled, Problems problems) {
     reach
         .texts()
         .forEach(
@@ -304,16 +321,24 @@ final class ConfigLayers implements HostKeys.Values {
     yielding.forEach(one -> names.addYielding(one.name() + ".", accepted(one.settings())));
   }
 
-  /** Registers the backends' keys without their prefix, unless that name is taken. */
-  private void addSharedKeys(SharedKeys keys, List<Input> inputs) {
-    accepted(keys.declared()).forEach(this::addSharedKey);
-    for (Input input : inputs) {
-      if (names.find(input.key()).isEmpty()) {
-        keys.ofProducts(input.key()).ifPresent(this::addSharedKey);
-      }
+  /**
+   * Returns an input under the name by which a product takes it, and registers that name if it has
+   * no prefix. The keys of rvi and its backends are returned as they are.
+   */
+  private Input ofProduct(SharedKeys keys, Input input) {
+    Optional<KeyNames.Match> found = names.find(input.key());
+    if (found.isPresent() && !names.passesThrough(input.key())) {
+      return input;
     }
+    String typed = found.map(KeyNames.Match::key).orElse(input.key());
+    String key = keys.spelling(typed);
+    if (found.isEmpty()) {
+      keys.ofProducts(key).ifPresent(this::addSharedKey);
+    }
+    return key.equals(typed) ? input : input.withKey(key);
   }
 
+  /** Registers a backend's key without its prefix, unless that name is taken. */
   private void addSharedKey(Setting<?> setting) {
     if (!names.hasFullKey(setting.key())) {
       names.add("", List.of(setting));

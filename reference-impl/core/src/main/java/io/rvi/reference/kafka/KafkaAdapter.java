@@ -31,8 +31,9 @@ public interface KafkaAdapter {
   void check(String key, String value);
 
   /**
-   * Whether Kafka defines a key, which is written as for {@link #check}. An adapter need not
-   * implement it.
+   * Whether a key is in one of Kafka's lists. The keys of servers and topics have no prefix, and
+   * those of clients have {@link KafkaSettings#PRODUCER} or {@link KafkaSettings#CONSUMER}. An
+   * adapter need not implement it.
    */
   default boolean defines(String key) {
     return false;

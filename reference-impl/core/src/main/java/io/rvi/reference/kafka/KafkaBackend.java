@@ -16,6 +16,7 @@ import io.rvi.spi.StartException;
 import io.rvi.spi.attach.Attachable;
 import io.rvi.spi.attach.ClientConfig;
 import io.rvi.spi.attach.ExistingCluster;
+import io.rvi.spi.internal.ProductParts;
 import io.rvi.spi.server.Installation;
 import io.rvi.spi.server.ServerBackend;
 import io.rvi.spi.server.ServerLaunch;
@@ -23,16 +24,19 @@ import io.rvi.spi.server.ServerSite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Backend {@code kafka}: Apache Kafka in KRaft mode, with dedicated controllers. */
-public final class KafkaBackend implements ServerBackend, Attachable {
+public final class KafkaBackend implements ServerBackend, Attachable, ProductParts {
   /**
    * The product and its version. The version must match the one in the module reference-kafka,
    * where a test compares the two.
@@ -136,7 +140,48 @@ public final class KafkaBackend implements ServerBackend, Attachable {
 
   @Override
   public List<String> settingsWarnings(Settings settings) {
-    return NativeKeys.warnings(settings);
+    List<String> warnings = new ArrayList<>(NativeKeys.warnings(settings));
+    for (String key : new TreeSet<>(KafkaSettings.nativeKeys(settings).keySet())) {
+      String ofProducer = KafkaSettings.PRODUCER + key;
+      if (!KafkaSettings.isProducerKey(key)
+          && !settings.given().containsKey(ofProducer)
+          && firstDefined(ofProducer).isPresent()) {
+        warnings.add(
+            "%s is set on the servers only; to set the producer's key of that name, write %s.%s"
+                .formatted(key, NAME, ofProducer));
+      }
+    }
+    return warnings;
+  }
+
+  /** The servers come first, because a key that the producer has too has always gone to them. */
+  @Override
+  public String spelling(String key) {
+    return firstDefined(key, KafkaSettings.PRODUCER + key, KafkaSettings.CONSUMER + key)
+        .orElse(key);
+  }
+
+  @Override
+  public Optional<String> recipient(String key) {
+    boolean isCommon = CommonSettings.all().stream().anyMatch(one -> one.key().equals(key));
+    return isCommon || KafkaSettings.isProducerKey(key)
+        ? Optional.empty()
+        : Optional.of("the servers");
+  }
+
+  @Override
+  public boolean isRedundant(Settings settings, String key) {
+    return KafkaSettings.nativeKeys(settings).containsKey(key)
+        && !NativeKeys.unlikeRvis(settings).containsKey(key);
+  }
+
+  private static Optional<String> firstDefined(String... keys) {
+    try {
+      return withAdapter(adapter -> Stream.of(keys).filter(adapter::defines).findFirst());
+    } catch (StartException notInstalled) {
+      // The check of the key reports this.
+      return Optional.empty();
+    }
   }
 
   @Override

@@ -17,6 +17,9 @@ public final class KafkaSettings {
   /** The prefix of the producer's native keys. All other native keys go to the servers. */
   public static final String PRODUCER = "producer.";
 
+  /** The prefix of a consumer's native keys, which are recognized only to be refused. */
+  public static final String CONSUMER = "consumer.";
+
   static final Setting<Integer> MIN_INSYNC_REPLICAS =
       new Setting<>(
           "min.insync.replicas",

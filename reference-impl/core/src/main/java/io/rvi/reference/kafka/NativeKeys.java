@@ -57,7 +57,10 @@ final class NativeKeys {
               + "|delegation\\.token\\..*|password\\.encoder\\..*"
               + "|producer\\.(bootstrap\\.servers|client\\.id)",
           "rvi assigns identities, directories and plaintext listeners; remove the key",
-          "producer\\.(acks|enable\\.idempotence|transactional\\.id|max\\.block\\.ms"
+          "producer\\.(acks|enable\\.idempotence)",
+          "rvi needs acks=all and enable.idempotence=true, because each append must commit once"
+              + " at a known offset; remove the key",
+          "producer\\.(transactional\\.id|max\\.block\\.ms"
               + "|(key|value)\\.serializer|metadata\\.max\\.idle\\.ms)",
           "appends must not block, and must commit once at dense offsets; remove the key",
           // The scheduler's interval is reserved too, because it is the default of
@@ -120,10 +123,7 @@ final class NativeKeys {
    * @throws SettingException if a changed key is reserved
    */
   static Map<String, String> changes(Settings settings) {
-    Map<String, String> inEffect = new HashMap<>(IMPLICIT);
-    inEffect.putAll(KafkaSettings.derived(settings));
-    Map<String, String> changes = KafkaSettings.nativeKeys(settings);
-    changes.entrySet().removeIf(one -> standard(one).equalsIgnoreCase(inEffect.get(one.getKey())));
+    Map<String, String> changes = unlikeRvis(settings);
     for (String key : changes.keySet()) {
       RESERVED.forEach(
           (pattern, reason) -> {
@@ -137,6 +137,15 @@ final class NativeKeys {
           CLEANUP_POLICY,
           "a compacted topic refuses records without a key, and rvi's have none; remove the key");
     }
+    return changes;
+  }
+
+  /** Like {@link #changes}, but includes reserved keys. */
+  static Map<String, String> unlikeRvis(Settings settings) {
+    Map<String, String> inEffect = new HashMap<>(IMPLICIT);
+    inEffect.putAll(KafkaSettings.derived(settings));
+    Map<String, String> changes = KafkaSettings.nativeKeys(settings);
+    changes.entrySet().removeIf(one -> standard(one).equalsIgnoreCase(inEffect.get(one.getKey())));
     return changes;
   }
 
@@ -196,7 +205,8 @@ final class NativeKeys {
 
   /** Describes the accepted keys that can make Kafka look worse than it is. */
   static List<String> warnings(Settings settings) {
-    return changes(settings).getOrDefault(RECOVERY, "").trim().equalsIgnoreCase("none")
+    String recovery = KafkaSettings.nativeKeys(settings).getOrDefault(RECOVERY, "");
+    return recovery.trim().equalsIgnoreCase("none")
         ? List.of(
             "with "
                 + RECOVERY

@@ -66,10 +66,10 @@ public final class GivenValues {
       Input earlier = winners.put(key, input);
       Origin.Kind kind = input.origin().kind();
       if (earlier != null && earlier.origin().kind() == kind && kind != Origin.Kind.COMMAND_LINE) {
-        problems.add(
-            input.key(),
-            input.origin(),
-            "is given twice, also as " + earlier.key() + "; remove one");
+        // Two spellings of a product's key arrive here under one name.
+        boolean isAlike = earlier.key().equals(input.key()) && earlier.origin().line() > 0;
+        String other = isAlike ? "in line " + earlier.origin().line() : "as " + earlier.key();
+        problems.add(input.key(), input.origin(), "is given twice, also " + other + "; remove one");
       }
     }
     winners.forEach(

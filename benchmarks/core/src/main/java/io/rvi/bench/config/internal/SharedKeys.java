@@ -2,14 +2,12 @@ package io.rvi.bench.config.internal;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.internal.cell.BackendSupport;
-import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
-import io.rvi.spi.Settings;
+import io.rvi.spi.internal.ProductParts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,8 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +27,13 @@ import java.util.stream.Collectors;
 public final class SharedKeys {
   private final List<LogBackend> available;
   private final List<LogBackend> compared;
+
+  /**
+   * A key without a prefix, and its value.
+   *
+   * @param settled the backends that have their own value, and need neither this one nor a warning
+   */
+  public record Offer(String key, String text, Collection<String> settled) {}
 
   /**
    * The effect of one key.
@@ -76,6 +81,26 @@ public final class SharedKeys {
   }
 
   /**
+   * Returns a key that no backend declares under the name by which a compared backend takes it,
+   * such as {@code producer.acks} for {@code acks}. A backend's prefix is kept.
+   */
+  public String spelling(String key) {
+    for (LogBackend backend : compared) {
+      String prefix = key.startsWith(backend.name() + ".") ? backend.name() + "." : "";
+      String own = key.substring(prefix.length());
+      if (backend instanceof ProductParts parts
+          && passing(backend, own).isPresent()
+          && KeyHints.synonyms(key).findAny().isEmpty()) {
+        String spelled = parts.spelling(own);
+        if (!spelled.equals(own)) {
+          return prefix + spelled;
+        }
+      }
+    }
+    return key;
+  }
+
+  /**
    * Returns a setting for a key that no backend declares, if a compared backend's product has it. A
    * key that an rvi key replaces is left to the error that names the replacement.
    */
@@ -113,68 +138,78 @@ public final class SharedKeys {
   }
 
   /**
-   * Gives a value to the compared backends. A backend that declares the key gets the text as it is,
-   * and the caller must check it.
+   * Gives values to the compared backends, and returns the effect of each by key. A backend that
+   * declares a key gets the text as it is, and the caller must check it.
    *
-   * @param settled the backends that have their own value, and need neither this one nor a warning
-   * @param others a backend's other settings, which its product must accept along with this one
+   * @param others a backend's other settings, which its product must accept along with these
    */
-  public Reach reach(
-      String key,
-      String text,
-      Collection<String> settled,
+  public Map<String, Reach> reach(
+      Collection<Offer> offers,
       Collection<Flush> flushes,
       Function<String, Map<String, String>> others) {
+    // A value that suits one of rvi's backends must not fail the run because a product rejects it.
+    // The value of a key that only products have is checked later, and is then an error.
+    Predicate<String> isOptional =
+        key -> available.stream().anyMatch(one -> declared(one, key).isPresent());
+    List<BackendShare> shares = new ArrayList<>();
+    for (LogBackend backend : compared) {
+      BackendShare share = new BackendShare(backend, flushes, others.apply(backend.name()));
+      Map<String, String> optional = new LinkedHashMap<>();
+      for (Offer offer : offers) {
+        String key = offer.key();
+        if (offer.settled().contains(backend.name())) {
+          continue;
+        }
+        if (declared(backend, key).isPresent()) {
+          share.take(key, offer.text());
+          continue;
+        }
+        try {
+          passing(backend, key)
+              .flatMap(any -> backend.nativeValue(key, offer.text()))
+              .ifPresent(
+                  isOptional.test(key)
+                      ? text -> optional.put(key, text)
+                      : text -> share.take(key, text));
+        } catch (SettingException e) {
+          share.refuse(key, e);
+        }
+      }
+      share.takeIfAccepted(optional);
+      shares.add(share);
+    }
+    Map<String, Reach> reaches = new LinkedHashMap<>();
+    offers.forEach(offer -> reaches.put(offer.key(), reach(offer, shares)));
+    return reaches;
+  }
+
+  private static Reach reach(Offer offer, List<BackendShare> shares) {
+    String key = offer.key();
     Map<String, String> texts = new LinkedHashMap<>();
     List<String> lacking = new ArrayList<>();
     List<String> missed = new ArrayList<>();
-    for (LogBackend backend : compared) {
-      String name = backend.name();
-      if (settled.contains(name)) {
-        continue;
-      }
-      try {
-        Optional<String> value =
-            declared(backend, key).isPresent()
-                ? Optional.of(text)
-                : passed(backend, key, text, flushes, others.apply(name));
-        value.ifPresent(own -> texts.put(name, own));
+    boolean changesSomething = false;
+    for (BackendShare share : shares) {
+      String name = share.name();
+      Optional<String> text = share.text(key);
+      Optional<String> complaint = share.complaint(key);
+      if (text.isPresent()) {
+        texts.put(name, text.get());
+        changesSomething |= !share.isRedundant(key);
+      } else if (complaint.isPresent()) {
+        missed.add(name + " (" + complaint.get() + ")");
+      } else if (!offer.settled().contains(name) && !key.equals(Cell.MIN_IN_SYNC)) {
         // Min ISR is part of a design's name, so a table shows which backends have it.
-        if (value.isEmpty() && !key.equals(Cell.MIN_IN_SYNC)) {
-          lacking.add(name);
-        }
-      } catch (SettingException e) {
-        missed.add(name + " (" + e.complaint() + ")");
+        lacking.add(name);
       }
     }
-    // A key that no backend takes leaves the backends equal. A key such as raft.transport already
+    // A key that changes no backend leaves the backends equal. A key such as raft.transport already
     // says whom it is meant for.
     boolean namesBackend = texts.keySet().stream().anyMatch(name -> key.startsWith(name + "."));
-    if (!lacking.isEmpty() && !texts.isEmpty() && !namesBackend) {
+    if (!lacking.isEmpty() && changesSomething && !namesBackend) {
       missed.add(String.join(" or ", lacking) + " (no such key)");
     }
     return new Reach(texts, warning(key, texts.keySet(), missed));
-  }
-
-  private Optional<String> passed(
-      LogBackend backend,
-      String key,
-      String text,
-      Collection<Flush> flushes,
-      Map<String, String> others) {
-    Optional<String> value = passing(backend, key).flatMap(any -> backend.nativeValue(key, text));
-    // A value that suits one of rvi's backends must not fail the run because a product rejects it.
-    // The value of a key that only products have is checked later, and is then an error.
-    if (value.isPresent() && available.stream().anyMatch(one -> declared(one, key).isPresent())) {
-      Map<String, String> all = new TreeMap<>(others);
-      all.put(key, value.get());
-      Settings settings = Settings.resolve(backend.settings(), all);
-      for (Flush flush : new BackendSupport(backend).among(flushes)) {
-        KeyChecks.checkSettings(
-            backend, settings.with(CommonSettings.FLUSH, flush), ClusterSpec.NODES_MAX);
-      }
-    }
-    return value;
   }
 
   private static Optional<String> warning(

@@ -2,11 +2,18 @@ package io.rvi.bench.internal.documents;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.documents.Phrasebook.Phrase;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Conditions.Fact;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.internal.ProductParts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -129,15 +136,35 @@ public final class SettingPhrases {
 
   /**
    * The keys that were set for one backend. Min ISR is omitted, because the backend's column
-   * heading shows it.
+   * heading shows it. If the backend's product has several parts, the keys that do not name their
+   * part come first, as one phrase that does.
    */
   public List<String> of(String backend) {
     String prefix = backend + ".";
-    return set()
-        .filter(fact -> fact.name().startsWith(prefix))
-        .filter(fact -> !fact.name().equals(prefix + Cell.MIN_IN_SYNC))
-        .map(fact -> fact.name().substring(prefix.length()) + "=" + fact.value())
-        .toList();
+    Map<String, List<String>> byPart = new TreeMap<>();
+    List<String> others = new ArrayList<>();
+    for (Fact fact : set().filter(one -> one.name().startsWith(prefix)).toList()) {
+      String key = fact.name().substring(prefix.length());
+      if (!key.equals(Cell.MIN_IN_SYNC)) {
+        recipient(backend, key)
+            .map(part -> byPart.computeIfAbsent(part, any -> new ArrayList<>()))
+            .orElse(others)
+            .add(key + "=" + fact.value());
+      }
+    }
+    List<String> phrases = new ArrayList<>();
+    byPart.forEach((part, keys) -> phrases.add(Sentence.names(keys.stream()) + " on " + part));
+    phrases.addAll(others);
+    return phrases;
+  }
+
+  private static Optional<String> recipient(String backend, String key) {
+    for (LogBackend one : Lab.backends()) {
+      if (one.name().equals(backend) && one instanceof ProductParts parts) {
+        return parts.recipient(key);
+      }
+    }
+    return Optional.empty();
   }
 
   private Stream<Fact> set() {

@@ -12,9 +12,11 @@ import io.rvi.spi.attach.ClientConfig;
 import io.rvi.spi.attach.ExistingCluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
@@ -50,7 +52,9 @@ public final class Adapter implements KafkaAdapter {
 
   @Override
   public boolean defines(String key) {
-    return definitions(key).configKeys().containsKey(name(key));
+    return key.startsWith(KafkaSettings.CONSUMER)
+        ? ConsumerConfig.configNames().contains(key.substring(KafkaSettings.CONSUMER.length()))
+        : definitions(key).configKeys().containsKey(name(key)) || topicKeys().contains(key);
   }
 
   private static String name(String key) {
@@ -69,12 +73,11 @@ public final class Adapter implements KafkaAdapter {
     ConfigDef known = definitions(key);
     ConfigDef.ConfigKey definition = known.configKeys().get(name);
     if (definition == null) {
-      String ofBroker = brokerKeysByTopicKey().get(key);
       throw new SettingException(
           key,
-          ofBroker == null
-              ? "no such key in rvi or Kafka" + hint(name, known)
-              : "is a setting of Kafka's topics, and rvi's topics have none; " + instead(ofBroker));
+          topicKeys().contains(key)
+              ? "is a setting of Kafka's topics, and rvi's topics have none; " + instead(key)
+              : "no such key in rvi or Kafka" + hint(name, known));
     }
     try {
       Object parsed = ConfigDef.parseType(name, value, definition.type);
@@ -114,10 +117,24 @@ public final class Adapter implements KafkaAdapter {
     }
   }
 
-  private static String instead(String brokerKey) {
+  /** Reads Kafka's list of topic keys, whose class is only a run-time dependency too. */
+  private static Collection<?> topicKeys() {
+    try {
+      Class<?> config = Class.forName("org.apache.kafka.storage.internals.log.LogConfig");
+      return (Collection<?>) Objects.requireNonNull(config.getMethod("configNames").invoke(null));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this Kafka has no list of its topics' settings", e);
+    }
+  }
+
+  private static String instead(String topicKey) {
+    String brokerKey = brokerKeysByTopicKey().get(topicKey);
+    if (brokerKey == null) {
+      return "remove the key";
+    }
     return brokerKey.startsWith("log.flush.")
         ? "remove the key, and set flush=each for an fsync per request or flush=none for none"
-        : "write the broker's key, kafka." + brokerKey;
+        : "write the broker's key, " + brokerKey + ", or kafka." + brokerKey + " for Kafka alone";
   }
 
   private static String hint(String name, ConfigDef known) {
