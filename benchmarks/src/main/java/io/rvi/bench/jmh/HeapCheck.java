@@ -33,15 +33,9 @@ final class HeapCheck {
    * largest such load. A fork is assumed to have the same heap size as this JVM.
    */
   static Optional<String> warning(JmhOptions options, Selection selection) {
-    List<LogHeap> heaps = new ArrayList<>();
-    for (BenchmarkListEntry entry : selection.entries()) {
-      for (Combination one : Combinations.of(options, entry)) {
-        heaps(options, entry, one).forEach(heaps::add);
-      }
-    }
     long ownBytes = Runtime.getRuntime().maxMemory();
     long nodeBytes = (long) JvmSpec.DEFAULT.heapMiB() << 20;
-    return heaps.stream()
+    return heaps(options, selection).stream()
         .filter(heap -> heap.bytes() > (heap.load().isEmbedded() ? ownBytes : nodeBytes))
         .max(Comparator.comparingDouble(LogHeap::bytes))
         .map(
@@ -50,6 +44,17 @@ final class HeapCheck {
                     heap.load().isEmbedded()
                         ? "give the forks that much with -jvmArgs"
                         : "use rvi run, which can raise nodeHeap"));
+  }
+
+  /** Returns the logs that the forks of all selected benchmarks append to. */
+  static List<LogHeap> heaps(JmhOptions options, Selection selection) {
+    List<LogHeap> heaps = new ArrayList<>();
+    for (BenchmarkListEntry entry : selection.entries()) {
+      for (Combination one : Combinations.of(options, entry)) {
+        heaps(options, entry, one).forEach(heaps::add);
+      }
+    }
+    return heaps;
   }
 
   /** Returns the log of each backend that one fork appends to. */

@@ -7,6 +7,8 @@ import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.HostRoles;
+import io.rvi.bench.internal.engine.IdleRetention;
+import io.rvi.bench.internal.engine.LogHeap;
 import io.rvi.bench.internal.engine.UnequalSettings;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.input.Problems;
@@ -69,6 +71,9 @@ final class Preflight {
     preflight.warnings.addAll(ofTable(options, selection));
     HeapCheck.warning(options, selection).ifPresent(preflight.warnings::add);
     DataDirCheck.warning(options, selection).ifPresent(preflight.warnings::add);
+    preflight.warnings.addAll(
+        IdleRetention.warnings(
+            HeapCheck.heaps(options, selection).stream().map(LogHeap::log).toList()));
     if (options.ignoresJvmOptions()) {
       preflight.warnings.add("-jvm and -jvmArgs have no effect with -f 0, which runs in this JVM");
     }

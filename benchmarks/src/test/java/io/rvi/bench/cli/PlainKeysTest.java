@@ -194,6 +194,27 @@ final class PlainKeysTest {
         .startsWith("raft.server.rpc.timeout.min does not reach ratis");
   }
 
+  @ParameterizedTest
+  @CsvSource({"plan", "plan OpenLoopLatency"})
+  void shouldWarnThatKafkaKeepsWhatTheOthersDelete(String command) {
+    Shell shell =
+        new Shell(
+            Map.of(
+                "RVI_BACKEND", "isr,raft,kafka",
+                "RVI_FLUSH", "none",
+                "RVI_LOG_RETENTION_BYTES", "128MiB",
+                "RVI_RATE_PER_SECOND", "5000",
+                "RVI_DURATION", "2min"));
+
+    shell.run(ExitCode.FINE, (Object[]) command.split(" ", -1));
+
+    assertThat(shell.errors().lines())
+        .filteredOn(line -> line.contains("may delete nothing"))
+        .singleElement()
+        .asString()
+        .contains(": kafka may", "log.segment.bytes and kafka.log.retention.check.interval.ms");
+  }
+
   private static PlannedRun plan(String backends, String... properties) {
     List<String> all =
         new ArrayList<>(

@@ -4,27 +4,42 @@ import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.config.internal.SharedKeys;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.lab.Lab;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
+import io.rvi.spi.Setting;
 import io.rvi.spi.Settings;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /** Estimates how much data one replica of a topic retains at any one time during a load. */
 public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   /**
    * The extra bytes that a replica retains because retention deletes only whole segments. With the
-   * default heap, the segments of a Raft node add up to this size. Other backends have a setting.
+   * default heap, the segments of a Raft node add up to this size.
    */
   private static final double SEGMENT_BYTES = 16 << 20;
 
   private static final String SEGMENT_KEY = "log.segment.bytes";
+  private static final String RAFT_SEGMENT_KEY = "raft.server.log.segment.size.max";
+  private static final String CHECK_KEY = "log.retention.check.interval.ms";
+  private static final String FIRST_CHECK_KEY = "log.initial.task.delay.ms";
 
-  /** Kafka's defaults for the size of a segment, and for how often it deletes segments. */
+  /** Kafka's defaults for the size of a segment, and for when it deletes segments. */
   private static final long KAFKA_SEGMENT_BYTES = 1L << 30;
 
   private static final long KAFKA_CHECK_MS = 300_000;
+  private static final long KAFKA_FIRST_CHECK_MS = 30_000;
+
+  /**
+   * A reason why records outlive their retention limit.
+   *
+   * @param key the key that shortens the delay
+   * @param cause what the backend does, as a predicate
+   */
+  record Delay(double seconds, String key, String cause) {}
 
   /**
    * Returns the peak amount that the replica retains of some quantity, such as records or log
@@ -58,30 +73,79 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   }
 
   private double retainedSeconds(double ratePerSecond) {
-    RetentionPolicy policy = policy().orElse(RetentionPolicy.KEEP_ALL);
-    double bytesPerSecond = ratePerSecond * load.cells().get(0).recordBytes();
-    double seconds = policy.ageMs() > 0 ? policy.ageMs() / 1e3 : Double.POSITIVE_INFINITY;
-    if (policy.bytes() > 0) {
-      double filling = (double) policy.bytes() * partitions / bytesPerSecond;
-      seconds = Math.min(seconds, Math.max(policy.ageMsMin() / 1e3, filling));
-    }
-    if (hasKafkasKeys()) {
-      return seconds
-          + given("log.retention.check.interval.ms").orElse(KAFKA_CHECK_MS) / 1e3
-          + given(SEGMENT_KEY).orElse(KAFKA_SEGMENT_BYTES) * partitions / bytesPerSecond;
-    }
-    return seconds + segmentBytes() / bytesPerSecond;
+    return limitSeconds(ratePerSecond)
+        + delays(ratePerSecond).stream().mapToDouble(Delay::seconds).sum();
   }
 
-  private double segmentBytes() {
-    return Lab.backend(load.backend()).settings().stream()
-        .filter(setting -> setting.key().equals(SEGMENT_KEY))
-        .<Object>map(settings::get)
-        .flatMap(value -> value instanceof Number bytes ? Stream.of(bytes) : Stream.empty())
-        .mapToDouble(bytes -> bytes.doubleValue() * partitions)
-        .filter(bytes -> bytes > 0)
-        .findFirst()
-        .orElse(SEGMENT_BYTES);
+  /** Returns how long the log takes to reach a limit, which is infinite if it has none. */
+  double limitSeconds(double ratePerSecond) {
+    long bytes = policy().map(RetentionPolicy::bytes).orElse(0L);
+    return bytes > 0 ? Math.min(ageSeconds(), filling(bytes, ratePerSecond)) : ageSeconds();
+  }
+
+  private double ageSeconds() {
+    long ageMs = policy().map(RetentionPolicy::ageMs).orElse(0L);
+    return ageMs > 0 ? ageMs / 1e3 : Double.POSITIVE_INFINITY;
+  }
+
+  /** Returns how long each partition takes to grow by some bytes. */
+  private double filling(double bytes, double ratePerSecond) {
+    return bytes * partitions / (ratePerSecond * load.cells().get(0).recordBytes());
+  }
+
+  /** Returns what can come between reaching a limit and the first deletion. */
+  List<Delay> delays(double ratePerSecond) {
+    if (hasKafkasKeys()) {
+      long checkMs = given(CHECK_KEY).orElse(KAFKA_CHECK_MS);
+      long bytes = given(SEGMENT_KEY).orElse(KAFKA_SEGMENT_BYTES);
+      double rolling = givenMs("log.roll").map(ms -> ms / 1e3).orElse(Double.POSITIVE_INFINITY);
+      double closing = Math.min(rolling, filling(bytes, ratePerSecond));
+      double firstCheck = given(FIRST_CHECK_KEY).orElse(KAFKA_FIRST_CHECK_MS) / 1e3;
+      double untilDue = limitSeconds(ratePerSecond) + closing + checkMs / 1e3;
+      return List.of(
+          new Delay(closing, SEGMENT_KEY, wholeSegments(bytes)),
+          new Delay(
+              checkMs / 1e3,
+              load.backend() + "." + CHECK_KEY,
+              "looks for old segments only every " + inSeconds(checkMs / 1e3)),
+          new Delay(
+              Math.max(0, firstCheck - untilDue),
+              load.backend() + "." + FIRST_CHECK_KEY,
+              "deletes nothing in its first " + inSeconds(firstCheck)));
+    }
+    double kept = Math.min(ageSeconds(), policy().map(RetentionPolicy::ageMsMin).orElse(0L) / 1e3);
+    return List.of(
+        segments(ratePerSecond),
+        new Delay(
+            Math.max(0, kept - limitSeconds(ratePerSecond)),
+            CommonSettings.REQUEST_DEADLINE.key(),
+            "keeps each record for " + inSeconds(kept) + " in case it is retried"));
+  }
+
+  private Delay segments(double ratePerSecond) {
+    for (Setting<?> key : Lab.backend(load.backend()).settings()) {
+      if (List.of(SEGMENT_KEY, RAFT_SEGMENT_KEY).contains(key.key())) {
+        double bytes =
+            settings.get(key) instanceof Number size && size.longValue() > 0
+                ? size.doubleValue()
+                : SEGMENT_BYTES / partitions;
+        return new Delay(filling(bytes, ratePerSecond), key.key(), wholeSegments(bytes));
+      }
+    }
+    return new Delay(
+        filling(SEGMENT_BYTES / partitions, ratePerSecond),
+        "its segment size",
+        "deletes only whole segments");
+  }
+
+  private static String wholeSegments(double bytes) {
+    return bytes < 1 << 20
+        ? String.format(Locale.ROOT, "deletes only whole segments of %,.0f KiB", bytes / (1 << 10))
+        : String.format(Locale.ROOT, "deletes only whole segments of %,.0f MiB", bytes / (1 << 20));
+  }
+
+  static String inSeconds(double seconds) {
+    return String.format(Locale.ROOT, "%,.0f s", Math.ceil(seconds));
   }
 
   /** Returns a clause for a warning that explains why the log grows so large. */
@@ -101,12 +165,13 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
         .orElse("");
   }
 
-  private Optional<RetentionPolicy> policy() {
+  /** Returns the backend's limits, or empty if it has no retention. */
+  Optional<RetentionPolicy> policy() {
     return hasKafkasKeys()
         ? Optional.of(
             new RetentionPolicy(
                 given(RetentionPolicy.BYTES_KEY).orElse(0L),
-                given(RetentionPolicy.AGE_KEY).orElse(0L),
+                givenMs("log.retention").orElse(0L),
                 0))
         : RetentionPolicy.of(Lab.backend(load.backend()), settings.given());
   }
@@ -121,6 +186,16 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
         && SharedKeys.declared(backend, RetentionPolicy.BYTES_KEY).isEmpty()
         && backend.settings().stream()
             .anyMatch(one -> one.passing(RetentionPolicy.BYTES_KEY).isPresent());
+  }
+
+  /** Returns a time that Kafka takes in several units, of which the smallest wins. */
+  private Optional<Long> givenMs(String stem) {
+    if (settings.given().containsKey(stem + ".ms")) {
+      return given(stem + ".ms");
+    }
+    return settings.given().containsKey(stem + ".minutes")
+        ? given(stem + ".minutes").map(TimeUnit.MINUTES::toMillis)
+        : given(stem + ".hours").map(TimeUnit.HOURS::toMillis);
   }
 
   /** Returns a positive number that was passed through. A negative one means no limit. */

@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.IdleRetention;
 import io.rvi.bench.internal.engine.LogHeap;
 import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
@@ -34,9 +35,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns if a load may exhaust the heap, the disk or a backend's quota. It warns instead of failing
- * because the estimate is uncertain: batching and warm-ups depend on the machine, and a rate sweep
- * may stop early.
+ * Warns if a load may exhaust the heap, the disk or a backend's quota, or end before retention
+ * deletes anything. It warns instead of failing because the estimate is uncertain: batching and
+ * warm-ups depend on the machine, and a rate sweep may stop early.
  */
 public record LogGrowthCheck(PlannedRun run) {
   private static final String LOAD_KEYS = "ratePerSecond, duration or warmup";
@@ -53,7 +54,13 @@ public record LogGrowthCheck(PlannedRun run) {
       disk(BundleWriter.nearestExisting(run.config().work()).toFile().getUsableSpace())
           .ifPresent(results::add);
     }
+    retention().forEach(text -> results.add(new Result("retention", Grade.POOR, text)));
     return results;
+  }
+
+  /** Returns the warnings about a retention that may not take effect within the loads. */
+  List<String> retention() {
+    return IdleRetention.warnings(loads().flatMap(List::stream).map(this::log).toList());
   }
 
   /**

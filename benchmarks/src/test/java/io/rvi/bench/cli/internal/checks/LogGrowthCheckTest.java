@@ -39,6 +39,10 @@ final class LogGrowthCheckTest {
 
   private static final String TIGHT = MILLION + GRPC + " nodeHeap=64MiB";
 
+  /** Two minutes in which a log grows by about 600 MiB. */
+  private static final String RETAINED =
+      "preset=smoke experiment=latency replicas=3 flush=none ratePerSecond=5000 duration=2min ";
+
   /** The guide's example of a long run. */
   private static final String LONG =
       "backend=raft experiment=latency replicas=3 flush=none saturation=0s recordBytes=100B"
@@ -205,6 +209,51 @@ final class LogGrowthCheckTest {
     assertThat(check.heap(GIB).orElseThrow().text())
         .contains("1,755,000 entries", "lower rates, rateTime or rateSteps");
     assertThat(check.disk(GIB).orElseThrow().text()).contains("need about 5127 MiB");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          backend=isr;raft;kafka log.retention.bytes=128MiB | kafka | log.segment.bytes and kafka.log.retention.check.interval.ms
+          backend=kafka log.retention.bytes=128MiB log.segment.bytes=16MiB | kafka | kafka.log.retention.check.interval.ms
+          backend=kafka kafka.log.retention.minutes=1 log.retention.check.interval.ms=1s | kafka | log.segment.bytes
+          backend=kafka log.retention.bytes=1MiB log.roll.ms=1s log.retention.check.interval.ms=1s duration=20s | kafka | kafka.log.initial.task.delay.ms
+          backend=isr;raft log.retention.ms=30s ratePerSecond=500 | isr | log.segment.bytes
+          backend=isr log.retention.bytes=16MiB partitions=8 | isr | log.segment.bytes
+          backend=raft log.retention.bytes=1MiB ratePerSecond=100 | raft | raft.server.log.segment.size.max
+          backend=raft log.retention.bytes=1MiB request.deadline=90s | raft | request.deadline
+          """)
+  void shouldNameTheKeysThatKeepRetentionFromDeleting(String keys, String backend, String named) {
+    assertThat(check(RETAINED + keys).retention())
+        .singleElement()
+        .asString()
+        .startsWith(backend + " may delete nothing in a load of about ")
+        .endsWith("; lower " + named);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "backend=isr;raft;kafka",
+        "backend=ratis flush=group log.retention.bytes=1MiB",
+        "backend=isr;raft;kafka log.retention.bytes=128MiB duration=15min",
+        "backend=kafka log.retention.ms=30s log.roll.ms=10s log.retention.check.interval.ms=5s",
+        "backend=isr;raft;kafka log.retention.bytes=128MiB log.segment.bytes=16MiB"
+            + " kafka.log.retention.check.interval.ms=5s"
+      })
+  void shouldNotWarnOfARetentionThatDeletesOrIsAbsent(String keys) {
+    assertThat(check(RETAINED + keys).retention()).isEmpty();
+  }
+
+  @Test
+  void shouldSayOnceThatALoadStaysWithinTheLimit() {
+    assertThat(check(RETAINED + "backend=isr;raft;kafka log.retention.hours=2").retention())
+        .singleElement()
+        .asString()
+        .startsWith("isr, kafka and raft may delete nothing")
+        .contains("stays within log.retention.ms");
   }
 
   @ParameterizedTest
