@@ -126,6 +126,20 @@ final class FindingFiguresTest {
   }
 
   @Test
+  void shouldNameTheLastFinishedRunIfTheLatestWasInterrupted() throws IOException {
+    start(shelf, 9);
+    rvi(8, "cite", "latest");
+    assertThat(shell.errors()).doesNotContain("finished is");
+
+    write(shelf, 4, "quick", Validity.VALID);
+    Bundle finished = write(shelf, 5, "quick", Validity.DEGRADED);
+    rvi(8, "cite", "latest");
+
+    assertThat(shell.errors()).containsOnlyOnce("the last one that finished is " + finished.id());
+    assertThat(rvi(0, "cite", finished.id())).contains(key(finished));
+  }
+
+  @Test
   void shouldFindPublishedBundlesFromAnotherDirectory() throws Exception {
     write(shelf, 5, "quick", Validity.VALID);
     Bundle own = write(elsewhere, 0, "brief", Validity.VALID);
@@ -262,14 +276,17 @@ final class FindingFiguresTest {
     return CitedFigure.of(FigureId.parse(id), ms, "ms");
   }
 
-  private static Bundle write(
-      Path root, int second, String preset, Validity validity, CitedFigure... figures)
-      throws IOException {
+  private static BundleWriter start(Path root, int second) throws IOException {
     String plan =
         ("{\"name\":\"test\",\"seed\":" + second + ",\"repetitions\":1,")
             + "\"shape\":{\"ratePerSecond\":1.0},\"cells\":[],\"steps\":[],\"predictions\":[]}";
-    BundleWriter writer =
-        BundleWriter.create(root, Instant.EPOCH.plusSeconds(second), plan.getBytes(UTF_8));
+    return BundleWriter.create(root, Instant.EPOCH.plusSeconds(second), plan.getBytes(UTF_8));
+  }
+
+  private static Bundle write(
+      Path root, int second, String preset, Validity validity, CitedFigure... figures)
+      throws IOException {
+    BundleWriter writer = start(root, second);
     writer.add(
         Section.CONFIG,
         "resolved.json",

@@ -54,6 +54,7 @@ public final class Catalog {
   private final @Nullable Path installed;
   private final Consumer<String> notes;
   private final Set<Path> skipped = new HashSet<>();
+  private final Set<String> noted = new HashSet<>();
   private @Nullable List<Entry> entries;
 
   /**
@@ -78,7 +79,8 @@ public final class Catalog {
    * @param own the directory that the user's runs write to; in a checkout it also holds the
    *     published bundles
    * @param installed the directory of the bundles that came with rvi; null if it is unknown
-   * @param notes receives a note for each bundle that is left out because it cannot be read
+   * @param notes receives a note for each bundle that is left out because it cannot be read, and
+   *     for a name that selects an incomplete run although an earlier one finished
    */
   public Catalog(Path own, @Nullable Path installed, Consumer<String> notes) {
     this.own = own;
@@ -212,8 +214,7 @@ public final class Catalog {
   }
 
   /** Returns the user's newest bundle among these, or else the newest current published one. */
-  private static Optional<Entry> newest(
-      List<Entry> among, String wanted, Consumer<String> standIns) {
+  private Optional<Entry> newest(List<Entry> among, String wanted, Consumer<String> standIns) {
     Optional<Entry> newest =
         among.stream()
             .filter(one -> !one.isPublished() || one.isCurrent())
@@ -223,7 +224,26 @@ public final class Catalog {
           "This is the published bundle %s, not yours: you have no %s."
               .formatted(newest.get().bundle().id(), wanted));
     }
+    if (newest.isPresent() && !newest.get().bundle().isComplete()) {
+      noteLastFinished(among, wanted);
+    }
     return newest;
+  }
+
+  /**
+   * Names the run that the user probably wants after interrupting one. It is not selected instead,
+   * because a script would then quote an earlier run as the one that it has just started.
+   */
+  private void noteLastFinished(List<Entry> among, String wanted) {
+    among.stream()
+        .filter(one -> !one.isPublished() && one.bundle().isComplete())
+        .min(NEWEST_FIRST)
+        .map(
+            last ->
+                "note: your newest %s is incomplete; the last one that finished is %s"
+                    .formatted(wanted, last.bundle().id()))
+        .filter(noted::add)
+        .ifPresent(notes);
   }
 
   /** Returns the bundles in which JMH ran the benchmark whose class has this simple name. */
