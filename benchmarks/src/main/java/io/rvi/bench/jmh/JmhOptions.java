@@ -82,6 +82,8 @@ final class JmhOptions extends CommandLineOptions {
    */
   private transient List<Deviation> deviations = List.of();
 
+  private transient UnaryOperator<String> advice = key -> "-lp lists the parameters";
+
   JmhOptions(List<String> arguments) throws CommandLineOptionException {
     super(withDefaults(arguments));
     runsDefaultBenchmark = selectsNothing(new CommandLineOptions(arguments.toArray(String[]::new)));
@@ -96,7 +98,7 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /** The configuration keys that {@code -p} accepts although they are not benchmark parameters. */
-  private static Stream<String> runKeys() {
+  static Stream<String> runKeys() {
     return Stream.concat(Stream.of(WORKLOAD, OUTPUT, FsyncDelay.KEY.key()), HOST_KEYS.stream());
   }
 
@@ -170,6 +172,7 @@ final class JmhOptions extends CommandLineOptions {
     output = writesBundle ? parameters.output().toString() : "";
     places = places.withFsyncDelay(parameters.fsyncDelay());
     deviations = parameters.deviations();
+    advice = parameters::advice;
     configured.putAll(parameters.values());
     // The hosts file has a random name, so it must not become a benchmark parameter.
     useHosts(configured.getOrDefault(ClusterParams.HOSTS_FILE, List.of("")).get(0));
@@ -284,6 +287,11 @@ final class JmhOptions extends CommandLineOptions {
   /** Returns the configured settings that do not take effect as written. */
   List<Deviation> deviations() {
     return deviations;
+  }
+
+  /** See {@link JmhParameters#advice}. */
+  String advice(String key) {
+    return advice.apply(key);
   }
 
   String home() {

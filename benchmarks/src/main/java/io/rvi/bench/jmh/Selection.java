@@ -1,9 +1,11 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.JmhRequest;
 import io.rvi.bench.config.internal.KeyHints;
 import io.rvi.bench.config.internal.KeyNames;
+import io.rvi.bench.config.internal.SharedKeys;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.ShellWords;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -122,24 +125,33 @@ final class Selection {
     for (String name : options.explicitNames()) {
       String meant = JmhOptions.LISTS.getOrDefault(name, name);
       if (!known.contains(meant)) {
-        problems.add("-p " + name + ": no benchmark has it" + hint(name, options.explicit(name)));
+        problems.add("-p " + name + ": no benchmark has it" + hint(name, options));
       } else if (!defaults().containsKey(meant)) {
         problems.add("-p " + name + ": no selected benchmark has it; -lp lists their parameters");
       }
     }
   }
 
-  private String hint(String typed, Collection<String> values) {
+  private String hint(String typed, JmhOptions options) {
     String key =
         KeyHints.synonyms(typed).findFirst().filter(one -> !isSetting(typed)).orElse(typed);
     if (key.equals(CommonSettings.FLUSH.key())) {
       return "; set -p flush to " + KeyHints.FLUSH_VALUES;
     }
-    if (!isSetting(key)) {
+    Optional<String> ofRun =
+        new KeyNames().add("", RunKeys.all()).find(key).map(KeyNames.Match::key);
+    if (ofRun.isPresent() && !isSetting(key)) {
+      String meant = ofRun.get();
+      return parameters(all).containsKey(meant) || JmhOptions.runKeys().anyMatch(meant::equals)
+          ? "; did you mean " + meant + "?"
+          : "; " + options.advice(meant);
+    }
+    SharedKeys shared = new SharedKeys(Lab.backends(), values(options, "backend"));
+    if (!isSetting(key) && shared.ofProducts(shared.spelling(key)).isEmpty()) {
       return Settings.suggestion(key, defaults().keySet());
     }
     String entries =
-        values.stream()
+        options.explicit(typed).stream()
             .map(value -> key + "=" + (Secrets.isKey(key) ? "VALUE" : value))
             .collect(Collectors.joining(","));
     return "; for a backend's setting, write -p " + ShellWords.quoted("settings=" + entries);

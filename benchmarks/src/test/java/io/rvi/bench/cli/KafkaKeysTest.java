@@ -153,6 +153,8 @@ final class KafkaKeysTest {
   void shouldTakeAProducersKeyInJmhsSettings() {
     assertThat(jmh("isr,kafka", "acks=all;kafka:enable.idempotence=true")).isEmpty();
     assertThat(jmh("kafka", "request.timeout.ms=3000")).contains(OTHER_SPELLING);
+    shell.run(ExitCode.USAGE, "plan", "Failover", "-p", "backend=kafka", "-p", "acks=all");
+    assertThat(shell.errors()).contains("write -p settings=acks=all");
   }
 
   private String jmh(String backends, String settings) {

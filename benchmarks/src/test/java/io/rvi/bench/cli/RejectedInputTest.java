@@ -133,6 +133,13 @@ final class RejectedInputTest {
           Failover -t max                      | exactly one thread
           AppendLatency -pbacknd=isr           | did you mean backend?
           AppendLatency -p backnd=isr          | did you mean backend?
+          Read -p backendPath=mine.jar         | set the variable RVI_BACKEND_PATH, or put backendPath in a file
+          Read -p duration=5s                  | set the variable RVI_DURATION
+          Read -p work=data                    | set the variable RVI_WORK
+          Failover -p outage-rate-per-second=9 | set the variable RVI_OUTAGE_RATE_PER_SECOND
+          Failover -p outageTrials=3           | not used by JMH; Failover takes its number of trials from -i
+          Read -p nodeHeap=1GiB                | not used by JMH
+          Read -p fsync-delay=1ms              | did you mean fsyncDelay?
           ReadLatency -p depth=8               | -p depth: no selected benchmark
           AppendLatncy ReadLatency             | did you mean AppendLatency?
           *Read*                               | not a regular expression

@@ -3,6 +3,7 @@ package io.rvi.bench.config;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.JmhIterations;
 import io.rvi.bench.config.internal.JmhRequest;
+import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
@@ -204,6 +205,17 @@ public final class JmhParameters {
             unused().stream().map(one -> layers.at(one.key()) + one.reason()))
         .flatMap(Function.identity())
         .toList();
+  }
+
+  /** Says how to set a key of a run that {@code -p} does not take, or that JMH does not use it. */
+  public String advice(String key) {
+    boolean mayApply =
+        Stream.of(RunKeys.PRESET, OutageExperiment.RATE, LatencyExperiment.REPETITIONS)
+            .anyMatch(one -> one.key().equals(key));
+    return used.contains(key) || mayApply
+        ? "set the variable %s, or put %s in a file and pass it with -c"
+            .formatted(KeyNames.variable(key), key)
+        : key + " is a key of \"rvi run\" and is " + whyUnused(key);
   }
 
   private String whyUnused(String key) {

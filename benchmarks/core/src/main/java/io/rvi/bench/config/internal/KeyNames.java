@@ -186,7 +186,7 @@ public final class KeyNames {
    * Returns the environment variable that sets a key, such as {@code RVI_RECORD_BYTES} for {@code
    * recordBytes}.
    */
-  static String variable(String key) {
+  public static String variable(String key) {
     StringBuilder name = new StringBuilder(VARIABLE_PREFIX);
     boolean withinWord = false;
     for (int i = 0; i < key.length(); i++) {
