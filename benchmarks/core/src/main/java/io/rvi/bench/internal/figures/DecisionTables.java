@@ -214,7 +214,7 @@ public final class DecisionTables {
             : figures.throughput(loads),
         baseline,
         !BaselineSpecs.sameLinks(cell, plan.shape(), findings)
-            ? Figure.missing("x", "the cell's links were delayed, the floor's were not")
+            ? Figure.missing("x", "the cell's links were delayed, the baseline's were not")
             : baselineRatio(loads, p50, baselines, baseline).withMarks(p50.marks()));
   }
 
@@ -243,7 +243,7 @@ public final class DecisionTables {
     Double over = p50.value();
     Double under = baseline.value();
     if (over == null || under == null || under <= 0) {
-      return Figure.missing("x", "needs both p50 and floor");
+      return Figure.missing("x", "needs the p50 of both the backend and the baseline");
     }
     if (p50.atLeast()) {
       return Figure.atLeast(over / under, "x", p50.forks());

@@ -330,6 +330,6 @@ public final class Baselines {
 
   /** Returns the finding for a baseline that could not be measured. */
   public static FloorFinding failed(String baseline, int fork, String why) {
-    return new FloorFinding(baseline, fork, 0, 0, 0, 0, "floor: " + Fleet.redact(why), 0L, 0L);
+    return new FloorFinding(baseline, fork, 0, 0, 0, 0, "baseline: " + Fleet.redact(why), 0L, 0L);
   }
 }
