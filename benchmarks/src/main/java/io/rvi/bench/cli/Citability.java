@@ -1,9 +1,6 @@
 package io.rvi.bench.cli;
 
-import org.jspecify.annotations.Nullable;
 import io.rvi.bench.config.ExperimentKind;
-import io.rvi.bench.config.Origin;
-import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.Preset;
@@ -89,24 +86,15 @@ final class Citability {
 
   /**
    * Returns the JMH command for a citable latency. It is empty if the run measures no latency, or
-   * has {@code -P} settings, which that command would not keep.
+   * has settings of the user's, which that command would not keep.
    */
-  static Optional<String> latencyUnderJmh(PlannedRun run, @Nullable ConfigFile file) {
-    boolean hasOptions =
+  static Optional<String> latencyUnderJmh(PlannedRun run) {
+    boolean hasSettings =
         run.config().assignments().stream()
-            .filter(one -> !one.key().equals("preset"))
-            .anyMatch(one -> one.origin().kind() == Origin.Kind.COMMAND_LINE);
-    if (hasOptions || !run.config().experiments().has(ExperimentKind.LATENCY)) {
-      return Optional.empty();
-    }
-    List<String> words = new ArrayList<>(List.of("jmh", "LatencyByReplicas"));
-    if (file != null) {
-      words.addAll(List.of("-c", file.path().toString()));
-    }
-    if (run.config().assignments().stream().noneMatch(one -> one.origin().isUsers() && List.of("duration", "ratePerSecond").contains(one.key()))) {
-      words.addAll(List.of("-p", "seconds=4"));
-    }
-    return Optional.of(ShellCommand.of(words));
+            .anyMatch(one -> one.origin().isUsers() && !one.key().equals("preset"));
+    return hasSettings || !run.config().experiments().has(ExperimentKind.LATENCY)
+        ? Optional.empty()
+        : Optional.of(ShellCommand.of(List.of("jmh", "LatencyByReplicas", "-p", "seconds=4")));
   }
 
   /** Returns the settings with which another preset measures the same replicas and fsync. */

@@ -161,7 +161,7 @@ final class PlanCommand implements Callable<Integer> {
     } catch (ConfigException e) {
       terminal.print("A run with citable times needs other settings: " + e.problems().get(0));
     }
-    Citability.latencyUnderJmh(run, options.file())
+    Citability.latencyUnderJmh(run)
         .ifPresent(command -> terminal.print("A citable latency alone is quicker: " + command));
   }
 

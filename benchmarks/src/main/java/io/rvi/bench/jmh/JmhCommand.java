@@ -231,8 +231,8 @@ public final class JmhCommand {
       ParitySheet parity =
           new JmhSession(terminal, launcher, options, selection, warnings)
               .check(new JmhSettings(options, selection, null));
-      new JmhPreview(options, selection, parity.differences().isEmpty())
-          .lines(program(request), request.arguments, request.environment)
+      new JmhPreview(options, selection, true)
+          .lines(parity.differences().isEmpty(), program(request), request.arguments, request.environment)
           .forEach(out::println);
       return ExitCode.FINE;
     }
@@ -261,7 +261,7 @@ public final class JmhCommand {
     }
     err.println("Expected duration: " + expected.explained());
     List<String> shorter =
-        new JmhPreview(options, selection, true)
+        new JmhPreview(options, selection, request.version != null)
             .shorterLoads(program, request.arguments, request.environment);
     if (!shorter.isEmpty()) {
       shorter.forEach(err::println);

@@ -25,13 +25,13 @@ final class JmhPreview {
 
   private final JmhOptions options;
   private final Selection selection;
-  private final boolean hasParity;
+  private final boolean writesBundle;
   private final List<Combination> combinations;
   private final List<String> obstacles = new ArrayList<>();
   private final List<ArgumentEdit> remedies = new ArrayList<>();
 
-  JmhPreview(JmhOptions options, Selection selection, boolean hasParity) {
-    this.hasParity = hasParity;
+  JmhPreview(JmhOptions options, Selection selection, boolean writesBundle) {
+    this.writesBundle = writesBundle;
     this.options = options;
     this.selection = selection;
     this.combinations = Combinations.of(options, selection);
@@ -45,7 +45,8 @@ final class JmhPreview {
    *
    * @param program the start of a suggested command, up to the arguments
    */
-  List<String> lines(String program, List<String> typed, Map<String, String> environment)
+  List<String> lines(
+      boolean hasParity, String program, List<String> typed, Map<String, String> environment)
       throws IOException {
     List<String> lines = new ArrayList<>();
     lines.add("This command takes " + ExpectedTime.of(options, selection).explained());
@@ -91,24 +92,33 @@ final class JmhPreview {
 
   /**
    * Shortens the default loads of {@link LatencyByReplicas} until all forks together have just
-   * enough appends for a p99. A length that the user has chosen stays.
+   * enough appends for a p99. A length that the user has chosen stays. Only a bundle pools the
+   * forks' appends, and only if each fork ran one trial.
    */
   private Optional<ArgumentEdit> shortestLoads() {
-    if (options.getParameter(SECONDS).hasValue()
+    boolean isPooled =
+        writesBundle
+            && options.getMeasurementIterations().orElse(1) == 1
+            && options.getMeasurementBatchSize().orElse(1) == 1
+            && options.getWarmupIterations().orElse(0) == 0
+            && options.getWarmupForkCount().orElse(0) == 0;
+    if (!isPooled
+        || options.getParameter(SECONDS).hasValue()
         || !combinations.stream().allMatch(Combination::isPaired)) {
       return Optional.empty();
     }
-    int seconds = combinations.stream().mapToInt(JmhPreview::secondsNeeded).max().orElseThrow();
-    return seconds < ExpectedTime.number(combinations.get(0), SECONDS)
-        ? Optional.of(ArgumentEdit.ofParameter(SECONDS, Integer.toString(seconds)))
-        : Optional.empty();
+    return IntStream.range(SECONDS_MIN, ExpectedTime.number(combinations.get(0), SECONDS))
+        .filter(seconds -> combinations.stream().allMatch(one -> carriesP99(one, seconds)))
+        .mapToObj(seconds -> ArgumentEdit.ofParameter(SECONDS, Integer.toString(seconds)))
+        .findFirst();
   }
 
-  private static int secondsNeeded(Combination one) {
-    double perSecond =
-        (double) Math.max(one.forks(), CitingRule.MEASUREMENTS_MIN)
-            * ExpectedTime.number(one, "ratePerSecond");
-    return (int) Math.max(SECONDS_MIN, Math.ceil(SampleSize.carriedFrom(0.99) / perSecond));
+  private static boolean carriesP99(Combination one, int seconds) {
+    int rate = ExpectedTime.number(one, "ratePerSecond");
+    int rounds = LatencyByReplicas.rounds(rate, seconds);
+    // A slice holds a whole number of appends.
+    long perFork = (long) rate * seconds / rounds * rounds;
+    return SampleSize.carries(0.99, perFork * Math.max(one.forks(), CitingRule.MEASUREMENTS_MIN));
   }
 
   private static String command(String program, List<String> arguments) {

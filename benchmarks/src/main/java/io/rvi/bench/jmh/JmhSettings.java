@@ -1,6 +1,5 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
@@ -47,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * run.
  */
 final class JmhSettings {
+  private static final String THRESHOLDS = "compileThresholdPercent";
 
   private final JmhOptions options;
   private final GivenOptions given;
@@ -81,16 +81,25 @@ final class JmhSettings {
     values.keySet().removeAll(Combination.LOCATIONS);
     List<ConfigException> refusals = new ArrayList<>();
     for (String settings : values.getOrDefault(SettingsParameter.NAME, List.of())) {
-      List<Combination> own =
+      List<Cell> cells =
           combinations.stream()
               .filter(one -> settings.equals(one.params().get(SettingsParameter.NAME)))
+              .flatMap(one -> one.cells().stream())
               .toList();
-      Groups.by(own, Combination::isPaired)
-          .forEach(alike -> read(alike, refusals).ifPresent(configs::add));
+      thresholdPercents().forEach(percent -> read(cells, percent, refusals).ifPresent(configs::add));
     }
     if (configs.isEmpty()) {
       throw refusals.get(0);
     }
+  }
+
+  /** The JIT thresholds of the selected benchmarks' nodes, in percent of the JVM's defaults. */
+  private List<Long> thresholdPercents() {
+    return combinations.stream()
+        .map(one -> Math.round(100 * (one.isPaired() ? LatencyByReplicas.THRESHOLDS : 1)))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static List<String> union(List<String> some, List<String> more) {
@@ -98,12 +107,12 @@ final class JmhSettings {
   }
 
   /**
-   * Returns the run configuration for the given combinations. With {@code -foe false}, their settings may
+   * Returns the run configuration for the given cells. With {@code -foe false}, their settings may
    * be invalid. Their forks will then fail, and the result is empty.
    */
-  private Optional<RunConfig> read(List<Combination> alike, List<ConfigException> refusals) {
+  private Optional<RunConfig> read(List<Cell> cells, long percent, List<ConfigException> refusals) {
     try {
-      return Optional.of(read(alike));
+      return Optional.of(read(cells, percent));
     } catch (ConfigException e) {
       if (options.shouldFailOnError().get()) {
         throw e;
@@ -113,12 +122,9 @@ final class JmhSettings {
     }
   }
 
-  private RunConfig read(List<Combination> alike) {
-    List<Cell> cells = alike.stream().flatMap(one -> one.cells().stream()).toList();
+  private RunConfig read(List<Cell> cells, long thresholdPercent) {
     List<String> keys = new ArrayList<>();
-    if (alike.get(0).isPaired()) {
-      keys.add("compileThresholdPercent=" + Math.round(100 * LatencyByReplicas.THRESHOLDS));
-    }
+    keys.add(THRESHOLDS + "=" + thresholdPercent);
     keys.add("backend=" + join(cells.stream().map(Cell::backend)));
     keys.add("replicas=" + join(cells.stream().map(Cell::replicas)));
     keys.add("flush=" + join(cells.stream().map(Cell::flush)));
@@ -223,9 +229,16 @@ final class JmhSettings {
           new Assignment(
               FsyncDelay.KEY.key(), options.fsyncDelay(), origin, FsyncDelay.KEY.meaning()));
     }
+    if (combinations.stream().anyMatch(Combination::isPaired)) {
+      assignments.add(
+          new Assignment(
+              THRESHOLDS,
+              join(thresholdPercents().stream()),
+              new Origin(Origin.Kind.DEFAULT, ""),
+              "The JIT thresholds of the nodes, as a percentage of the JVM's defaults."));
+    }
     given.compared().forEach((option, text) -> assignments.add(assignment(option, text, true)));
-    boolean hasOneSetting =
-        configs.size() == 1 || values.getOrDefault(SettingsParameter.NAME, List.of()).size() == 1;
+    boolean hasOneSetting = configs.size() == thresholdPercents().size();
     first.assignments().stream()
         .filter(
             one ->

@@ -55,7 +55,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * in {@code raft.n3.group.p50.against-isr-flush-none}.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p
- * replicas=3 -p seconds=4}
+ * backend=isr,raft -p replicas=1,3,5}
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -109,12 +109,7 @@ public class LatencyByReplicas {
   static Plan plan(List<Cell> cells, int ratePerSecond, int warmUpSeconds, int seconds, long seed) {
     WarmUpLimits limits = JmhWarmUp.limits(warmUpSeconds);
     boolean isAutomatic = warmUpSeconds == JmhWarmUp.AUTOMATIC;
-    int rounds =
-        Slicing.rounds(
-            (int) Math.min(ROUNDS_MAX, (long) ROUNDS_PER_SECOND * seconds),
-            (double) ratePerSecond * seconds,
-            Duration.ZERO,
-            Optional.empty());
+    int rounds = rounds(ratePerSecond, seconds);
     Duration leadIn = isAutomatic ? SLICE_LEAD_IN.multipliedBy(rounds) : limits.min();
     Shape shape =
         new Shape(
@@ -144,6 +139,15 @@ public class LatencyByReplicas {
         shape,
         cells,
         new Plan.Trials(null, null, null, null, scope));
+  }
+
+  /** The number of slices into which each load is divided. */
+  static int rounds(int ratePerSecond, int seconds) {
+    return Slicing.rounds(
+        (int) Math.min(ROUNDS_MAX, (long) ROUNDS_PER_SECOND * seconds),
+        (double) ratePerSecond * seconds,
+        Duration.ZERO,
+        Optional.empty());
   }
 
   static List<String> split(String list) {

@@ -67,6 +67,7 @@ final class BenchmarkPlanTest {
     "LatencyByReplicas, 4",
     "LatencyByReplicas -p ratePerSecond=100, 6",
     "LatencyByReplicas -p ratePerSecond=50 -f 10, 6",
+    "LatencyByReplicas -p ratePerSecond=75, 9",
     "LatencyByReplicas -p ratePerSecond=2000, 4"
   })
   void shouldOfferTheShortestLoadsThatGiveAP99(String typed, int seconds) {
@@ -76,9 +77,10 @@ final class BenchmarkPlanTest {
     assertThat(plan(shorter)).contains("can be cited if it ends as VALID").doesNotContain(" jmh ");
   }
 
-  @Test
-  void shouldNotOfferLoadsThatAreTooShortForAP99() {
-    assertThat(plan("LatencyByReplicas -p ratePerSecond=20")).doesNotContain(" jmh ");
+  @ParameterizedTest
+  @ValueSource(strings = {"-p ratePerSecond=20", "-i 2", "-wf 1"})
+  void shouldNotOfferLoadsThatWouldHaveNoP99(String options) {
+    assertThat(plan("LatencyByReplicas " + options)).doesNotContain(" jmh ");
   }
 
   @Test
@@ -90,8 +92,7 @@ final class BenchmarkPlanTest {
   @Test
   void shouldPointFromAPreviewToTheCitableLatency() {
     assertThat(plan("--preset brief")).contains(" jmh LatencyByReplicas -p seconds=4\n");
-    assertThat(plan("--preset brief " + MINE))
-        .contains(" jmh LatencyByReplicas " + MINE + " -p seconds=4\n");
+    assertThat(plan("--preset brief " + MINE)).doesNotContain("LatencyByReplicas");
     assertThat(plan("--preset brief -P linger=1ms")).doesNotContain("LatencyByReplicas");
   }
 

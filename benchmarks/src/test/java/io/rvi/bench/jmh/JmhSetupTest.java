@@ -300,7 +300,7 @@ final class JmhSetupTest {
   @CsvSource({
     "LatencyByReplicas, 'C1 and C2 at 0.25 times [^;]*;[^;]*'",
     "AppendLatency, 'C1 and C2;[^;]*'",
-    "LatencyByReplicas AppendLatency, 'C1 and C2;.* or C1 and C2 at 0.25 .*'"
+    "LatencyByReplicas AppendLatency, 'C1 and C2 at 0.25 .* or C1 and C2;.*'"
   })
   void shouldRecordTheThresholdsThatTheNodesHave(String line, String compiler) throws Exception {
     JmhOptions options = options(line);
@@ -309,6 +309,19 @@ final class JmhSetupTest {
         .filteredOn(row -> row.key().equals("compiler"))
         .singleElement()
         .satisfies(row -> assertThat(row.values().get("raft")).matches(compiler));
+  }
+
+  @Test
+  void shouldDescribeBenchmarksWithDifferentThresholdsAndBackends() throws Exception {
+    JmhOptions options = options("Failover LatencyByReplicas -p event=CONTROLLER_KILL");
+    JmhSettings settings = new JmhSettings(options, new Selection(options), null);
+
+    PlannedRun run = settings.planned(List.of(), temp);
+
+    assertThat(settings.parity().differences()).isEmpty();
+    assertThat(run.deviations().settings()).isEmpty();
+    assertThat(run.config().assignments())
+        .anyMatch(one -> one.key().equals("compileThresholdPercent") && one.text().equals("25,100"));
   }
 
   @Test

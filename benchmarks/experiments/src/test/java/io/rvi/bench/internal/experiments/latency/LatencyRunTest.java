@@ -210,6 +210,30 @@ final class LatencyRunTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({", true", "1ms, false"})
+  void shouldSettleALightLoadBesideOthersUnlessLinksAreDelayed(
+      @Nullable String linkDelay, boolean isBeside) throws Exception {
+    Cell cell = Repetitions.withCrashes(cell("isr", 2, Map.of()), false);
+    // At this rate, a load is light unless an append takes 100 ms.
+    Shape shape =
+        new Shape(1, Duration.ofSeconds(2), SHORT, Duration.ZERO, Duration.ofSeconds(5), 0, linkDelay, null, null, 3);
+    Plan plan = Plan.of("test", 1, 1, shape, List.of(cell), null);
+    try (Lab lab = Lab.open(directory.resolve("lab"))) {
+      TrialContext context =
+          new TrialContext(
+              lab, directory, UnaryOperator.identity(), this::raw, 1, new FindingsLog(), phase -> {});
+      ClusterTarget target = new ClusterTarget(context, plan, List.of(cell), 0);
+      try {
+        target.start(0);
+
+        assertThat(target.settlesBesideOthers()).isEqualTo(isBeside);
+      } finally {
+        target.close();
+      }
+    }
+  }
+
   private static Slices slices(CellFinding found) {
     return Objects.requireNonNull(Objects.requireNonNull(found.load()).slices());
   }
