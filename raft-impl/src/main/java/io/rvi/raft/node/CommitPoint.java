@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last entry that a replica holds and knows to be committed. Unlike Ratis's commit index, the
- * commit point is kept when the replica closes or the node restarts.
+ * The last entry that a replica holds and knows to be committed. It is kept when the replica closes
+ * or the node restarts. Ratis keeps its own commit index only with {@code log-metadata.enabled},
+ * which this backend disables by default.
  *
  * <p>Its file holds the term, the index and a CRC-32C of both. The file is overwritten in place,
  * which also works on a full disk, and is never fsynced. After a power loss it can therefore be

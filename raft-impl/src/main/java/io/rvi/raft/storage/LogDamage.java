@@ -13,8 +13,9 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 /**
  * Describes damage to a group's log on disk, and provides the checks that find it.
  *
- * <p>A log must be checked before Ratis opens it, because Ratis truncates or deletes a damaged
- * closed segment, and the replica could then vote as if it had never held the lost entries.
+ * <p>A log must be checked before Ratis opens it, because Ratis truncates or deletes a closed
+ * segment that seems to end early, and the replica could then vote as if it had never held the lost
+ * entries.
  *
  * @param file the damaged file
  * @param index the log index of the first entry that is missing or damaged

@@ -17,8 +17,8 @@ import org.apache.ratis.server.leader.LogAppender;
  *
  * <p>Ratis 3.3.0 does the same for its own linearizable reads, but skips the check if nothing has
  * been committed since the previous one ({@code ReadIndexHeartbeats.addAppendEntriesListener}). A
- * leader that was paused while the others elected a new one has committed nothing, so it serves
- * stale data when it resumes. This backend therefore does not use Ratis's linearizable reads.
+ * leader that was paused while the others elected a new one has committed nothing, so it can serve
+ * stale data until it steps down. This backend therefore does not use Ratis's linearizable reads.
  *
  * <p>The alternatives are worse: a leader lease would depend on clocks, and logging an empty entry
  * for each read would cost an fsync on a majority.

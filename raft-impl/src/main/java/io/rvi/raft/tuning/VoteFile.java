@@ -20,8 +20,8 @@ import org.apache.ratis.server.storage.RaftStorageMetadataFile;
  * Stores a replica's term and vote in Ratis's format, in place of Ratis's own writer.
  *
  * <p>Ratis's writer renames its temporary file over the valid file even after the write has failed,
- * so a full disk erases the vote. Ratis also continues in a term that it could not store. In this
- * class, a failed write leaves the previous file intact and is reported. Thread-safe.
+ * so a full disk can erase the vote. Ratis also continues in a term that it could not store. In
+ * this class, a failed write leaves the previous file intact and is reported. Thread-safe.
  */
 public final class VoteFile implements RaftStorageMetadataFile {
   private final Path file;

@@ -28,12 +28,13 @@ import org.jspecify.annotations.Nullable;
  * the term while an append is in flight</b>. Ratis itself suspends the election timer for that
  * time.
  *
- * <p>Ratis also reports success before the flush, both for writes that follow a truncation and for
- * entries that it already has in memory. This class <b>reports success only once the flush index
- * covers the entries</b>. While a truncation is queued, the flush index still counts the entries
- * that are about to be removed. That is harmless for a batch of new entries, which completes only
- * after the truncation. A batch that overlaps the log could be acknowledged too early, so it waits
- * for the earlier appends.
+ * <p>This backend disables {@code append-entries.compose.enabled} by default. Ratis can then report
+ * success before the flush, both for writes that follow a truncation and for entries that it
+ * already has in memory. This class <b>reports success only once the flush index covers the
+ * entries</b>. While a truncation is queued, the flush index still counts the entries that are
+ * about to be removed. That is harmless for a batch of new entries, which completes only after the
+ * truncation. A batch that overlaps the log could be acknowledged too early, so it waits for the
+ * earlier appends.
  *
  * <p>In steady state nothing waits. A wait that exceeds the request timeout fails the request, and
  * its sender retries. Thread-safe.

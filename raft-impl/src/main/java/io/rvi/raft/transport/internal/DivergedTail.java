@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * conflict, and every refusal reports the lowest index reached so far. The last step can overshoot,
  * so that the leader resends some matching entries, but these are fewer than the entries that it
  * has to send anyway. Going back to the start of the conflicting term or to the commit index could
- * resend any number of entries: a term can span the whole log, and Ratis forgets its commit index
- * at a restart. Thread-safe.
+ * resend any number of entries: a term can span the whole log, and without {@code
+ * log-metadata.enabled} Ratis forgets its commit index at a restart. Thread-safe.
  */
 final class DivergedTail {
   /**

@@ -28,11 +28,11 @@ import org.apache.ratis.util.TimeDuration;
 /**
  * The delivery of one snapshot to a follower.
  *
- * <p>Ratis 3.3.0 installs a snapshot correctly only if the log ends before the snapshot does and is
- * fully written. Otherwise Ratis drops queued writes, and keeps later entries that its log writer
- * no longer knows about. Ratis also adopts the leader's newest voters. This class therefore passes
- * the snapshot to Ratis only if the replica needs it. It first truncates any conflicting entries,
- * and it supplies the voters as of the snapshot's last entry.
+ * <p>Ratis 3.3.0 expects a snapshot to supersede the follower's whole log: it drops queued writes,
+ * moves its log writer to the snapshot's end, and adopts the leader's newest voters. This backend's
+ * snapshots cover only a deleted prefix, so the follower's log can be longer. This class therefore
+ * passes the snapshot to Ratis only if the replica needs it. It first truncates any conflicting
+ * entries, and it supplies the voters as of the snapshot's last entry.
  */
 final class SnapshotInstall {
   private final RaftServer.Division replica;
