@@ -1,9 +1,9 @@
 /**
  * The in-sync replica (ISR) protocol as pure state machines: {@code (state, event, nowMs) ->
  * effects}. The package uses no I/O, clock, threads or randomness, so the same code runs in
- * production and in the simulator. Rules R1 to R26 and invariants G1 to G19 are listed in {@code
- * isr-impl/README.md}, and the ZooKeeper client pitfalls (Z2 and so on) in the package {@code
- * io.rvi.isr.coordination}.
+ * production and in the simulator. The rules (R1 and so on) and invariants (G1 and so on) are
+ * listed in {@code isr-impl/README.md}, and the ZooKeeper client pitfalls (Z2 and so on) in the
+ * package {@code io.rvi.isr.coordination}.
  *
  * <p>Read {@link io.rvi.isr.protocol.ReplicaCore} first, which is the state machine of a replica,
  * and then {@link io.rvi.isr.protocol.ControllerCore}, which is that of the controller.
