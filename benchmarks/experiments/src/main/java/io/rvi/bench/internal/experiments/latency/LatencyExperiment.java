@@ -334,11 +334,13 @@ public final class LatencyExperiment implements Experiment {
     }
     LatencyRun run = new LatencyRun(plan, own);
     return Optional.of(
-        new Task(
-            run.size(),
-            run.seconds(),
-            run.warmUpSeconds(),
-            trial -> LatencyProgress.run(trial, run)));
+        new Task(run.size(), run.seconds(), run.warmUpSeconds(), trial -> repetition(trial, run)));
+  }
+
+  private static String repetition(TrialContext trial, LatencyRun run) throws InterruptedException {
+    int baselinesBefore = trial.found().baselines.size();
+    List<String> followUps = run.run(trial, trial.memory());
+    return LatencyProgress.describe(trial, run, baselinesBefore, followUps);
   }
 
   @Override

@@ -17,10 +17,13 @@ import java.util.Set;
 final class LatencyProgress {
   private LatencyProgress() {}
 
-  /** Runs the repetition and describes what it found. */
-  static String run(TrialContext trial, LatencyRun run) throws InterruptedException {
-    int baselinesBefore = trial.found().baselines.size();
-    List<String> followUps = run.run(trial, trial.memory());
+  /**
+   * Describes what a finished repetition found.
+   *
+   * @param baselinesBefore how many of the trial's baseline findings precede the repetition
+   */
+  static String describe(
+      TrialContext trial, LatencyRun run, int baselinesBefore, List<String> followUps) {
     Set<String> parts = new LinkedHashSet<>();
     for (Cell cell : run.step().cells()) {
       trial.found().cells.stream()
