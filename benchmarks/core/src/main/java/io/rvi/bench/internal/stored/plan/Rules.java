@@ -31,6 +31,7 @@ import io.rvi.bench.experiment.Plan;
  *       p99 only if each repetition was long enough for one.
  *   <li>Before version 16, a crash trial did not time the gap without a failure ({@code
  *       healthyGapNs}).
+ *   <li>Before version 19, a timeline understated a burst of write-back that lasted over a second.
  *   <li>A plan may lack its workload, and a load may lack {@code endToEnd}, {@code slowest} and
  *       {@code steal}.
  *   <li>In older JMH bundles, only {@code LatencyByReplicas} stored findings. For {@code
@@ -278,5 +279,26 @@ public record Rules(int version) {
    */
   public boolean observesRecovery() {
     return version >= 11;
+  }
+
+  /**
+   * Whether a gap in writes that is open when the observation ends lasts until the next
+   * acknowledgement, unless writes have stopped. Earlier versions took any such gap for a stop.
+   */
+  public boolean closesLastGap() {
+    return version >= 19;
+  }
+
+  /**
+   * Whether a JMH median carries only the marks that half of its forks have. In earlier versions,
+   * one fork was enough, and a ratio's marks counted against the cell of its numerator.
+   */
+  public boolean countsMarkedForks() {
+    return version >= 19;
+  }
+
+  /** Whether a trial that is void before its fault is replaced. */
+  public boolean replacesVoidTrials() {
+    return version >= 19;
   }
 }

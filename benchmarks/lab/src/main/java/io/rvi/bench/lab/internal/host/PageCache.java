@@ -9,6 +9,7 @@ import java.util.Optional;
 /**
  * This machine's counters of dirty pages.
  *
+ * @param dirty the pages that are not on disk yet, including those whose write has begun
  * @param written the pages that have been written back since the machine started
  */
 public record PageCache(long dirty, long written) {
@@ -22,7 +23,9 @@ public record PageCache(long dirty, long written) {
   }
 
   static Optional<PageCache> parse(List<String> lines) {
+    // A page leaves nr_dirty when its write begins, but enters nr_written only when that ends.
     return value(lines, "nr_dirty ")
+        .flatMap(waiting -> value(lines, "nr_writeback ").map(inFlight -> waiting + inFlight))
         .flatMap(dirty -> value(lines, "nr_written ").map(all -> new PageCache(dirty, all)));
   }
 

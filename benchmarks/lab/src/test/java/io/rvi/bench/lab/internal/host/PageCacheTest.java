@@ -11,8 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PageCacheTest {
   @Test
   void shouldReadOnlyItsOwnCounters() {
-    assertThat(PageCache.parse(List.of("nr_dirty_threshold 9", "nr_dirty 5", "nr_written 70")))
-        .contains(new PageCache(5, 70));
+    assertThat(counters(5, 2, 70)).isEqualTo(new PageCache(7, 70));
     assertThat(PageCache.parse(List.of("nr_dirty 5"))).isEmpty();
   }
 
@@ -28,5 +27,26 @@ final class PageCacheTest {
     assertThat(new PageCache(dirty, written).burstBytesSince(new PageCache(1_000, 0)))
         .as(what)
         .isEqualTo(pages * 4_096);
+  }
+
+  @Test
+  void shouldCountABurstThatASlowDiskFinishesLater() {
+    PageCache before = counters(1_000, 0, 0);
+    PageCache begun = counters(0, 900, 100);
+    PageCache ended = counters(0, 0, 1_000);
+
+    assertThat(begun.burstBytesSince(before)).isEqualTo(100 * 4_096);
+    assertThat(ended.burstBytesSince(begun)).isEqualTo(900 * 4_096);
+  }
+
+  private static PageCache counters(long dirty, long inFlight, long written) {
+    return PageCache.parse(
+            List.of(
+                "nr_dirty_threshold 9",
+                "nr_writeback_temp 3",
+                "nr_dirty " + dirty,
+                "nr_writeback " + inFlight,
+                "nr_written " + written))
+        .orElseThrow();
   }
 }
