@@ -16,6 +16,7 @@ import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.model.Tolerance;
 import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +127,7 @@ public final class JmhAnalysis implements ExperimentAnalysis {
     CellVerdict cell = of(verdict, score.cell(), results.title(entry.combination()), entry.name());
     MainFigure.Kind kind = score.main().kind();
     if (kind != MainFigure.Kind.TAIL) {
-      cell.addMarks(score.figure().marks());
+      addMarks(results, score, verdict);
     }
     cell.addIf(
         contradictsTheory(score),
@@ -142,6 +143,31 @@ public final class JmhAnalysis implements ExperimentAnalysis {
           DecisionTable.PREVIEW + ", fewer than " + CitingRule.MEASUREMENTS_MIN + " forks";
       verdict.add(new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, text, text));
     }
+  }
+
+  private static void addMarks(JmhResults results, Score score, RunVerdict verdict) {
+    JmhEntry entry = score.entry();
+    String title = results.title(entry.combination());
+    List<Mark> marks = new ArrayList<>(score.figure().marks());
+    if (!entry.rules().countsMarkedForks()) {
+      of(verdict, score.cell(), title, entry.name()).addMarks(marks);
+      return;
+    }
+    // A ratio has the marks of both its medians, each of which answers for its own. The other marks
+    // belong to the pair.
+    for (Cell other : Labels.denominators(score.cell(), entry.combination().cells())) {
+      if (score.main().equals(MainFigure.against(score.cell(), other))) {
+        entry.scores().stream()
+            .filter(one -> one.main().equals(MainFigure.P50))
+            .filter(one -> one.cell().equals(score.cell()) || one.cell().equals(other))
+            .forEach(median -> marks.removeAll(median.figure().marks()));
+        title += ", relative to " + other.name();
+      }
+    }
+    ForkMarks forks = entry.marks(score.cell(), score.main());
+    CellVerdict cell = of(verdict, score.cell(), title, entry.name());
+    marks.forEach(
+        mark -> cell.addIf(true, Severity.DEGRADED, new Warning(mark, forks.share(mark))));
   }
 
   /**

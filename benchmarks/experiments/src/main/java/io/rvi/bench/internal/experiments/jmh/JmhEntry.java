@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.figures.CrashCounts;
 import io.rvi.bench.internal.figures.FewRepetitions;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -22,8 +23,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param variant the suffix of the entry's ids, which distinguishes it from the benchmark's other
  *     entries for the same cell; may be empty
+ * @param rules the rules that the entry was measured under
  */
-record JmhEntry(Combination combination, JsonNode json, String variant) {
+record JmhEntry(Combination combination, JsonNode json, String variant, Rules rules) {
 
   /**
    * The fewest forks for a confidence interval. With two forks, Student's interval is too wide to
@@ -143,6 +145,15 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
         || reported(label).stream().anyMatch(value -> value > 0);
   }
 
+  /** Whether a fork reported a positive value. JMH lists every fork, even one without values. */
+  boolean isSet(String label, int fork) {
+    return secondary(label)
+        .path("rawData")
+        .path(fork)
+        .valueStream()
+        .anyMatch(value -> value.asDouble(0) > 0);
+  }
+
   List<Score> scores() {
     List<Score> scores = new ArrayList<>();
     for (Cell cell : combination.cells()) {
@@ -195,7 +206,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
         this,
         cell,
         main,
-        Figure.of(value, unit(primary), forks()).withMarks(marks(cell, main)),
+        marked(Figure.of(value, unit(primary), forks()), cell, main),
         List.of(List.of(value)),
         "one operation at a time per thread, all forks pooled");
   }
@@ -247,7 +258,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
           case LATENCY, TAIL, RATE ->
               Map.entry(mean(values, unit, values.size()), "averaged over forks");
         };
-    Figure marked = found.getKey().withMarks(marks(cell, main));
+    Figure marked = marked(found.getKey(), cell, main);
     return Optional.of(new Score(this, cell, main, marked, values, found.getValue()));
   }
 
@@ -275,9 +286,18 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
         "");
   }
 
-  private List<Mark> marks(Cell cell, MainFigure main) {
-    return Stream.of(Mark.values())
-        .filter(mark -> isSet(Labels.mark(mark)) || isSet(Labels.mark(label(cell, main), mark)))
-        .toList();
+  private Figure marked(Figure figure, Cell cell, MainFigure main) {
+    if (rules.countsMarkedForks()) {
+      ForkMarks marks = marks(cell, main);
+      return figure.withMarks(marks.carried(main.kind())).withRemark(marks.remark());
+    }
+    return figure.withMarks(
+        Stream.of(Mark.values())
+            .filter(mark -> isSet(Labels.mark(mark)) || isSet(Labels.mark(label(cell, main), mark)))
+            .toList());
+  }
+
+  ForkMarks marks(Cell cell, MainFigure main) {
+    return ForkMarks.of(this, label(cell, main));
   }
 }

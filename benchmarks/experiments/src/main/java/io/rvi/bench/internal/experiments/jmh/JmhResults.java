@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.jmh;
 
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.report.Summary;
@@ -7,6 +8,7 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
@@ -59,12 +61,16 @@ public final class JmhResults {
    * with {@code -rf json}.
    */
   public JmhResults(List<Combination> planned, JsonNode json) {
+    this(planned, json, new Rules(Plan.RULES));
+  }
+
+  private JmhResults(List<Combination> planned, JsonNode json, Rules rules) {
     this.planned = List.copyOf(planned);
     for (Combination one : planned) {
       List<JsonNode> modes = json.valueStream().filter(one::matches).toList();
       for (JsonNode entry : modes) {
         String mode = modes.size() > 1 ? "." + entry.path("mode").asString("") : "";
-        entries.add(new JmhEntry(one, entry, variant(one) + mode));
+        entries.add(new JmhEntry(one, entry, variant(one) + mode, rules));
       }
     }
   }
@@ -79,12 +85,14 @@ public final class JmhResults {
         JmhResults.class,
         (plan, findings) ->
             new JmhResults(
-                asked.combinations(), asked.fixesUnits() ? Units.fixed(json(run)) : json(run)));
+                asked.combinations(),
+                asked.fixesUnits() ? Units.fixed(json(run)) : json(run),
+                Rules.of(plan)));
   }
 
   /** The results in the units that JMH printed. */
   static JmhResults asPrinted(RunData run) {
-    return new JmhResults(JmhPlan.of(run).combinations(), json(run));
+    return new JmhResults(JmhPlan.of(run).combinations(), json(run), Rules.of(run.plan()));
   }
 
   private static JsonNode json(RunData run) {
