@@ -5,6 +5,8 @@ import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.internal.stored.meaning.UnitScale;
+import io.rvi.bench.internal.tools.compare.BundlePair;
+import io.rvi.bench.internal.tools.compare.Judgement;
 import io.rvi.bench.report.BundleComparison;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -26,9 +28,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     description = {
       "Compare the figures of two bundles, or two figures.",
-      "Lists differing conditions, then the shared figures that changed most."
+      "Lists the conditions that differ, then the main table as before (A), after (B) and ratio."
           + " Bundles of different backends are compared by counterpart cells."
-          + " Latencies with at least 10 repetitions or forks get a"
+          + " Latencies and throughputs with five repetitions or forks on each side get a"
           + " confidence interval for B/A and a verdict: faster or slower if the whole interval is"
           + " more than 10 %% from 1, equivalent if it is within 10 %%, otherwise inconclusive."
     })
@@ -108,14 +110,14 @@ final class CompareCommand implements Callable<Integer> {
   private static ObjectNode tree(Compared compared) {
     ObjectNode root = Json.object();
     ArrayNode differences = root.putArray("differences");
-    compared.differences().forEach(differences::add);
+    compared.differences().forEach(one -> differences.add(one.text()));
     root.put("match", compared.match().word());
-    add(compared.rows(), root.putArray("figures"));
-    add(compared.counterparts(), root.putArray("counterparts"));
+    add(compared.pair(), compared.rows(), root.putArray("figures"));
+    add(compared.pair(), compared.counterparts(), root.putArray("counterparts"));
     return root;
   }
 
-  private static void add(List<BundleComparison.Row> rows, ArrayNode nodes) {
+  private static void add(BundlePair pair, List<BundleComparison.Row> rows, ArrayNode nodes) {
     for (BundleComparison.Row row : rows) {
       ObjectNode node = nodes.addObject().put("id", row.id().toString());
       put(node, "a", row.a());
@@ -126,15 +128,15 @@ final class CompareCommand implements Callable<Integer> {
       } else {
         node.put("ratio", ratio);
       }
-      Comparison verdict = row.comparison();
-      if (verdict != null) {
+      if (pair.judge(row) instanceof Judgement.Found found) {
+        Comparison verdict = found.comparison();
         node.putObject("comparison")
             .put("low", verdict.ratio().low())
             .put("estimate", verdict.ratio().estimate())
             .put("high", verdict.ratio().high())
             .put("band", verdict.band())
             .put("a12", verdict.a12())
-            .put("verdict", ComparisonText.word(verdict));
+            .put("verdict", ComparisonText.word(found));
       }
     }
   }

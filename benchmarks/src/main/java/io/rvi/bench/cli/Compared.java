@@ -1,6 +1,7 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.internal.tools.compare.BundlePair;
+import io.rvi.bench.internal.tools.compare.Difference;
 import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -18,8 +19,9 @@ import java.util.Locale;
 record Compared(
     Bundle a,
     Bundle b,
+    BundlePair pair,
     Match match,
-    List<String> differences,
+    List<Difference> differences,
     List<Row> rows,
     List<Row> counterparts) {
 
@@ -38,17 +40,17 @@ record Compared(
   static Compared bundles(Bundle a, Bundle b) throws BundleException {
     BundlePair pair = new BundlePair(a, b);
     if (pair.sharesMeasurement()) {
-      return new Compared(a, b, Match.IDS, pair.differences(), pair.rows(), List.of());
+      return new Compared(a, b, pair, Match.IDS, pair.differences(), pair.rows(), List.of());
     }
     List<Row> counterparts = pair.counterparts();
     Match match = counterparts.isEmpty() ? Match.NONE : Match.COUNTERPARTS;
-    return new Compared(a, b, match, pair.differences(), pair.rows(), counterparts);
+    return new Compared(a, b, pair, match, pair.differences(), pair.rows(), counterparts);
   }
 
   static Compared figures(Bundle a, CitedFigure first, Bundle b, CitedFigure second)
       throws BundleException {
     BundlePair pair = new BundlePair(a, b);
     return new Compared(
-        a, b, Match.NAMED, pair.differences(), List.of(pair.row(first, second)), List.of());
+        a, b, pair, Match.NAMED, pair.differences(), List.of(pair.row(first, second)), List.of());
   }
 }

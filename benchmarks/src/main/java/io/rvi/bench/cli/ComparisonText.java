@@ -1,11 +1,14 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.stored.meaning.CitingRule;
+import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.meaning.UnitScale;
+import io.rvi.bench.internal.tools.compare.Difference;
+import io.rvi.bench.internal.tools.compare.Judgement;
 import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.report.TextTable;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Comparison;
 import java.util.ArrayList;
@@ -26,6 +29,8 @@ final class ComparisonText {
       "The bundles share no measurement. Run the same experiment with the same replicas, flush and"
           + " recordBytes in both, or compare two result ids.";
 
+  private static final String FORKS = CitingRule.MEASUREMENTS_MIN + " forks or repetitions";
+
   private static final String ORDER = "largest relative change first:";
 
   /** The height of a 24-line terminal, minus one line for the prompt. */
@@ -37,42 +42,61 @@ final class ComparisonText {
    * Matches differences in the workload. Result ids do not show the workload, so these differences
    * are listed first and are never omitted.
    */
-  private static final Pattern WORKLOAD = Pattern.compile("(partitions|producers|consumers): .*");
+  private static final Pattern WORKLOAD = Pattern.compile("partitions|producers|consumers");
 
   /**
    * Matches differences in the conditions, other than the workload, that are most likely to explain
-   * a changed figure. These differences are listed after the workload differences.
+   * a changed figure. They are listed after the workload and the settings that a run chose.
    */
   private static final Pattern MAIN_CONDITION =
       Pattern.compile(
-          "(ratePerSecond|outageRatePerSecond|failureDetection|linkDelay|topology|warmupMax"
+          "ratePerSecond|outageRatePerSecond|failureDetection|linkDelay|topology|warmupMax"
               + "|optimizingCompiler|compileThresholdPercent"
-              + "|machine/processor.*|(backendPath|disk|plan)/.*): .*");
+              + "|machine/processor.*|(backendPath|disk|plan)/.*");
 
   /** Matches the metrics that describe the sample size rather than a backend's behaviour. */
   private static final Pattern SAMPLE_SIZE =
       Pattern.compile("(.*\\.)?(trials|acked|checked|max95)");
 
   private final Compared compared;
-  private final FigureBasis first;
-  private final FigureBasis second;
+  private final ComparedSide first;
+  private final ComparedSide second;
 
   ComparisonText(Compared compared) throws BundleException {
     this.compared = compared;
-    this.first = new FigureBasis(compared.a());
-    this.second = new FigureBasis(compared.b());
+    this.first = new ComparedSide(compared.a());
+    this.second = new ComparedSide(compared.b());
   }
 
   List<String> all() {
     List<String> lines = heading(Integer.MAX_VALUE);
     lines.addAll(table(everyRow()));
+    lines.addAll(footnotes(everyRow()));
     return lines;
   }
 
-  /**
-   * Returns one screen of output. It lists the largest changes, as many as fit after line wrapping.
-   */
+  /** Returns the main table, or the largest changes if the main tables share no figure. */
   List<String> screen(int columns) {
+    List<Row> matched =
+        switch (compared.match()) {
+          case IDS -> compared.rows();
+          case COUNTERPARTS -> compared.counterparts();
+          case NAMED, NONE -> List.of();
+        };
+    BeforeAndAfter main = new BeforeAndAfter(compared.pair(), matched, first, second);
+    if (main.rows().isEmpty()) {
+      return largestChanges(columns);
+    }
+    List<String> lines = heading(CONDITIONS_MAX);
+    lines.add("");
+    lines.addAll(main.text());
+    lines.addAll(footnotes(main.rows()));
+    lines.add("--all lists every figure, including those that only one run has.");
+    return lines;
+  }
+
+  /** Lists as many of the largest changes as fit on one screen after line wrapping. */
+  private List<String> largestChanges(int columns) {
     List<Row> ranked = ranked();
     int total = everyRow().size();
     for (int shown = Math.min(ranked.size(), SCREEN_LINES); ; shown--) {
@@ -83,6 +107,7 @@ final class ComparisonText {
         case NAMED, NONE -> {}
       }
       lines.addAll(table(ranked.subList(0, shown)));
+      lines.addAll(footnotes(ranked.subList(0, shown)));
       if (shown < total) {
         lines.add("--all lists the other " + (total - shown) + " figures.");
       }
@@ -124,12 +149,44 @@ final class ComparisonText {
     }
     compared.differences().stream()
         .sorted(
-            Comparator.comparing((String line) -> !WORKLOAD.matcher(line).matches())
-                .thenComparing(line -> !MAIN_CONDITION.matcher(line).matches()))
+            Comparator.comparing((Difference one) -> !WORKLOAD.matcher(one.name()).matches())
+                .thenComparing(one -> !(one.isChosen() && one.isShared()))
+                .thenComparing(one -> !MAIN_CONDITION.matcher(one.name()).matches())
+                .thenComparing(one -> !one.isShared()))
         .limit(conditionsMax)
-        .forEach(line -> lines.add("  " + line));
+        .forEach(one -> lines.add("  " + one.text()));
     lines.addAll(remark());
     return lines;
+  }
+
+  /** Explains the daggers and the missing verdicts of some rows. */
+  private List<String> footnotes(List<Row> rows) {
+    String uncitable =
+        rows.stream()
+            .flatMap(row -> Stream.of(first.against(row.a()), second.against(row.b())))
+            .flatMap(Set::stream)
+            .distinct()
+            .sorted()
+            .map(Uncitable::explanation)
+            .collect(Collectors.joining("; "));
+    Set<Judgement> judgements =
+        rows.stream().map(compared.pair()::judge).collect(Collectors.toSet());
+    List<String> notes = new ArrayList<>();
+    if (!uncitable.isEmpty()) {
+      notes.add("† Not citable: " + uncitable + ".");
+    }
+    if (judgements.contains(Judgement.Missing.FEW_FORKS)) {
+      notes.add("A verdict needs " + FORKS + " on each side.");
+    }
+    if (judgements.contains(Judgement.Missing.NO_FORK_VALUES)) {
+      notes.add(
+          "A verdict needs a value from each fork or repetition, which a pooled p99 or a missed"
+              + " rate does not give.");
+    }
+    if (judgements.contains(Judgement.Missing.OTHER_KIND)) {
+      notes.add("Only latencies and throughputs that are stored for each fork get a verdict.");
+    }
+    return notes;
   }
 
   private List<String> remark() {
@@ -202,10 +259,10 @@ final class ComparisonText {
       table.add(
           List.of(
               name(row),
-              "A " + text(row.a(), first),
-              "B " + text(row.b(), second),
+              "A " + first.text(row.a()),
+              "B " + second.text(row.b()),
               (ratio == null ? without : String.format(Locale.ROOT, "B/A %.3f", ratio))
-                  + verdict(row.comparison())));
+                  + verdict(compared.pair().judge(row))));
     }
     return table.lines();
   }
@@ -233,23 +290,19 @@ final class ComparisonText {
    * Formats a verdict such as {@code [1.152, 1.243] B is slower}. Returns an empty string if there
    * is no comparison.
    */
-  private static String verdict(@Nullable Comparison comparison) {
-    return comparison == null
-        ? ""
-        : String.format(
+  private static String verdict(Judgement judgement) {
+    return judgement instanceof Judgement.Found found
+        ? String.format(
             Locale.ROOT,
             " [%.3f, %.3f] %s%s",
-            comparison.ratio().low(),
-            comparison.ratio().high(),
-            comparison.verdict() == Comparison.Verdict.INCONCLUSIVE ? "" : "B is ",
-            word(comparison));
+            found.comparison().ratio().low(),
+            found.comparison().ratio().high(),
+            found.verdict() == Comparison.Verdict.INCONCLUSIVE ? "" : "B is ",
+            word(found))
+        : "";
   }
 
-  static String word(Comparison comparison) {
-    return comparison.verdict().name().toLowerCase(Locale.ROOT);
-  }
-
-  private static String text(@Nullable CitedFigure figure, FigureBasis basis) {
-    return figure == null ? "absent" : basis.text(figure);
+  static String word(Judgement.Found found) {
+    return found.verdict().name().toLowerCase(Locale.ROOT);
   }
 }

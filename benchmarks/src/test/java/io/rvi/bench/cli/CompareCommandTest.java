@@ -2,6 +2,7 @@ package io.rvi.bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
@@ -29,6 +30,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,9 +64,11 @@ final class CompareCommandTest {
   @TempDir Path temp;
 
   @Test
-  void shouldFitOneScreenAtAnyWidth() throws IOException {
-    Bundle a = Bundle.open(STANDARD);
-    Bundle b = Bundle.open(OUTAGES);
+  void shouldFitTheLargestChangesOnOneScreenAtAnyWidth() throws IOException {
+    Map<String, Integer> many =
+        IntStream.range(1, 40).boxed().collect(Collectors.toMap(i -> "m".repeat(i), i -> i));
+    Bundle a = Bundle.open(bundle("1", many));
+    Bundle b = Bundle.open(bundle("2", many));
     ComparisonText text = new ComparisonText(Compared.bundles(a, b));
 
     for (int columns : List.of(80, 160)) {
@@ -145,7 +150,7 @@ final class CompareCommandTest {
     Path a = bundle("1", List.of(p50("isr-n3", first, unit)));
     Path b = bundle("1", List.of(p50("isr-n3", second, otherUnit)));
 
-    assertThat(rvi.run(0, "compare", a, b).strip()).endsWith(expected);
+    assertThat(rvi.run(0, "compare", a, b)).contains(expected + "\n");
   }
 
   @Test
@@ -183,9 +188,69 @@ final class CompareCommandTest {
         .containsPattern("AppendLatency.p50 .* B/A 2.000 \\[1.9.*\\] B is slower")
         .containsPattern("AppendLatency.mean .* B/A 2.000 \\[1.9.*\\] B is slower")
         .containsPattern("AppendLatency.p99 .* B/A 2.000\\R");
-    assertThat(rvi.run(0, "compare", micros, jmh(9, 0.8, "ms")))
-        .contains("B/A")
+    assertThat(rvi.run(0, "compare", micros, jmh(5, 0.8, "ms"))).contains("B is slower");
+    assertThat(rvi.run(0, "compare", micros, jmh(4, 0.8, "ms")))
+        .contains("B/A", "needs 5 forks")
         .doesNotContain("[");
+  }
+
+  @Test
+  void shouldCallAHigherThroughputFaster() throws IOException {
+    Path low = throughput(1_000, "ops/s");
+    Path high = throughput(2, "ops/ms");
+
+    assertThat(rvi.run(0, "compare", low, high)).containsPattern("B/A 2.000 .* B is faster");
+    JsonNode row = Json.parse(rvi.run(0, "compare", high, low, "--json")).at("/figures/0");
+    assertThat(row.at("/comparison/estimate").asDouble()).isCloseTo(0.5, within(1e-6));
+    assertThat(row.at("/comparison/verdict").asString()).isEqualTo("slower");
+  }
+
+  @Test
+  void shouldShowTheMainTableAsBeforeAfterAndRatio() {
+    assertThat(inResults(0, "compare", "rvi:cf78e5c97074", "rvi:16591392fe87"))
+        .containsSubsequence("Before (A)", "After (B)", "B/A", "edian latency", "p99")
+        .containsPattern("raft \\(3 replicas.* ms.* ms.* \\d\\.\\d\\d \\(\\S+ to \\S+\\) \\w+")
+        .contains("pooled p99")
+        .doesNotContain("cost/");
+  }
+
+  @Test
+  void shouldKeepTheDaggers() {
+    assertThat(rvi.run(0, "compare", STANDARD, STANDARD)).contains("ms†", "† Not citable");
+    assertThat(rvi.run(0, "compare", STANDARD, STANDARD, "--all")).contains("ms†", "† Not citable");
+  }
+
+  @Test
+  void shouldGiveTheValueInEffectOfASettingThatOnlyOneRunSet() throws IOException {
+    Path unset = withBatches("65536B", "");
+    Path same = withBatches("65536B", "64KiB");
+    Path small = withBatches("4096B", "4KiB");
+
+    assertThat(rvi.run(0, "compare", unset, small)).contains("isr.batchBytes: 64KiB against 4KiB");
+    assertThat(rvi.run(0, "compare", unset, same)).doesNotContain("batchBytes");
+  }
+
+  private Path withBatches(String inEffect, String set) throws IOException {
+    ObjectNode keys = (ObjectNode) Json.parse(Bundle.open(OUTAGES).read("config/resolved.json"));
+    if (!set.isEmpty()) {
+      keys.putObject("isr.batchBytes").put("value", set).put("origin", "file").put("meaning", "");
+    }
+    BundleWriter writer = start("1", Json.text(keys));
+    ObjectNode sheet = Json.object();
+    sheet.putObject("batchBytes").put("isr", inEffect).put("equal", true).put("inherent", false);
+    writer.add(Section.CONFIG, "parity.json", Json.text(sheet));
+    FigureFiles.write(List.of(CONSTANT), writer);
+    writer.close(Validity.VALID, List.of());
+    return writer.directory();
+  }
+
+  private Path throughput(double rate, String unit) throws IOException {
+    ObjectNode entry = Json.object().put("mode", "thrpt");
+    ArrayNode forks = entry.putObject("primaryMetric").put("scoreUnit", unit).putArray("rawData");
+    for (int fork = 0; fork < 5; fork++) {
+      forks.addArray().add(rate * (0.98 + 0.01 * fork));
+    }
+    return jmh("AppendThroughput", 5, entry);
   }
 
   private String inResults(int exitCode, String... arguments) {
@@ -203,12 +268,7 @@ final class CompareCommandTest {
    * {@code config/jmh.json}, which kept times in the benchmark's unit.
    */
   private Path jmh(int forks, double time, String unit) throws IOException {
-    String benchmark = "io.rvi.bench.jmh.AppendLatency.append";
-    ObjectNode plan = Json.object().put("version", 1);
-    ObjectNode combination = plan.putArray("combinations").addObject();
-    combination.put("benchmark", benchmark).put("forks", forks).putObject("params");
-    combination.putArray("cells").add(Json.parse(RunJson.write(cell("isr", 3))));
-    ObjectNode entry = Json.object().put("benchmark", benchmark).put("mode", "sample");
+    ObjectNode entry = Json.object().put("mode", "sample");
     ObjectNode metric = entry.putObject("primaryMetric").put("scoreUnit", unit + "/op");
     metric.putObject("scorePercentiles").put("50.0", time).put("99.0", 3 * time);
     ArrayNode histograms = metric.putArray("rawDataHistogram");
@@ -217,6 +277,16 @@ final class CompareCommandTest {
       samples.addArray().add(3 * time).add(10);
       samples.addArray().add(time * (0.98 + 0.005 * fork)).add(90);
     }
+    return jmh("AppendLatency", forks, entry);
+  }
+
+  private Path jmh(String name, int forks, ObjectNode entry) throws IOException {
+    String benchmark = "io.rvi.bench.jmh." + name + ".append";
+    entry.put("benchmark", benchmark);
+    ObjectNode plan = Json.object().put("version", 1);
+    ObjectNode combination = plan.putArray("combinations").addObject();
+    combination.put("benchmark", benchmark).put("forks", forks).putObject("params");
+    combination.putArray("cells").add(Json.parse(RunJson.write(cell("isr", 3))));
     BundleWriter writer = start("1");
     writer.add(Section.CONFIG, "jmh.json", Json.text(plan));
     writer.add(Section.RAW, "jmh.json", "[" + entry + "]");
@@ -251,10 +321,14 @@ final class CompareCommandTest {
   }
 
   private BundleWriter start(String hashDigit) throws IOException {
+    return start(hashDigit, Bundle.open(OUTAGES).read("config/resolved.json"));
+  }
+
+  private BundleWriter start(String hashDigit, String resolved) throws IOException {
     Bundle model = Bundle.open(OUTAGES);
     BundleWriter writer =
         BundleWriter.create(temp, Instant.EPOCH, RunJson.write(PLAN).getBytes(UTF_8));
-    writer.add(Section.CONFIG, "resolved.json", model.read("config/resolved.json"));
+    writer.add(Section.CONFIG, "resolved.json", resolved);
     writer.add(Section.ENV, "environment.json", model.read("env/environment.json"));
     String jarHash = hashDigit.repeat(64);
     ObjectNode backends = Json.object().put("version", 1);

@@ -117,7 +117,8 @@ final class RunOutputTest {
         .containsOnlyOnce("rvi:");
     assertThat(rvi("show", "latest", "isr", "latency")).startsWith(id + " ");
     assertThat(rvi("cite", id)).contains(marked);
-    assertThat(rvi("compare", bundle.id(), bundle.id())).contains(marked);
+    assertThat(rvi("compare", bundle.id(), bundle.id())).contains("ms*", "(NOT STEADY)");
+    assertThat(rvi("compare", bundle.id(), bundle.id(), "--all")).contains(marked);
     assertThat(bundle.read("derived/figures.csv")).contains(",ms,,NOT_STEADY");
     assertThat(bundle.read("derived/curves.csv")).containsPattern("response.p90,.*NOT_STEADY");
     assertThat(bundle.read("report/report.html")).contains(marked, "did not reach a steady state");

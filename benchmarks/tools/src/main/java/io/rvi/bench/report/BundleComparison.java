@@ -2,6 +2,7 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.internal.stored.meaning.UnitScale;
 import io.rvi.bench.internal.tools.compare.BundlePair;
+import io.rvi.bench.internal.tools.compare.Difference;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -65,6 +66,7 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
    */
   public static BundleComparison of(Bundle a, Bundle b) throws BundleException {
     BundlePair pair = new BundlePair(a, b);
-    return new BundleComparison(pair.differences(), pair.rows());
+    return new BundleComparison(
+        pair.differences().stream().map(Difference::text).toList(), pair.rows());
   }
 }

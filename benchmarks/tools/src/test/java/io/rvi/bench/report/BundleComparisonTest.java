@@ -57,7 +57,7 @@ final class BundleComparisonTest {
 
   @Test
   void shouldGiveNoVerdictOnCellsThatWereRepeatedTooSeldom() throws IOException {
-    BundleComparison comparison = BundleComparison.of(SharedRuns.of(9), slowed);
+    BundleComparison comparison = BundleComparison.of(SharedRuns.of(4), slowed);
 
     assertThat(row(comparison, P50).ratio()).isNotNull();
     assertThat(comparison.rows()).allMatch(row -> row.comparison() == null);

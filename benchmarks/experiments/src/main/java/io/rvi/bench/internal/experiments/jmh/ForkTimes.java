@@ -1,46 +1,43 @@
 package io.rvi.bench.internal.experiments.jmh;
 
-import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.figures.ForkValues;
 import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.stored.meaning.UnitScale;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Extracts each fork's latency. A comparison of two bundles resamples these values in the same way
- * as the repetitions of a run without JMH.
+ * Extracts each fork's latency or throughput. A comparison of two bundles resamples these values in
+ * the same way as the repetitions of a run without JMH.
  */
 public final class ForkTimes {
   private ForkTimes() {}
 
-  /**
-   * Returns the latency of each fork in nanoseconds, by figure id. A figure is left out if it has
-   * too few forks for a confidence interval.
-   */
-  public static Map<FigureId, double[]> of(RunData run) {
-    Map<FigureId, double[]> times = new HashMap<>();
-    for (Score score : JmhResults.of(run).scores()) {
+  /** Returns the values of each latency and throughput, by figure id. */
+  public static Map<FigureId, ForkValues> of(RunData run) {
+    Map<FigureId, ForkValues> values = new HashMap<>();
+    List<Score> scores = new ArrayList<>(JmhResults.of(run).scores());
+    PooledTail.of(run).forEach(tail -> scores.add(tail.score()));
+    for (Score score : scores) {
       MainFigure.Kind kind = score.main().kind();
-      OptionalDouble toNs = UnitScale.factor(score.figure().unit(), "ns");
-      if ((kind == MainFigure.Kind.LATENCY || kind == MainFigure.Kind.TAIL)
-          && toNs.isPresent()
-          && !score.figure().marks().contains(Mark.SATURATED)) {
-        double[] forks = forks(score).map(value -> value * toNs.getAsDouble()).toArray();
-        if (forks.length >= Tables.FORKS_FOR_INTERVAL
-            && Arrays.stream(forks).allMatch(value -> value > 0)) {
-          times.put(score.cited().id(), forks);
-        }
+      String unit = score.figure().unit();
+      if (kind.isUnderLoad() && !unit.equals("x")) {
+        boolean isSaturated = score.figure().marks().contains(Mark.SATURATED);
+        values.put(
+            score.cited().id(),
+            ForkValues.of(
+                isSaturated ? DoubleStream.empty() : forks(score),
+                unit,
+                kind == MainFigure.Kind.RATE));
       }
     }
-    return times;
+    return values;
   }
 
   /**

@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.figures.ForkValues;
 import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.result.FigureId;
@@ -11,9 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/** The p50 and p99 of each repetition, which comparisons resample. */
+/** The p50, p99 and throughput of each repetition, which comparisons resample. */
 public final class ForkLatencies {
   private ForkLatencies() {}
 
@@ -24,32 +26,52 @@ public final class ForkLatencies {
   public static Map<FigureId, double[]> of(Plan plan, Findings findings) {
     LoadFigures rules = new LoadFigures(plan);
     Map<FigureId, double[]> forks = new LinkedHashMap<>();
-    for (String cell : findings.cells().stream().map(CellFinding::cell).distinct().toList()) {
-      List<LoadFinding> loads =
-          findings.cells().stream()
-              .filter(found -> found.cell().equals(cell))
-              .flatMap(found -> Stream.ofNullable(found.load()))
-              .toList();
-      forks.put(
-          new FigureId("latency", cell, LatencyReporter.P50),
-          values(rules, loads, LoadFinding::p50));
-      forks.put(
-          new FigureId("latency", cell, LatencyReporter.P99),
-          values(rules, loads, LoadFinding::p99));
-    }
-    forks.values().removeIf(values -> values.length == 0);
+    withThroughputs(findings)
+        .forEach(
+            (id, own) -> {
+              if (!own.isRate()
+                  && !own.values().isEmpty()
+                  && rules.areEnough(loads(findings, id.cell()))) {
+                forks.put(id, own.in("ns"));
+              }
+            });
     return forks;
   }
 
-  private static double[] values(
-      LoadFigures rules, List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
+  /** Returns the values of every latency and throughput, however few they are. */
+  public static Map<FigureId, ForkValues> withThroughputs(Findings findings) {
+    Map<FigureId, ForkValues> forks = new LinkedHashMap<>();
+    for (String cell : findings.cells().stream().map(CellFinding::cell).distinct().toList()) {
+      List<LoadFinding> loads = loads(findings, cell);
+      DoubleStream rates = loads.stream().mapToDouble(LoadFinding::throughputPerSecond);
+      forks.put(new FigureId("latency", cell, LatencyReporter.P50), times(loads, LoadFinding::p50));
+      forks.put(new FigureId("latency", cell, LatencyReporter.P99), times(loads, LoadFinding::p99));
+      forks.put(
+          new FigureId("throughput", cell, "append.saturation"),
+          ForkValues.of(rates, "records/s", true));
+    }
+    return forks;
+  }
+
+  private static List<LoadFinding> loads(Findings findings, String cell) {
+    return findings.cells().stream()
+        .filter(found -> found.cell().equals(cell))
+        .flatMap(found -> Stream.ofNullable(found.load()))
+        .toList();
+  }
+
+  private static ForkValues times(
+      List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
     double[] values =
         loads.stream()
             .filter(load -> !load.saturated())
             .map(which)
-            .filter(one -> one.carried() && !one.atLeast() && one.valueNs() > 0)
+            .filter(one -> one.carried() && !one.atLeast())
             .mapToDouble(Percentile::valueNs)
             .toArray();
-    return values.length == loads.size() && rules.areEnough(loads) ? values : new double[0];
+    return ForkValues.of(
+        values.length == loads.size() ? DoubleStream.of(values) : DoubleStream.empty(),
+        "ns",
+        false);
   }
 }

@@ -2,7 +2,9 @@ package io.rvi.bench.internal.tools.compare;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.figures.FewRepetitions;
+import io.rvi.bench.internal.figures.ForkValues;
 import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -30,8 +32,8 @@ public final class BundlePair {
     this.b = new Side(b);
   }
 
-  /** The conditions that the bundles do not share, one line each. */
-  public List<String> differences() throws BundleException {
+  /** The conditions that the bundles do not share. */
+  public List<Difference> differences() throws BundleException {
     return Differences.of(a.bundle(), b.bundle());
   }
 
@@ -101,22 +103,43 @@ public final class BundlePair {
    * id.
    */
   public Row row(CitedFigure first, CitedFigure second) {
-    Row plain = new Row(first.id(), first, second, null);
-    Double ratio = plain.ratio();
-    double[] under = a.repetitions(first.id());
-    double[] over = b.repetitions(second.id());
-    if (ratio == null
-        || under == null
-        || over == null
-        || !first.id().metric().equals(second.id().metric())) {
-      return plain;
+    // The verdict of a Comparison is on times, so it would be the wrong way round for a rate.
+    Comparison comparison =
+        judge(first, second) instanceof Judgement.Found found && !found.isRate()
+            ? found.comparison()
+            : null;
+    return new Row(first.id(), first, second, comparison);
+  }
+
+  /** Judges the ratio of a row's figures. */
+  public Judgement judge(Row row) {
+    CitedFigure first = row.a();
+    CitedFigure second = row.b();
+    return first == null || second == null ? Judgement.Missing.NO_RATIO : judge(first, second);
+  }
+
+  private Judgement judge(CitedFigure first, CitedFigure second) {
+    Double ratio = new Row(first.id(), first, second, null).ratio();
+    if (ratio == null) {
+      return Judgement.Missing.NO_RATIO;
     }
-    Comparison medians = FewRepetitions.compare(over, under, SEED);
+    ForkValues under = a.forks(first.id());
+    ForkValues over = b.forks(second.id());
+    if (under == null || over == null || !first.id().metric().equals(second.id().metric())) {
+      return Judgement.Missing.OTHER_KIND;
+    }
+    if (Math.min(under.values().size(), over.values().size()) < CitingRule.MEASUREMENTS_MIN) {
+      return Math.min(first.forks(), second.forks()) < CitingRule.MEASUREMENTS_MIN
+          ? Judgement.Missing.FEW_FORKS
+          : Judgement.Missing.NO_FORK_VALUES;
+    }
+    Comparison medians =
+        FewRepetitions.compare(over.in(under.unit()), under.in(under.unit()), SEED);
     // Widen the interval to include the ratio of the figures. A JMH figure is a mean or is pooled,
     // so one outlying fork can move it outside the interval of the medians.
     Interval found = medians.ratio();
     Interval wide =
         new Interval(Math.min(found.low(), ratio), found.estimate(), Math.max(found.high(), ratio));
-    return new Row(first.id(), first, second, new Comparison(wide, medians.band(), medians.a12()));
+    return new Judgement.Found(new Comparison(wide, medians.band(), medians.a12()), under.isRate());
   }
 }

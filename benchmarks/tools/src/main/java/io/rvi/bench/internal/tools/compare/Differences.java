@@ -9,34 +9,94 @@ import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
-import java.util.ArrayList;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Finds the run conditions in which two bundles differ. */
 final class Differences {
+  private static final String DEFAULT_ORIGIN = "default";
+
   private Differences() {}
 
-  /** One line for each condition that differs. */
-  static List<String> of(Bundle a, Bundle b) throws BundleException {
-    return differences(conditions(a), conditions(b));
+  /** Returns the conditions that differ, by name. */
+  static List<Difference> of(Bundle a, Bundle b) throws BundleException {
+    Map<String, String> first = conditions(a);
+    Map<String, String> second = conditions(b);
+    Map<String, String> firstInherited = inherited(a);
+    Map<String, String> secondInherited = inherited(b);
+    Set<String> chosen = chosen(a);
+    chosen.addAll(chosen(b));
+    Set<String> names = new TreeSet<>(first.keySet());
+    names.addAll(second.keySet());
+    // Setting a key to the value that the other run inherited changes nothing.
+    names.removeIf(
+        name ->
+            first.containsKey(name) != second.containsKey(name)
+                && firstInherited.containsKey(name)
+                && firstInherited.get(name).equals(secondInherited.get(name)));
+    return names.stream()
+        .map(
+            name ->
+                new Difference(
+                    name,
+                    first.getOrDefault(name, firstInherited.get(name)),
+                    second.getOrDefault(name, secondInherited.get(name)),
+                    chosen.contains(name)))
+        .filter(one -> !Objects.equals(one.a(), one.b()))
+        .toList();
   }
 
-  private static List<String> differences(Map<String, String> a, Map<String, String> b) {
-    TreeSet<String> names = new TreeSet<>(a.keySet());
-    names.addAll(b.keySet());
-    List<String> differences = new ArrayList<>();
-    for (String name : names) {
-      String first = a.getOrDefault(name, "none");
-      String second = b.getOrDefault(name, "none");
-      if (!first.equals(second)) {
-        differences.add(name + ": " + first + " against " + second);
+  private static Set<String> chosen(Bundle bundle) throws BundleException {
+    return RunReport.parse(bundle, Conditions.CONFIG_PATH, Json::parse)
+        .propertyStream()
+        .filter(key -> !key.getValue().path("origin").asString("").equals(DEFAULT_ORIGIN))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /**
+   * Returns each backend's values of the common settings, such as {@code isr.batchBytes}. The
+   * configuration has such a key only if it was set, whereas the parity sheet has what was in
+   * effect.
+   */
+  private static Map<String, String> inherited(Bundle bundle) throws BundleException {
+    Map<String, String> values = new HashMap<>();
+    if (!bundle.has(Conditions.PARITY_PATH)) {
+      return values;
+    }
+    JsonNode sheet = RunReport.parse(bundle, Conditions.PARITY_PATH, Json::parse);
+    for (Setting<?> setting : CommonSettings.all()) {
+      for (Map.Entry<String, JsonNode> backend : sheet.path(setting.key()).properties()) {
+        if (backend.getValue().isString()) {
+          values.put(
+              backend.getKey() + "." + setting.key(),
+              readable(setting, backend.getValue().asString()));
+        }
       }
     }
-    return differences;
+    return values;
+  }
+
+  /** The sheet gives sizes in bytes, so a default is shown as the manual writes it. */
+  private static String readable(Setting<?> setting, String value) {
+    try {
+      return setting.parse(value).equals(setting.parse(setting.defaultText()))
+          ? setting.defaultText()
+          : value;
+    } catch (SettingException inWords) {
+      return value;
+    }
   }
 
   /**

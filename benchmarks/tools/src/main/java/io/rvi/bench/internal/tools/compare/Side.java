@@ -7,6 +7,7 @@ import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.experiments.jmh.ForkTimes;
 import io.rvi.bench.internal.experiments.latency.ForkLatencies;
 import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.ForkValues;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.stored.MeaningFiles;
@@ -30,7 +31,7 @@ final class Side {
   private final Bundle bundle;
   private final FigureIndex figures;
   private final Meanings meanings;
-  private final Map<FigureId, double[]> repetitions = new HashMap<>();
+  private final Map<FigureId, ForkValues> forks = new HashMap<>();
 
   Side(Bundle bundle) throws BundleException {
     this.bundle = bundle;
@@ -47,8 +48,8 @@ final class Side {
       Plan plan = RunFiles.plan(bundle);
       Findings findings = RunFiles.read(bundle, RunFiles.FINDINGS, Findings.class);
       try {
-        repetitions.putAll(ForkLatencies.of(plan, findings));
-        repetitions.putAll(ForkTimes.of(RunData.of(plan, findings, bundle)));
+        forks.putAll(ForkLatencies.withThroughputs(findings));
+        forks.putAll(ForkTimes.of(RunData.of(plan, findings, bundle)));
       } catch (UncheckedIOException e) {
         throw RunData.refusal(e);
       } catch (IllegalArgumentException e) {
@@ -65,12 +66,9 @@ final class Side {
     return figures;
   }
 
-  /**
-   * Returns a figure's latency in nanoseconds for each repetition or fork, or null if these values
-   * cannot support an interval.
-   */
-  double @Nullable [] repetitions(FigureId id) {
-    return repetitions.get(id);
+  /** Returns a figure's value in each fork, or null if it is neither a latency nor a throughput. */
+  @Nullable ForkValues forks(FigureId id) {
+    return forks.get(id);
   }
 
   /**

@@ -1,0 +1,110 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.internal.documents.Caveats;
+import io.rvi.bench.internal.documents.report.SummaryEntry;
+import io.rvi.bench.internal.tools.compare.BundlePair;
+import io.rvi.bench.internal.tools.compare.Judgement;
+import io.rvi.bench.report.BundleComparison.Row;
+import io.rvi.bench.report.TextTable;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Interval;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The figures that the main tables of two runs share, as before, after and ratio. */
+final class BeforeAndAfter {
+  private final BundlePair pair;
+  private final ComparedSide first;
+  private final ComparedSide second;
+  private final List<Line> lines = new ArrayList<>();
+
+  private record Line(Row row, SummaryEntry before, SummaryEntry after) {}
+
+  /** Selects from {@code matched}, which pairs the figures of the two bundles. */
+  BeforeAndAfter(BundlePair pair, List<Row> matched, ComparedSide first, ComparedSide second) {
+    this.pair = pair;
+    this.first = first;
+    this.second = second;
+    Map<FigureId, List<Row>> byId = matched.stream().collect(Collectors.groupingBy(Row::id));
+    Map<FigureId, SummaryEntry> others = second.everySize();
+    for (SummaryEntry before : first.mainTable().values()) {
+      for (Row row : byId.getOrDefault(before.figure().id(), List.of())) {
+        Optional.ofNullable(row.b())
+            .map(figure -> others.get(figure.id()))
+            .ifPresent(after -> lines.add(new Line(row, before, after)));
+      }
+    }
+  }
+
+  List<Row> rows() {
+    return lines.stream().map(Line::row).toList();
+  }
+
+  /** Returns the table, in which each measure heads the rows of its designs, and its marks. */
+  List<String> text() {
+    TextTable table = new TextTable(List.of(false, true, true, false));
+    table.add(List.of("", "Before (A)", "After (B)", "B/A"));
+    for (Line line : lines) {
+      table.add(List.of(design(line), first.text(line.before), after(line), ratio(line)));
+    }
+    // A measure's name is long, so it has a line of its own and does not widen the columns.
+    List<String> aligned = table.lines();
+    List<String> text = new ArrayList<>(aligned.subList(0, 1));
+    for (int i = 0; i < lines.size(); i++) {
+      String measure = lines.get(i).before.measure();
+      if (i == 0 || !measure.equals(lines.get(i - 1).before.measure())) {
+        text.add(measure);
+      }
+      text.add(aligned.get(i + 1));
+    }
+    String marks =
+        lines.stream()
+            .flatMap(line -> Stream.of(line.before, line.after))
+            .flatMap(entry -> entry.figure().marks().stream())
+            .distinct()
+            .map(Caveats::explained)
+            .collect(Collectors.joining("; "));
+    if (!marks.isEmpty()) {
+      text.add("* Use with caution: " + marks + ".");
+    }
+    if (first.isUnsafe()) {
+      text.add("In A, a backend violated a safety guarantee; see rvi show.");
+    }
+    if (second.isUnsafe()) {
+      text.add("In B, a backend violated a safety guarantee; see rvi show.");
+    }
+    return text;
+  }
+
+  private static String design(Line line) {
+    boolean isSame = line.before.figure().id().equals(line.after.figure().id());
+    return "  " + line.before.design() + (isSame ? "" : " against " + line.after.design());
+  }
+
+  /** The measure is named as in the first run, which may have had another load. */
+  private String after(Line line) {
+    String load = second.load(line.after.figure());
+    boolean isSame = load.isEmpty() || load.equals(first.load(line.before.figure()));
+    return second.text(line.after) + (isSame ? "" : " (" + load + ")");
+  }
+
+  private String ratio(Line line) {
+    Double ratio = line.row.ratio();
+    if (ratio == null) {
+      return "-";
+    }
+    String value = String.format(Locale.ROOT, "%.2f", ratio);
+    if (!(pair.judge(line.row) instanceof Judgement.Found found)) {
+      return value;
+    }
+    Interval interval = found.comparison().ratio();
+    return value
+        + String.format(Locale.ROOT, " (%.2f to %.2f) ", interval.low(), interval.high())
+        + ComparisonText.word(found);
+  }
+}

@@ -1,0 +1,91 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.Caveats;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.report.Summary;
+import io.rvi.bench.internal.documents.report.SummaryEntry;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.meaning.Uncitable;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.result.FigureId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** What one bundle contributes to the text of a comparison. */
+final class ComparedSide {
+  private final FigureBasis basis;
+
+  /** Null if the bundle has no main table, or a file that the table needs is damaged. */
+  private final @Nullable ReportData data;
+
+  ComparedSide(Bundle bundle) throws BundleException {
+    this.basis = new FigureBasis(bundle);
+    this.data = data(bundle);
+  }
+
+  private static @Nullable ReportData data(Bundle bundle) throws BundleException {
+    try {
+      return bundle.has(RunFiles.TABLE) ? StoredReport.summary(bundle) : null;
+    } catch (BundleException e) {
+      if (!e.isDamaged()) {
+        throw e;
+      }
+      return null;
+    }
+  }
+
+  /** Returns the cells of the main table in its order. A baseline may stand in several columns. */
+  Map<FigureId, SummaryEntry> mainTable() {
+    return entries(UnaryOperator.identity());
+  }
+
+  /** Like {@link #mainTable}, but with the replica counts that the table leaves out. */
+  Map<FigureId, SummaryEntry> everySize() {
+    return entries(Summary::ofEverySize);
+  }
+
+  private Map<FigureId, SummaryEntry> entries(UnaryOperator<Summary> sizes) {
+    Map<FigureId, SummaryEntry> entries = new LinkedHashMap<>();
+    if (data != null) {
+      SummaryEntry.of(sizes.apply(Summary.of(data)))
+          .forEach(entry -> entries.putIfAbsent(entry.figure().id(), entry));
+    }
+    return entries;
+  }
+
+  /** Whether a backend broke a guarantee, which the main table's figures need not show. */
+  boolean isUnsafe() {
+    return data != null && new Caveats(data).isGrave();
+  }
+
+  /** Returns a figure's value with its marks, and a dagger if it must not be cited. */
+  String text(@Nullable CitedFigure figure) {
+    return figure == null ? "absent" : basis.text(figure) + dagger(figure);
+  }
+
+  /** Returns a cell of the main table with its signs. */
+  String text(SummaryEntry entry) {
+    CitedFigure figure = entry.figure();
+    return entry.value() + (figure.marks().isEmpty() ? "" : "*") + dagger(figure);
+  }
+
+  /** Returns a figure's load, such as {@code 200 appends/s}; may be empty. */
+  String load(CitedFigure figure) {
+    return data == null ? "" : data.meanings().basis(figure).load();
+  }
+
+  Set<Uncitable> against(@Nullable CitedFigure figure) {
+    return data == null || figure == null ? Set.of() : new Caveats(data).against(figure);
+  }
+
+  private String dagger(CitedFigure figure) {
+    return against(figure).isEmpty() ? "" : "†";
+  }
+}

@@ -1,0 +1,26 @@
+package io.rvi.bench.internal.tools.compare;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A condition in which two bundles differ.
+ *
+ * @param a its value in the first bundle; null if that bundle does not have the condition
+ * @param isChosen whether either run set it, as opposed to inheriting or deriving it
+ */
+public record Difference(String name, @Nullable String a, @Nullable String b, boolean isChosen) {
+  /** Whether both bundles have a value. */
+  public boolean isShared() {
+    return a != null && b != null;
+  }
+
+  /** Describes the difference in one line. */
+  public String text() {
+    return name
+        + ": "
+        + Objects.requireNonNullElse(a, "none")
+        + " against "
+        + Objects.requireNonNullElse(b, "none");
+  }
+}
