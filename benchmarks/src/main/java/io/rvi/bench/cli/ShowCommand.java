@@ -181,6 +181,7 @@ final class ShowCommand implements Callable<Integer> {
       terminal.print("conditions: " + String.join(", ", conditions));
     }
     basis.caveats(figure).forEach(caveat -> terminal.print("caveat: " + caveat));
+    basis.correction(figure).ifPresent(terminal::print);
     if (!figure.note().isEmpty()) {
       terminal.print("note: " + figure.note());
     }

@@ -77,7 +77,8 @@ final class CitationText {
     boolean isLimited = List.of(Validity.DEGRADED, Validity.PREVIEW).contains(bundle.validity());
     String validity =
         "; bundle " + validity(bundle) + (isUnaffected && isLimited ? " by other figures" : "");
-    String superseded = superseded(bundle);
+    String superseded =
+        basis.correction(figure).map(text -> "; " + text).orElse("") + superseded(bundle);
     String standing = validity(bundle);
     return fit(
         () ->
