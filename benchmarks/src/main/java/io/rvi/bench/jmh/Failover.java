@@ -4,16 +4,21 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.experiments.jmh.Labels;
 import io.rvi.bench.internal.experiments.outage.OutageCluster;
+import io.rvi.bench.internal.trial.Replacements;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -58,6 +63,8 @@ import org.openjdk.jmh.annotations.Warmup;
  *       stays within twice the highest latency seen in the half second before the event; absent if
  *       no such recovery was observed
  *   <li>{@code phase}: the length of the random sleep before the event
+ *   <li>{@code replaced}: the attempts that found no node to aim at, and were repeated; absent if
+ *       there were none
  * </ul>
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar Failover -p event=LEADER_KILL -p
@@ -99,7 +106,7 @@ public class Failover {
         TrialFigures.report("healthyGap", healthy.lengthNs() / NS_PER_MS, "ms");
       }
     }
-    OutageFinding.Trial trial = under.session().trial(under.event);
+    OutageFinding.Trial trial = trial(under);
     OutageFinding.Gap gap = gapOf(trial);
     TrialFigures.report("outage", gap.lengthNs() / NS_PER_MS, "ms");
     OutageFinding.Setup setup = Objects.requireNonNull(trial.setup());
@@ -112,6 +119,19 @@ public class Failover {
     Long backNs = gap.backNs();
     if (backNs != null) {
       TrialFigures.report("back", backNs / NS_PER_MS, "ms");
+    }
+    return trial;
+  }
+
+  private static OutageFinding.Trial trial(UnderLoad under)
+      throws TrialException, StartException, InterruptedException {
+    List<String> replaced = new ArrayList<>();
+    Predicate<String> replaces =
+        reason -> replaced.size() < Replacements.MAX && replaced.add(reason);
+    OutageFinding.Trial trial = under.session().trial(under.event, replaces);
+    replaced.forEach(reason -> System.out.printf("%n# replaced a void trial: %s%n", reason));
+    if (!replaced.isEmpty()) {
+      TrialFigures.count(Labels.REPLACED, replaced.size(), "trials");
     }
     return trial;
   }

@@ -7,6 +7,7 @@ import io.rvi.bench.lab.LabException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 
 /** Runs the fault trials of a run one at a time, each on a fresh cluster. */
 public final class FaultRun {
@@ -27,8 +28,25 @@ public final class FaultRun {
    * @param history the file to write the history to; its directory must exist
    */
   public FaultFinding run(FaultStep step, Path history) throws InterruptedException {
+    return run(step, history, reason -> false);
+  }
+
+  /**
+   * Like {@link #run(FaultStep, Path)}, but may try again if the trial is void before its first
+   * fault.
+   *
+   * @param replaces receives the reason for such an attempt, and returns whether to try again; if
+   *     so, it must have moved the history aside
+   */
+  public FaultFinding run(FaultStep step, Path history, Predicate<String> replaces)
+      throws InterruptedException {
     try {
-      FaultTrialFinding found = new FaultTrial(step.plan(), history).run(lab);
+      FaultTrial trial = new FaultTrial(step.plan(), history);
+      FaultTrialFinding found;
+      do {
+        found = trial.run(lab);
+      } while (trial.isVoidBeforeFaults()
+          && replaces.test(found.faults().voidBecause().orElseThrow()));
       return new FaultFinding(
           FaultRecord.of(step, found.faults()),
           found.verdict(),

@@ -47,6 +47,7 @@ public final class FaultTrial {
   private final FaultTrialPlan plan;
   private final LogBackend backend;
   private final Path history;
+  private boolean isVoidBeforeFaults;
 
   /**
    * Creates a trial.
@@ -77,10 +78,16 @@ public final class FaultTrial {
       awaitWhole(cluster);
       try (CheckedLoad load = startLoad(cluster)) {
         outcome = injectFaults(cluster, runner, load);
+        isVoidBeforeFaults = runner.isVoidBeforeFaults();
         scan(cluster, load);
       }
     }
     return new FaultTrialFinding(outcome, Checker.check(history));
+  }
+
+  /** Whether the last {@link #run} was void before it had injected a fault. */
+  boolean isVoidBeforeFaults() {
+    return isVoidBeforeFaults;
   }
 
   private void createTopic(Cluster cluster) throws StartException, InterruptedException {

@@ -77,7 +77,8 @@ public record OutageFinding(
    *
    * @param injectedNs when the injection began
    * @param effectiveNs when the injection was complete
-   * @param healedNs when healing began, which ends the observation
+   * @param healedNs when the observation ended. Healing began then, or from rules version 19 on,
+   *     after the next acknowledgement unless writes had stopped
    * @param levelNs when all replicas were in sync again
    * @param epochSeenNs when a replica first reported a later epoch; null if not watched or not seen
    * @param leaderSeenNs when a leader of a later epoch was first seen; null if not watched or not

@@ -17,7 +17,9 @@ import java.util.Optional;
  */
 public record Outage(long eventNs, long fromNs, long toNs, boolean ended) {
   /**
-   * Measures the outage after an event.
+   * Measures the outage after an event. Even a healthy log is between two acknowledgements when
+   * the observation ends, so an outage that has not {@link #ended} does not show that writes have
+   * stopped. Use {@link #resumed} if they have not.
    *
    * @param eventNs the time of the event, since the start of the load
    * @param untilNs the end of the observation: the next event, or the end of the load
@@ -36,6 +38,19 @@ public record Outage(long eventNs, long fromNs, long toNs, boolean ended) {
       }
     }
     return Optional.of(worst);
+  }
+
+  /**
+   * Like {@link #after}, but the gap that is open at {@code untilNs} lasts until the next
+   * acknowledgement, if there is one. The fault must have stayed in place until then.
+   */
+  public static Optional<Outage> resumed(OperationLog operations, long eventNs, long untilNs) {
+    long nextNs =
+        Arrays.stream(acksNs(operations, Long.MAX_VALUE))
+            .filter(ackNs -> ackNs > untilNs)
+            .findFirst()
+            .orElse(untilNs);
+    return after(operations, eventNs, nextNs);
   }
 
   /** Returns the length of the outage. If {@code ended} is false, this is only a lower bound. */

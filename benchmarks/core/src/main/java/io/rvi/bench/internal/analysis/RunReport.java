@@ -19,6 +19,7 @@ import io.rvi.bench.internal.figures.description.BasisBuilder;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.VoidAttempts;
 import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.MeaningFiles;
@@ -100,6 +101,7 @@ public final class RunReport {
   public List<String> check() {
     RawCheck check = new RawCheck(run);
     reports.forEach(report -> report.check(run, check));
+    VoidAttempts.of(run).check(check);
     return check.complaints();
   }
 
@@ -241,7 +243,10 @@ public final class RunReport {
 
   /** Returns the report sections that the experiments contribute. */
   public List<Section> tables() {
-    return reports.stream().flatMap(report -> report.tables(run).stream()).toList();
+    return Stream.concat(
+            reports.stream().flatMap(report -> report.tables(run).stream()),
+            ReplacedTrials.section(run).stream())
+        .toList();
   }
 
   /** Merges the {@link ExperimentReport#variants} of all experiments. */

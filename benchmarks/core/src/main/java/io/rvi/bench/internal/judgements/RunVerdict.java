@@ -65,7 +65,7 @@ public final class RunVerdict {
                 warning);
       }
     }
-
+    VoidAttempts.of(run).judge(verdict);
     return verdict;
   }
 

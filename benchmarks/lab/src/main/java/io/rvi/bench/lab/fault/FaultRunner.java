@@ -2,6 +2,7 @@ package io.rvi.bench.lab.fault;
 
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.internal.NoTarget;
 import io.rvi.spi.StartException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,8 @@ public final class FaultRunner {
 
   /** Whether the last fault was healed or the schedule was abandoned. It never reverts to false. */
   private volatile boolean over;
+
+  private volatile boolean isVoidBeforeFaults;
 
   /**
    * Creates a runner.
@@ -71,11 +74,17 @@ public final class FaultRunner {
     return over;
   }
 
+  /** Whether {@link #run} gave up before it had done anything to the cluster. */
+  public boolean isVoidBeforeFaults() {
+    return isVoidBeforeFaults;
+  }
+
   private FaultOutcome runAll(FaultSchedule schedule, long startNs) {
     List<FaultOutcome.Event> events = new ArrayList<>();
     Health health = new Health(cluster, topic);
     Optional<String> sick = health.await(patience);
     if (sick.isPresent()) {
+      isVoidBeforeFaults = true;
       return new FaultOutcome(events, sick.map(why -> "not whole before the faults: " + why));
     }
     Scene scene = new Scene(cluster, topic, 0, new SplittableRandom(schedule.seed()));
@@ -128,6 +137,7 @@ public final class FaultRunner {
           ? Optional.empty()
           : Optional.of("fault did not land: " + name + ": " + proof.evidence());
     } catch (LabException e) {
+      isVoidBeforeFaults = events.isEmpty() && NoTarget.explains(e);
       return Optional.of("fault could not be done: " + name + ": " + e.getMessage());
     } catch (StartException e) {
       return Optional.of("fault could not be healed: " + name + ": " + e.getMessage());

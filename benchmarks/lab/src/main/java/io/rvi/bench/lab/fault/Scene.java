@@ -2,7 +2,7 @@ package io.rvi.bench.lab.fault;
 
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.Cluster;
-import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.internal.NoTarget;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
 import java.util.ArrayList;
@@ -46,12 +46,12 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
         "controller",
         () -> {
           if (cluster.zooKeeper().isEmpty()) {
-            throw new LabException("backend " + cluster.spec().backend() + " has no controller");
+            throw NoTarget.exception("backend " + cluster.spec().backend() + " has no controller");
           }
           try {
             return cluster.zooKeeper().get().controller();
           } catch (StartException e) {
-            throw new LabException("cannot ask for the controller: " + e.getMessage(), e);
+            throw NoTarget.exception("cannot ask for the controller: " + e.getMessage(), e);
           }
         });
   }
@@ -63,7 +63,7 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
    */
   List<NodeId> pick(List<NodeId> candidates, int count) {
     if (candidates.size() < count) {
-      throw new LabException(
+      throw NoTarget.exception(
           "cannot aim at " + count + " of " + candidates.size() + " nodes: " + candidates);
     }
     List<NodeId> left = new ArrayList<>(candidates);
@@ -83,7 +83,7 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
       }
       PollDelay.millis(POLL_MS);
     }
-    throw new LabException("no " + what + " to aim at for " + LEADER_WAIT_MS + " ms");
+    throw NoTarget.exception("no " + what + " to aim at for " + LEADER_WAIT_MS + " ms");
   }
 
   /** A lookup that may have no result yet. */

@@ -5,10 +5,12 @@ import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.Replacements;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.Volumes;
 import io.rvi.spi.Capability;
 import io.rvi.spi.StartException;
@@ -27,6 +29,7 @@ public final class DurabilityRun {
   private final DurabilityPlan plan;
   private final Duration resumeMax;
   private DurabilityFinding.@Nullable Trial trial;
+  private boolean isVoidBeforeFault;
 
   /** Prepares the step. */
   public DurabilityRun(
@@ -39,12 +42,28 @@ public final class DurabilityRun {
 
   /** Runs the step. A failure is returned in the finding rather than thrown. */
   public DurabilityFinding run() throws InterruptedException {
-    String failure = StepWork.failure(() -> trial = measure());
+    String failure = StepWork.failure(this::measureAndReplace);
     return new DurabilityFinding(
         step.cell().name(), step.event(), step.fork(), context.seed(), trial, failure);
   }
 
-  private DurabilityFinding.Trial measure()
+  private void measureAndReplace()
+      throws StartException, TrialException, IOException, InterruptedException {
+    Replacements replacements =
+        new Replacements(context, step, DurabilityAnalysis.NAME, step.cell(), step.event().label());
+    Path history = context.raw().file(step, DurabilityTrial.HISTORY);
+    while (trial == null) {
+      try {
+        trial = measure(Objects.requireNonNull(history.getParent()));
+      } catch (StartException | TrialException | LabException e) {
+        if (!isVoidBeforeFault || !replacements.replace(String.valueOf(e.getMessage()), history)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private DurabilityFinding.Trial measure(Path directory)
       throws StartException, TrialException, IOException, InterruptedException {
     ClusterSpec spec = context.spec(step.cell()).startingOften();
     Map<String, String> settings = new TreeMap<>(spec.settings());
@@ -53,14 +72,29 @@ public final class DurabilityRun {
     if (step.event().takesPower()) {
       spec = spec.withVolumes(Volumes.LOOP_MOUNTS);
     }
-    Path directory =
-        Objects.requireNonNull(context.raw().file(step, "durability.history").getParent());
-    try (Cluster cluster = context.lab().start(spec)) {
+    isVoidBeforeFault = false;
+    try (Cluster cluster = start(spec)) {
       if (!cluster.backend().capabilities().contains(Capability.OFFLINE_READING)) {
         throw new TrialException(
             "backend " + step.cell().backend() + " cannot read a stopped replica", null);
       }
-      return new DurabilityTrial(cluster, step, plan, resumeMax, directory, context.seed()).run();
+      DurabilityTrial attempt =
+          new DurabilityTrial(cluster, step, plan, resumeMax, directory, context.seed());
+      try {
+        return attempt.run();
+      } finally {
+        isVoidBeforeFault = attempt.isVoidBeforeFault();
+      }
+    }
+  }
+
+  private Cluster start(ClusterSpec spec) throws StartException {
+    try {
+      return context.lab().start(spec);
+    } catch (StartException e) {
+      // A setting that was refused once would be refused again.
+      isVoidBeforeFault = e.kind() != StartException.Kind.CONFIGURATION;
+      throw e;
     }
   }
 

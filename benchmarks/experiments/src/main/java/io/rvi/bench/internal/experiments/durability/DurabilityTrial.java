@@ -34,6 +34,7 @@ import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.internal.trial.recovery.RetriedRequest;
 import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.lab.fault.Injected;
@@ -62,6 +63,8 @@ import org.jspecify.annotations.Nullable;
  * records, both by the checker and independently by {@link AckLedger}.
  */
 final class DurabilityTrial {
+  static final String HISTORY = "durability.history";
+
   private static final String TOPIC = "durability";
 
   /** How long to wait for all replicas to catch up. */
@@ -88,6 +91,8 @@ final class DurabilityTrial {
   private final List<String> proofs = new ArrayList<>();
   private final List<String> remarks = new ArrayList<>();
   private boolean isServed;
+  private boolean isVoidBeforeFault;
+  private boolean hasFaultBegun;
 
   /**
    * Prepares a trial.
@@ -125,15 +130,24 @@ final class DurabilityTrial {
    */
   DurabilityFinding.Trial run()
       throws TrialException, StartException, IOException, InterruptedException {
-    Path file = directory.resolve("durability.history");
+    Path file = directory.resolve(HISTORY);
     List<String> names = cluster.nodes().stream().map(NodeId::toString).toList();
     Seen seen;
     try (HistoryWriter history =
             new HistoryWriter(file, new HistoryEvent.Begun(TOPIC + "-0", names));
         LogClient client = cluster.connect("durability", Map.of())) {
-      Topics.create(client, TOPIC, cell.replicas());
-      requireLevel();
-      seen = harm(client, history);
+      try {
+        Topics.create(client, TOPIC, cell.replicas());
+        requireLevel();
+        seen = harm(client, history);
+      } catch (TrialException | LabException e) {
+        if (!hasFaultBegun) {
+          // Complete the history, so that a replacement cannot hide a lost record.
+          readDisks(CheckedLoad.scan(cluster, history, cell.recordBytes()));
+          isVoidBeforeFault = true;
+        }
+        throw e;
+      }
       LogScan scan = CheckedLoad.scan(cluster, history, cell.recordBytes());
       readBack(scan, RestartProbe.forReads(event, cell, seen.resumption().outageMs() == null));
       readDisks(scan);
@@ -159,6 +173,14 @@ final class DurabilityTrial {
         event.takesPower() ? (Double) AckFile.lostSeconds(ledger, file) : null,
         seen.heldBefore(),
         seen.resumption().afterRestartMs());
+  }
+
+  /**
+   * Whether {@link #run} failed before the event's fault, and has read the disks. Killing the
+   * replicas that are not to acknowledge only prepares that fault.
+   */
+  boolean isVoidBeforeFault() {
+    return isVoidBeforeFault;
   }
 
   /** What the trial observed up to the point at which all replicas had restarted. */
@@ -252,7 +274,7 @@ final class DurabilityTrial {
       // Otherwise the nodes and the client would count different numbers of lost records, because a
       // node cannot know whether an acknowledgement reached the client.
       long faultNs = System.nanoTime();
-      prove(Harm.kill(cluster, victims));
+      takeDown(victims, victims);
       return faultNs;
     }
     List<NodeId> intact = comesLast(acknowledging, victims);
@@ -317,6 +339,7 @@ final class DurabilityTrial {
   }
 
   private void takeDown(List<NodeId> nodes, List<NodeId> victims) throws TrialException {
+    hasFaultBegun = true;
     boolean losesPower = event.takesPower() && nodes.equals(victims);
     prove(losesPower ? Harm.powerLoss(cluster, nodes) : Harm.kill(cluster, nodes));
   }

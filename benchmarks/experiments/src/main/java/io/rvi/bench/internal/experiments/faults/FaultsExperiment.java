@@ -10,12 +10,14 @@ import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.Replacements;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Volumes;
@@ -25,6 +27,7 @@ import io.rvi.bench.report.FaultFiles;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -138,7 +141,12 @@ public final class FaultsExperiment implements Experiment {
 
   private static String run(TrialContext trial, Plan.Extra extra, FaultStep step)
       throws InterruptedException {
-    FaultFinding found = new FaultRun(trial.lab()).run(step, trial.file(extra, FaultRun.HISTORY));
+    Path history = trial.file(extra, FaultRun.HISTORY);
+    Step place = new Step.CellStep(extra.cell(), extra.fork());
+    Replacements replacements =
+        new Replacements(trial, place, FaultsAnalysis.NAME, extra.cell(), "");
+    FaultFinding found =
+        new FaultRun(trial.lab()).run(step, history, why -> replacements.replace(why, history));
     trial.store(extra, found.trial());
     return found.trial().events().size() + " faults, " + found.lines().get(0);
   }

@@ -80,6 +80,7 @@ record MainFigure(String name, Kind kind, String meaning) {
           DISK_LOSSES_IN_SYNC,
           LOST,
           of("duplicated", Kind.TOTAL, "Records stored more than once"),
+          of(Labels.REPLACED, Kind.TOTAL, "Attempts that were void before their fault"),
           of("healthyGap", Kind.OUTAGE, "Longest gap in writes without a failure"),
           of("outage", Kind.OUTAGE, "Write stall after the leader crash or other event"),
           of("followerOutage", Kind.OUTAGE, "Write stall after a follower crash"));

@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.recovery.Recovery;
@@ -25,6 +26,7 @@ import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
 import io.rvi.bench.lab.fault.Proof;
 import io.rvi.bench.lab.fault.Scene;
+import io.rvi.bench.lab.internal.NoTarget;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.spi.StartException;
@@ -34,9 +36,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -160,6 +164,27 @@ public final class OutageCluster implements AutoCloseable {
    */
   public OutageFinding.Trial trial(OutageEvent event)
       throws TrialException, StartException, InterruptedException {
+    return trial(event, reason -> false);
+  }
+
+  /**
+   * Like {@link #trial(OutageEvent)}, but may try again if the event finds no node to aim at.
+   *
+   * @param replaces receives the reason for such an attempt, and returns whether to try again
+   */
+  public OutageFinding.Trial trial(OutageEvent event, Predicate<String> replaces)
+      throws TrialException, StartException, InterruptedException {
+    while (true) {
+      Optional<OutageFinding.Trial> trial = attempt(event, replaces);
+      if (trial.isPresent()) {
+        return trial.get();
+      }
+    }
+  }
+
+  /** Returns empty if the attempt is to be replaced. */
+  private Optional<OutageFinding.Trial> attempt(OutageEvent event, Predicate<String> replaces)
+      throws TrialException, StartException, InterruptedException {
     QuiescenceWait.Settled settled = settling.await("before " + event.label());
     Timers.Timer timer = timers.governing(event, settled.state().leaderControls());
     OutageFinding.Setup setup =
@@ -167,9 +192,10 @@ public final class OutageCluster implements AutoCloseable {
     if (event != OutageEvent.NONE) {
       loaded.faultBegins();
     }
-    return event == OutageEvent.ROLLING_RESTART
-        ? rollingRestart(setup)
-        : single(event, settled.state(), setup);
+    if (event == OutageEvent.ROLLING_RESTART) {
+      return Optional.of(rollingRestart(setup));
+    }
+    return single(event, settled.state(), setup, replaces);
   }
 
   /**
@@ -188,8 +214,11 @@ public final class OutageCluster implements AutoCloseable {
     return loaded;
   }
 
-  private OutageFinding.Trial single(
-      OutageEvent event, QuiescenceWait.State before, OutageFinding.Setup setup)
+  private Optional<OutageFinding.Trial> single(
+      OutageEvent event,
+      QuiescenceWait.State before,
+      OutageFinding.Setup setup,
+      Predicate<String> replaces)
       throws TrialException, StartException, InterruptedException {
     OpenLoop loop = loaded.loop();
     try (Watched watched = watch(event, before.epoch())) {
@@ -198,13 +227,28 @@ public final class OutageCluster implements AutoCloseable {
       try {
         injected = inject(event, scene);
       } catch (LabException e) {
-        String why = Fleet.redact(String.valueOf(e.getMessage()));
-        return failed(event, injectedNs, setup, "could not be done: " + why);
+        String why = "could not be done: " + Fleet.redact(String.valueOf(e.getMessage()));
+        return NoTarget.explains(e) && replaces.test(why)
+            ? Optional.empty()
+            : Optional.of(failed(event, injectedNs, setup, why));
       }
       long effectiveNs = loop.elapsedNs();
-      Recovery recovery = awaitRecovery(event, before.leader(), effectiveNs);
+      // If the event does not remove the leader, the stall might begin only when the failure is
+      // detected, well after the injection.
+      long noticedNs =
+          effectiveNs + (event.takesTheLeader() ? 0 : DETECTIONS_WATCHED * detection.toNanos());
+      Recovery recovery = awaitWrites(event, before.leader(), noticedNs);
+      if (recovery == Recovery.RESUMED) {
+        Thread.sleep(AFTER_MS);
+      }
       Proof proof = injected.landed();
       long healedNs = loop.elapsedNs();
+      if (recovery == Recovery.RESUMED) {
+        // The observation ends within a gap. Only an acknowledgement under the fault shows that
+        // this gap is not a stop.
+        recovery = awaitWrites(event, before.leader(), healedNs);
+        healedNs = recovery == Recovery.RESUMED ? healedNs : loop.elapsedNs();
+      }
       injected.heal();
       if (KILL_ZOOKEEPER.contains(event)) {
         cluster.zooKeeper().orElseThrow().awaitServers();
@@ -213,28 +257,25 @@ public final class OutageCluster implements AutoCloseable {
       OutageFinding.Times times =
           watched.times(injectedNs, effectiveNs, healedNs, loop.elapsedNs());
       if (recovery == Recovery.UNDECIDED) {
-        return failed(event, injectedNs, setup, "undecided: " + RecoveryWatch.TOO_SLOW);
+        return Optional.of(
+            failed(event, injectedNs, setup, "undecided: " + RecoveryWatch.TOO_SLOW));
       }
       boolean victimControlled = event.takesTheLeader() && before.leaderControls();
-      return finding(event, injected.what(), proof, victimControlled, times, setup);
+      OutageFinding.Gap gap =
+          OutageTiming.of(loop.operations(), times, recovery == Recovery.RESUMED);
+      return Optional.of(
+          finding(event, injected.what(), proof, victimControlled, times, gap, setup));
     }
   }
 
-  private Recovery awaitRecovery(OutageEvent event, NodeId leader, long effectiveNs)
+  private Recovery awaitWrites(OutageEvent event, NodeId leader, long sinceNs)
       throws TrialException, InterruptedException {
-    // If the event does not remove the leader, the stall might begin only when the failure is
-    // detected, well after the injection.
-    long noticedNs =
-        effectiveNs + (event.takesTheLeader() ? 0 : DETECTIONS_WATCHED * detection.toNanos());
     Recovery recovery =
         recoveries.await(
-            () -> loaded.loop().committedSince(noticedNs),
+            () -> loaded.loop().committedSince(sinceNs),
             StopTheory.predicted(ExpectedStops.after(event, cell)),
             event.takesTheLeader() ? Set.of(leader) : Set.of());
     loaded.requireRunning();
-    if (recovery == Recovery.RESUMED) {
-      Thread.sleep(AFTER_MS);
-    }
     return recovery;
   }
 
@@ -252,15 +293,15 @@ public final class OutageCluster implements AutoCloseable {
         setup);
   }
 
-  private OutageFinding.Trial finding(
+  private static OutageFinding.Trial finding(
       OutageEvent event,
       String what,
       Proof proof,
       boolean victimControlled,
       OutageFinding.Times times,
+      OutageFinding.@Nullable Gap measured,
       OutageFinding.Setup setup) {
-    OutageFinding.Gap gap =
-        proof.landed() ? OutageTiming.of(loaded.loop().operations(), times) : null;
+    OutageFinding.Gap gap = proof.landed() ? measured : null;
     String reason =
         !proof.landed()
             ? "did not land"
@@ -286,8 +327,11 @@ public final class OutageCluster implements AutoCloseable {
     long levelNs = loop.elapsedNs();
     Thread.sleep(AFTER_MS);
     long endNs = loop.elapsedNs();
+    boolean hasResumed =
+        BoundedWait.until(() -> loop.committedSince(endNs), LoadedCluster.SERVING_MAX);
+    long untilNs = hasResumed ? endNs : loop.elapsedNs();
     OutageFinding.Times times =
-        new OutageFinding.Times(injectedNs, levelNs, endNs, endNs, null, null, null);
+        new OutageFinding.Times(injectedNs, levelNs, untilNs, untilNs, null, null, null);
     Proof proof = new Proof(landed, String.join("; ", evidence));
     return finding(
         OutageEvent.ROLLING_RESTART,
@@ -295,6 +339,7 @@ public final class OutageCluster implements AutoCloseable {
         proof,
         false,
         times,
+        OutageTiming.of(loop.operations(), times, hasResumed),
         setup);
   }
 
@@ -391,7 +436,8 @@ public final class OutageCluster implements AutoCloseable {
       } catch (StartException unhealed) {
         e.addSuppressed(unhealed);
       }
-      throw e;
+      // The loss of the quorum has landed, so this must not pass for a fault without a target.
+      throw new LabException(String.valueOf(e.getMessage()), e);
     }
   }
 
@@ -401,6 +447,6 @@ public final class OutageCluster implements AutoCloseable {
         cluster,
         cluster
             .leader(scene.topic(), scene.partition())
-            .orElseThrow(() -> new LabException("no leader to cut off")));
+            .orElseThrow(() -> NoTarget.exception("no leader to cut off")));
   }
 }

@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.OutageTable;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.documents.render.Section;
@@ -13,6 +14,7 @@ import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.figures.description.TrialRow;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.internal.stored.plan.Scenarios;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
 import io.rvi.bench.report.DerivedTables;
@@ -166,7 +168,7 @@ public final class OutageReporter implements ExperimentReport {
         check.audit(raw + "outage.history", cluster.audit());
         check.file(
             raw + "outage.csv.gz",
-            file -> checkGaps(OperationTimes.acksNs(file), cluster.trials()));
+            file -> checkGaps(OperationTimes.acksNs(file), cluster.trials(), run.plan()));
       }
     }
   }
@@ -175,12 +177,18 @@ public final class OutageReporter implements ExperimentReport {
    * Returns a complaint for each trial whose stored outage does not match the acknowledgement
    * times.
    */
-  public static List<String> checkGaps(long[] acksNs, List<OutageFinding.Trial> trials) {
+  public static List<String> checkGaps(long[] acksNs, List<OutageFinding.Trial> trials, Plan plan) {
     List<String> complaints = new ArrayList<>();
     for (OutageFinding.Trial trial : trials) {
       if (trial.gap() != null) {
         long stored = trial.gap().lengthNs();
-        long again = longestGapNs(acksNs, trial.times().injectedNs(), trial.times().healedNs());
+        // A gap that was open at the end of the observation must end with an acknowledgement.
+        long healedNs = trial.times().healedNs();
+        long untilNs =
+            Rules.of(plan).closesLastGap() && trial.gap().toNs() > healedNs
+                ? Arrays.stream(acksNs).filter(ack -> ack > healedNs).findFirst().orElse(healedNs)
+                : healedNs;
+        long again = longestGapNs(acksNs, trial.times().injectedNs(), untilNs);
         String complaint =
             "the outage after " + trial.what() + " is " + again + " ns, not " + stored;
         complaints.addAll(RawCheck.expect(again == stored, complaint));

@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.Replacements;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.load.OutcomeCounts;
@@ -64,7 +65,9 @@ final class OutageRun {
             context.seed())) {
       try {
         for (OutageEvent event : step.events()) {
-          trials.add(session.trial(event));
+          Replacements replacements =
+              new Replacements(context, step, OutageAnalysis.NAME, step.cell(), event.label());
+          trials.add(session.trial(event, replacements::replace));
         }
       } finally {
         conclude(session.end());

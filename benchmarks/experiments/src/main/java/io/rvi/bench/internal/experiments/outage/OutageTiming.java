@@ -25,10 +25,16 @@ final class OutageTiming {
   /**
    * The outage of an event.
    *
+   * @param hasResumed whether an append was acknowledged after the observation had ended and before
+   *     the fault was healed
    * @return null when no append was acknowledged before the event
    */
-  static OutageFinding.@Nullable Gap of(OperationLog operations, OutageFinding.Times times) {
-    Optional<Outage> outage = Outage.after(operations, times.injectedNs(), times.healedNs());
+  static OutageFinding.@Nullable Gap of(
+      OperationLog operations, OutageFinding.Times times, boolean hasResumed) {
+    Optional<Outage> outage =
+        hasResumed
+            ? Outage.resumed(operations, times.injectedNs(), times.healedNs())
+            : Outage.after(operations, times.injectedNs(), times.healedNs());
     if (outage.isEmpty()) {
       return null;
     }

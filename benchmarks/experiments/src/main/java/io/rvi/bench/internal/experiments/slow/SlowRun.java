@@ -21,6 +21,7 @@ import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.OpenResources;
 import io.rvi.bench.internal.trial.PairedGroup;
 import io.rvi.bench.internal.trial.PartitionPoller;
+import io.rvi.bench.internal.trial.Replacements;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
@@ -34,6 +35,7 @@ import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
 import io.rvi.bench.lab.fault.Proof;
 import io.rvi.bench.lab.fault.Scene;
+import io.rvi.bench.lab.internal.NoTarget;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.Operation;
@@ -106,6 +108,7 @@ public final class SlowRun implements PairedGroup.Member {
       SlowLevel level,
       String what,
       Proof proof,
+      boolean lackedTarget,
       SlowFinding.Times times,
       SlowFinding.Roles rolesBefore,
       SlowFinding.Roles rolesDuring) {
@@ -218,7 +221,13 @@ public final class SlowRun implements PairedGroup.Member {
     if (step.levels().contains(level)) {
       LoadedCluster running = Objects.requireNonNull(loaded);
       running.release();
-      made.add(make(level, running, Objects.requireNonNull(scene)));
+      Replacements replacements =
+          new Replacements(context, place, SlowAnalysis.NAME, step.cell(), level.label());
+      Made attempt;
+      do {
+        attempt = make(level, running, Objects.requireNonNull(scene));
+      } while (attempt.lackedTarget() && replacements.replace(attempt.proof().evidence()));
+      made.add(attempt);
       running.hold();
     }
   }
@@ -266,12 +275,13 @@ public final class SlowRun implements PairedGroup.Member {
       SlowFinding.Times times =
           new SlowFinding.Times(
               fromNs, injectedNs, done.effectiveNs(), done.healedNs(), loop.elapsedNs());
-      return new Made(level, done.what(), done.proof(), times, before, during);
+      return new Made(level, done.what(), done.proof(), done.lackedTarget(), times, before, during);
     }
   }
 
   /** The description, evidence and times of an injected fault. */
-  private record Done(String what, Proof proof, long effectiveNs, long healedNs) {}
+  private record Done(
+      String what, Proof proof, boolean lackedTarget, long effectiveNs, long healedNs) {}
 
   private Done hold(SlowLevel level, LoadedCluster loaded, Scene scene, long injectedNs)
       throws StartException, InterruptedException {
@@ -287,11 +297,11 @@ public final class SlowRun implements PairedGroup.Member {
       Proof proof = injected.landed();
       long healedNs = loop.elapsedNs();
       injected.heal();
-      return new Done(injected.what(), proof, effectiveNs, healedNs);
+      return new Done(injected.what(), proof, false, effectiveNs, healedNs);
     } catch (LabException e) {
       long nowNs = loop.elapsedNs();
       Proof none = new Proof(false, "could not be done: " + e.getMessage());
-      return new Done(level.label(), none, nowNs, nowNs);
+      return new Done(level.label(), none, NoTarget.explains(e), nowNs, nowNs);
     }
   }
 
@@ -314,7 +324,7 @@ public final class SlowRun implements PairedGroup.Member {
     } while (loop.elapsedNs() < untilNs);
     Proof proof =
         new Proof(landed, pauses + " times in the stopped state" + (landed ? "" : ", or not"));
-    return new Done("pauses " + victims, proof, beganNs, loop.elapsedNs());
+    return new Done("pauses " + victims, proof, false, beganNs, loop.elapsedNs());
   }
 
   private static void sleepUntil(OpenLoop loop, long untilNs) throws InterruptedException {
@@ -364,11 +374,11 @@ public final class SlowRun implements PairedGroup.Member {
         scene
             .cluster()
             .leader(scene.topic(), scene.partition())
-            .orElseThrow(() -> new LabException("no leader"));
+            .orElseThrow(() -> NoTarget.exception("no leader"));
     List<NodeId> picked = new ArrayList<>(scene.running());
     picked.remove(leader);
     if (picked.size() < followers) {
-      throw new LabException("not so many followers: " + picked);
+      throw NoTarget.exception("not so many followers: " + picked);
     }
     while (picked.size() > followers) {
       picked.remove(scene.random().nextInt(picked.size()));

@@ -91,4 +91,10 @@ final class StallTest {
     assertThat(stall(0, due -> due == 600 || due == 3_100 ? due + 300 : due + 5))
         .isEqualTo(new Stall(5, false, true));
   }
+
+  @Test
+  void shouldNotTakeAShortWaitThatIsOpenAtTheHealForAStop() {
+    assertThat(stall(0, due -> due + (due == 2_900 ? 120 : 5)))
+        .isEqualTo(new Stall(100, false, true));
+  }
 }

@@ -2,7 +2,10 @@ package io.rvi.bench.internal.experiments.outage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
@@ -10,8 +13,10 @@ import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.ScriptedLog;
 import io.rvi.bench.load.VirtualClock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests how outage lengths are computed from known acknowledgement times. */
@@ -46,7 +51,7 @@ class OutageTimingTest {
   }
 
   private static OutageFinding.Gap gap(OperationLog operations) {
-    return Objects.requireNonNull(OutageTiming.of(operations, TIMES));
+    return Objects.requireNonNull(OutageTiming.of(operations, TIMES, true));
   }
 
   @Test
@@ -95,11 +100,35 @@ class OutageTimingTest {
                     ? sentNs + ONE_MS_NS
                     : Math.max(sentNs, EVENT_NS + 2_600 * ONE_MS_NS));
 
-    OutageFinding.Gap gap = gap(operations);
+    OutageFinding.Gap gap = Objects.requireNonNull(OutageTiming.of(operations, TIMES, false));
 
     assertThat(gap.ended()).isFalse();
     assertThat(gap.lengthNs()).isBetween(2_498 * ONE_MS_NS, 2_502 * ONE_MS_NS);
     assertThat(gap.backNs()).isNull();
     assertThat(gap.healGapNs()).isBetween(2_590 * ONE_MS_NS, 2_610 * ONE_MS_NS);
+  }
+
+  @Test
+  void shouldCloseAGapThatIsOpenWhenTheObservationEnds() throws Exception {
+    // given a log whose only pause lasts from 19 ms before the end until 5 ms after it
+    long fromNs = TIMES.healedNs() - 19 * ONE_MS_NS;
+    long toNs = TIMES.healedNs() + 5 * ONE_MS_NS;
+    OperationLog operations =
+        answering(sentNs -> sentNs >= fromNs && sentNs < toNs ? toNs : sentNs + ONE_MS_NS);
+
+    OutageFinding.Gap gap = gap(operations);
+
+    assertThat(gap.ended()).isTrue();
+    assertThat(gap.lengthNs()).isBetween(23 * ONE_MS_NS, 25 * ONE_MS_NS);
+    assertThat(complaints(operations, gap, Plan.RULES)).isEmpty();
+    assertThat(complaints(operations, gap, 18)).hasSize(1);
+  }
+
+  private static List<String> complaints(OperationLog log, OutageFinding.Gap gap, int rules) {
+    Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+    return OutageReporter.checkGaps(
+        IntStream.range(0, log.size()).mapToLong(log::endedNs).sorted().toArray(),
+        List.of(new OutageFinding.Trial(OutageEvent.NONE, "none", "", null, false, TIMES, gap)),
+        Plan.of("test", 1, 1, shape, List.of(), null).withRules(rules));
   }
 }

@@ -4,6 +4,7 @@ import static io.rvi.bench.internal.experiments.outage.sweep.DetectionAnalysis.N
 
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.documents.Column;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.documents.ExperimentReport;
@@ -262,14 +263,16 @@ public final class SweepReporter implements ExperimentReport {
         if (level.audit() != null) {
           String raw = raw(found, level);
           check.audit(raw + ".history", level.audit());
-          check.file(raw + ".csv.gz", file -> checkGaps(OperationTimes.acksNs(file), level));
+          check.file(
+              raw + ".csv.gz", file -> checkGaps(OperationTimes.acksNs(file), level, run.plan()));
         }
       }
     }
   }
 
-  private static List<String> checkGaps(long[] acksNs, Level level) {
-    List<String> complaints = new ArrayList<>(OutageReporter.checkGaps(acksNs, level.kills()));
+  private static List<String> checkGaps(long[] acksNs, Level level, Plan plan) {
+    List<String> complaints =
+        new ArrayList<>(OutageReporter.checkGaps(acksNs, level.kills(), plan));
     for (Pause pause : level.pauses()) {
       long again = OutageReporter.longestGapNs(acksNs, pause.pausedNs(), pause.watchedNs());
       String complaint = "the stall around a pause is " + again + " ns, not " + pause.stallNs();

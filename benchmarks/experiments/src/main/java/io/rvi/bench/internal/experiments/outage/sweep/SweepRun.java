@@ -18,6 +18,7 @@ import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.PartitionPoller;
+import io.rvi.bench.internal.trial.Replacements;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
@@ -87,6 +88,7 @@ final class SweepRun {
   private void measure(TrialContext context, Plan.Extra extra)
       throws StartException, TrialException, IOException, InterruptedException {
     String files = SweepFinding.files(detectionMs);
+    Step step = new Step.CellStep(extra.cell(), extra.fork());
     try (OutageCluster session =
         OutageCluster.start(
             context.lab(),
@@ -102,7 +104,9 @@ final class SweepRun {
           pauses.add(pause(session, role));
         }
         for (Role role : shuffled(spec.kills())) {
-          kills.add(session.trial(role.kill));
+          Replacements replacements =
+              new Replacements(context, step, DetectionAnalysis.NAME, cell, role.kill.label());
+          kills.add(session.trial(role.kill, replacements::replace));
         }
       } finally {
         LoadedCluster.Ended ended = session.loaded().end();
@@ -110,7 +114,6 @@ final class SweepRun {
         List<Long> eventsNs = new ArrayList<>();
         pauses.forEach(pause -> eventsNs.add(pause.pausedNs()));
         kills.forEach(kill -> eventsNs.add(kill.times().injectedNs()));
-        Step step = new Step.CellStep(extra.cell(), extra.fork());
         ended.files().write(context.raw(), step, files, eventsNs);
       }
     }
