@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.tools.compare;
 
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +16,10 @@ public record Difference(String name, @Nullable String a, @Nullable String b, bo
 
   /** Describes the difference in one line. */
   public String text() {
-    return name
-        + ": "
-        + Objects.requireNonNullElse(a, "none")
-        + " against "
-        + Objects.requireNonNullElse(b, "none");
+    return name + ": " + orNone(a) + " against " + orNone(b);
+  }
+
+  private static String orNone(@Nullable String value) {
+    return value == null || value.isEmpty() ? "none" : value;
   }
 }
