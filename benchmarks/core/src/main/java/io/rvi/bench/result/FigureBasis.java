@@ -1,10 +1,9 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.stored.Corrections;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RecordedConditions;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.legacy.FalseStops;
 import io.rvi.bench.internal.stored.legacy.LegacyBases;
 import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.legacy.LegacyRoles;
@@ -173,11 +172,7 @@ public final class FigureBasis {
 
   /** Returns the correction of a figure that an earlier release derived wrongly. */
   public Optional<String> correction(CitedFigure figure) throws BundleException {
-    if (!FalseStops.mayAffect(figure, rules) || !bundle.has(RunFiles.FINDINGS)) {
-      return Optional.empty();
-    }
-    return FalseStops.correction(
-        figure, RunFiles.read(bundle, RunFiles.FINDINGS, Findings.class).outages());
+    return Corrections.of(bundle, rules, figure);
   }
 
   private String stated(ParityItem item, String backend) {
