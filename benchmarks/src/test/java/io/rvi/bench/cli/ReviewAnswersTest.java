@@ -103,7 +103,7 @@ final class ReviewAnswersTest {
           --survive power=one           | when all replicas were down and the last to fail lost power
           --survive power=one           | log.flush.interval.messages=1
           --survive power=one           | Kafka 4.4.0 with KRaft, unmodified.
-          --survive zone                | The p99 of rvi's ISR without fsync was 30.7 ms (unreliable) at 100 appends/s (3 replicas, same run)
+          --survive zone                | Kafka without fsync was 4.64 ms at 100 appends/s (3 replicas, same run). That run has no reliable p99
           --stall 2s                    | Kafka with failure detection 600ms met the stall limit (931 ms
           --survive disks=2             | Writing after 2 disk losses needs 5 replicas.
           --survive crashes=2,power=one | durabilityEvents=acker-last
@@ -120,39 +120,44 @@ final class ReviewAnswersTest {
           --p99 3ms --fsync 5ms         | Only ISR without fsync remains, but it is not confirmed
           --round-trip 70ms --stall 400ms | Neither protocol
           --round-trip 70ms --stall 900ms | election timeout of 210 ms
-          --survive power=all --round-trip 20ms | ISR: A write takes at least 20 ms. No run measured its p99
+          --survive power=all --round-trip 20ms | ISR: A write takes at least 20 ms. There is no latency figure
           --stall 15s                   | request.timeout.ms
           --stall 100ms                 | leader's crash can stall writes for 400 ms
-          --p99 10ms                    | 12.4 ms (unreliable) at 200 appends/s
+          --p99 10ms                    | The median latency of Raft on framed TCP with fsync was 1.77 ms at 200 appends/s
           --p99 10ms                    | fsync 0.17 ms
           --p99 100ms --round-trip 20ms | max.in.flight.requests.per.connection=1 gave 61.5 ms
           --survive zone+1,power=all --stall 3s | Raft needs 9 replicas with fsync. ISR needs 6 replicas with fsync and 9 controllers.
           --zones 3 --survive crashes=2 | A zone loss or 2 disk or power losses can lose records
           --zones 3 --survive crashes=2 | Only Raft also survives the loss of a zone.
           --zones 2 --survive crashes=1 | So can a zone loss.
-          --survive zone,crashes=2 --round-trip 50ms | Raft: A write takes at least 50 ms, assuming equal distances. No run measured
+          --survive zone,crashes=2 --round-trip 50ms | Raft: A write takes at least 50 ms, assuming equal distances. There is no latency figure
           --survive power=one --fsync 2ms | with injected stalls: 2ms + 30ms at 0.5%
-          --survive crashes=2           | The p99 of Kafka without fsync was 31.8 ms (unreliable) at 200 appends/s (4 replicas, same run)
+          --survive crashes=2           | Kafka without fsync was 4.64 ms at 100 appends/s (3 replicas, same run)
           --survive zone                | 3, or 6 with separate controllers, as Kafka advises
-          --stall 2s                    | A cautious choice is an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1026 ms
+          --stall 2s                    | The stall limit calls for an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1026 ms
           --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft on framed TCP with failure detection 600ms missed
           --survive zone --stall 1s     | which no run confirms. After a crash, Raft on framed TCP with failure detection 600ms missed
-          --survive zone --stall 2s     | After a zone loss, Kafka with failure detection 600ms met
-          --survive zone --fsync 2ms    | Raft: A write takes at least 2 ms. No run measured its p99
+          --survive zone --stall 2s     | After a zone loss, rvi's ISR with failure detection 600ms missed the stall limit (2220 ms
+          --survive zone --fsync 2ms    | Raft: A write takes at least 2 ms. There is no latency figure
           --zones 2 --survive crashes=1 --round-trip 50ms | Raft: A leader in the larger zone needs no round trip.
-          --zones 2 --survive crashes=1 --round-trip 70ms --stall 900ms | Raft: A leader in the larger zone needs no round trip. No run measured its p99 on a similar system. A cautious choice for the stall limit is an election timeout of 210 ms
+          --zones 2 --survive crashes=1 --round-trip 70ms --stall 900ms | Raft: A leader in the larger zone needs no round trip. There is no latency figure for a similar system. The stall limit calls for an election timeout of 210 ms
           --p99 10ms                    | Neither is confirmed to meet the limits; that takes a run on the target machines.
           --rate 40000                  | To keep writing while any 1 machine is down
           --rate 40000                  | Load 40000 records/s of 1024 B the same Leaders send
-          --rate 40000 --p99 10ms       | under a lighter load than yours, which cannot confirm the p99 limit
+          --rate 100000 --p99 50ms      | ratePerSecond=100000 -P recordBytes=1024B -P highRatePerSecond=0 -P duration=40s -P log.retention.bytes=512MiB
+          --rate 20 --p99 50ms          | ratePerSecond=20 -P recordBytes=1024B -P highRatePerSecond=0 -P duration=200s -P topology
+          --rate 1 --p99 50ms           | at a rate that is high enough for a p99
+          --rate 2000000 --p99 10ms     | under a lighter load than yours, which cannot confirm the p99 limit
           --rate 10 --record-bytes 4MiB --p99 10ms | under a lighter load than yours, which cannot confirm the p99 limit
           --rate 25000 --p99 10ms       | To time Raft on your hosts (about
-          --rate 40000 --zones 3        | Raft: No run measured its p99 on a similar system at this load.
+          --rate 40000 --zones 3        | Raft: There is no latency figure for a similar system at this load.
           --rate 40000                  | Kafka without fsync completed 24000 appends/s, but could not keep up with 48000 in 2 of 5 clusters (3 replicas, 1024 B records, one host
-          --rate 40000                  | Raft on framed TCP with fsync was 461 ms (unreliable) at 48000 appends/s
-          --rate 12000 --p99 20ms       | Kafka without fsync was 37.1 ms at 12000 appends/s (3 replicas, same run)
+          --rate 40000                  | Raft: There is no latency figure for a similar system at this load.
+          --rate 12000 --p99 20ms       | Kafka without fsync was 37.1 ms at 12000 appends/s (3 replicas, one host
           --rate 1000                   | Kafka without fsync was 15.2 ms at 1000 appends/s (3 replicas, same run)
-          --survive zone --p99 10ms     | The p99 of Raft on framed TCP with fsync was 112 ms (unreliable)
+          --survive zone --p99 10ms     | The median latency of Raft on framed TCP with fsync was 3.98 ms
+          --survive zone+1,power=all --stall 3s | ISR: There is no latency figure
+          --survive crashes=1           | on Kafka: 1 disk loss (records kept, but offline when all nodes crashed and 1 never returned)
           --survive crashes=2           | 3 crashes can stop writes.
           --survive zone+1              | So can a zone plus 2 crashes.
           --survive zone+1 --stall 20s  | By theory, an election timeout of 3000 ms fits the stall limit.
@@ -182,6 +187,13 @@ final class ReviewAnswersTest {
         "--survive crashes=2 --stall 400ms --p99 5ms",
         "--p99 5ms --rate 2000.5 --record-bytes 10",
         "--p99 10ms --rate 40000",
+        "--p99 50ms --rate 100000",
+        "--p99 50ms --rate 0.5",
+        "--p99 50ms --rate 5000000 --record-bytes 100",
+        "--p99 50ms --stall 2s --rate 100000",
+        "--survive zone --p99 50ms --stall 2s --rate 20000",
+        "--survive zone --p99 50ms --stall 2s --rate 10",
+        "--survive zone --p99 50ms --stall 2s --rate 100000",
         "--survive zone --stall 2s --p99 10ms --rate 40000 --record-bytes 1GiB",
         "--survive zone --stall 400ms",
         "--survive zone+1 --stall 5s"

@@ -63,7 +63,8 @@ final class ReviewCommandTest {
         rvi.run(0, "review", Checkout.bundle("20261230T062655Z-fd431d2f"), "--rate", "2500");
 
     assertThat(verdict.replaceAll("\\s+", " "))
-        .contains("was 32.6 ms (unreliable) at 2000 appends/s");
+        .contains("median latency of Kafka without fsync was 3.40 ms at 2000 appends/s")
+        .doesNotContain("32.6 ms");
   }
 
   @Test

@@ -46,6 +46,18 @@ final class PublishedReviewTest {
   }
 
   @Test
+  void shouldQuoteAndDrawNoStarvedTime() throws IOException {
+    StarvedTimes starved = StarvedTimes.ofPublished();
+    Map<String, String> charts = PublishedReview.get().indexCharts();
+
+    assertThat(starved.shownIn(PublishedReview.get().index())).isEmpty();
+    assertThat(starved.shownIn(charts.getOrDefault("reports/replicas.svg", ""))).isEmpty();
+    assertThat(starved.shownIn(charts.getOrDefault("reports/rates.svg", "")))
+        .as("the manual's chart of the sweep, which marks its starved points")
+        .hasSizeGreaterThan(1);
+  }
+
+  @Test
   void shouldKeepThePublishedReportsCurrent() throws IOException {
     Map<String, String> expected =
         new HashMap<>(PublishedReports.of(PublishedReview.RESULTS, PublishedReview.entries()));
@@ -161,7 +173,7 @@ final class PublishedReviewTest {
         .contains("prefers-color-scheme: dark", "{ fill: #17171b }")
         .containsOnlyOnce(">What each replica count survives and costs")
         .contains(
-            "raft-n5-group-1024/LatencyByReplicas.p50",
+            "raft-n4-group-1024/LatencyByReplicas.p50",
             "isr-n4-m2-none-1024/FailuresTolerated.writesResumeAfter")
         .contains("min.insync.replicas=2");
     assertThat(Jsoup.parse(PublishedReview.PAGE).select(".finding [data-bundle] svg")).isNotEmpty();
@@ -229,12 +241,12 @@ final class PublishedReviewTest {
         .doesNotContainPattern("(?i)\\byour?\\b|--[a-z]|click|#runs|not measured|five machines")
         .contains("\\[1\\]", "\n1. `rvi:", "p99 limit 10 ms", "(review-appendix.md)")
         .containsOnlyOnce(".svg)");
-    assertThat(List.of("figures/recommended.svg", "figures/append-latency.svg"))
-        .allSatisfy(
-            chart ->
-                assertThat(files.get(chart))
-                    .contains("deployment/isr-n3-m2-none-1024/append.p99")
-                    .doesNotContain("/kafka-"));
+    assertThat(files.get("figures/recommended.svg"))
+        .contains("distance/kafka-n3-m2-none-1024/2ms.p50", "distance/raft-n3-group-1024/2ms.p50")
+        .doesNotContain(".p99");
+    assertThat(files.get("figures/append-latency.svg"))
+        .contains("deployment/isr-n3-m2-none-1024/append.p50")
+        .doesNotContain("/kafka-", ".p99");
     assertThat(files.get(Review.APPENDIX))
         .contains("(figures/append-latency.svg)", "(figures/stalls.svg)", "Raft without fsync lost")
         .contains("rvi's ISR without fsync lost 2061 of 3212 records and stayed offline")

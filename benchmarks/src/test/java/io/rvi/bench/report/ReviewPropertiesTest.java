@@ -350,6 +350,24 @@ final class ReviewPropertiesTest {
   }
 
   @Test
+  void shouldQuoteAndDrawNoStarvedTime() throws IOException {
+    StarvedTimes starved = StarvedTimes.ofPublished();
+    for (Page page : PAGES) {
+      assertThat(starved.shownIn(page.text + page.chart)).as("%s", page).isEmpty();
+    }
+    // The HTML page holds the answers for all settings of its controls, and is slow to write.
+    Random random = new Random(2);
+    for (int i = 0; i < 5; i++) {
+      Requirements wanted = requirements(random);
+      PublishedReview.get()
+          .files(wanted, ORIGIN)
+          .forEach(
+              (name, text) ->
+                  assertThat(starved.shownIn(text)).as("%s of %s", name, wanted).isEmpty());
+    }
+  }
+
+  @Test
   void shouldClaimNoCapacity() {
     for (Page page : PAGES) {
       assertThat(page.line("To keep writing")).as("%s", page).startsWith("To keep writing while");
@@ -371,7 +389,7 @@ final class ReviewPropertiesTest {
   @Test
   void shouldCallNoTimerCautiousBesideAMiss() {
     for (Page page : PAGES) {
-      assertThat(page.text).doesNotContainPattern("cautious.*missed the stall limit");
+      assertThat(page.text).doesNotContainPattern("stall limit calls for.*missed the stall limit");
     }
   }
 

@@ -5,6 +5,7 @@ import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.tools.review.Limit.Status;
+import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
 import java.util.ArrayList;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
 /**
  * Suggests the single run that would add the most evidence to a recommendation.
  *
- * <p>The run has at most 20,000 records per second, and records of at most 1 MiB. If that load is
- * too light to confirm the p99 limit that the review's reader requires, the advice says so.
+ * <p>A run that measures latency has the load of the review's reader, from 10 to 1,000,000 records
+ * per second and with records of at most 1 MiB. The advice says so if that is not the reader's.
  *
  * @param settings the settings that the run changes in the preset, as {@code key=value}
  */
@@ -35,8 +36,19 @@ record Advice(String purpose, List<String> settings) {
    */
   private static final int RECORD_BYTES_MAX = 1 << 20;
 
-  /** The largest value of {@code ratePerSecond} that every experiment accepts. */
-  private static final int RATE_MAX = Loads.RECORDED_RATE_MAX;
+  /** The rate of a run if the reader gave none. */
+  private static final int USUAL_RATE = 100;
+
+  /** At a lower rate, the appends that a p99 needs would take hours. */
+  private static final int RATE_MIN = 10;
+
+  /** The appends with which each repetition yields its own p99. */
+  private static final int APPENDS_MIN = 4_000;
+
+  private static final int SECONDS_MIN = 40;
+
+  /** What each replica keeps of a load that writes more. */
+  private static final long RETENTION_MIB = 512;
 
   /** Placeholder host names. Their number is also the maximum replica count of a suggested run. */
   private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");
@@ -52,7 +64,14 @@ record Advice(String purpose, List<String> settings) {
     if (isOpen(times.p99(), wanted.p99Ms())) {
       subjects.add(Subject.LATENCY);
     }
-    boolean timesStalls = isOpen(times.stall(), wanted.stallMs());
+    // Zone trials would share the rate of the latency load. If they cannot take it, they wait until
+    // the p99 is decided.
+    double rate = runnable(wanted.load()).recordsPerSecond();
+    boolean mustWait =
+        subjects.contains(Subject.LATENCY)
+            && wanted.survival().losesZone()
+            && (rate < USUAL_RATE || rate > Loads.RECORDED_RATE_MAX);
+    boolean timesStalls = isOpen(times.stall(), wanted.stallMs()) && !mustWait;
     if (timesStalls) {
       subjects.add(wanted.survival().losesZone() ? Subject.ZONES : Subject.STALLS);
     }
@@ -124,7 +143,7 @@ record Advice(String purpose, List<String> settings) {
     for (Subject subject : subjects) {
       settings.addAll(
           switch (subject) {
-            case LATENCY -> load(wanted.load());
+            case LATENCY -> load(backend, wanted.load());
             case STALLS -> List.of("outageReplicas=" + sizing.replicas());
             // Limit the number of partitions, because they share the preset's rate. To see a stall,
             // each partition needs two appends within even the shortest failure detection time.
@@ -145,7 +164,7 @@ record Advice(String purpose, List<String> settings) {
    * p99 that is pooled over repetitions cannot rule out a design, because a single bad repetition
    * can determine it.
    */
-  private static List<String> load(Load load) {
+  private static List<String> load(String backend, Load load) {
     Load run = runnable(load);
     List<String> settings = new ArrayList<>();
     settings.add("ratePerSecond=" + (long) run.recordsPerSecond());
@@ -154,14 +173,25 @@ record Advice(String purpose, List<String> settings) {
       // Disable the preset's second rate, which could far exceed the reader's bytes per second.
       settings.add("highRatePerSecond=0");
     }
-    settings.add("duration=40s");
+    long seconds = Math.max(SECONDS_MIN, (long) Math.ceil(APPENDS_MIN / run.recordsPerSecond()));
+    settings.add("duration=" + seconds + "s");
+    if (run.recordsPerSecond() > Loads.RECORDED_RATE_MAX
+        || run.recordsPerSecond() * run.recordBytes() * seconds > RETENTION_MIB << 20) {
+      settings.add("log.retention.bytes=" + RETENTION_MIB + "MiB");
+      if (backend.equals(Family.ISR.product)) {
+        // By default, Kafka deletes only segments of 1 GiB, and only every five minutes.
+        settings.add("kafka.log.segment.bytes=" + RETENTION_MIB / 4 + "MiB");
+        settings.add("kafka.log.retention.check.interval.ms=1000");
+      }
+    }
     return settings;
   }
 
   /** Returns the load that is closest to the reader's load and within the limits of a run. */
   private static Load runnable(Load load) {
+    double rate = load.isGiven() ? Math.ceil(load.recordsPerSecond()) : USUAL_RATE;
     return new Load(
-        Math.min(RATE_MAX, Math.max(100, Math.ceil(load.recordsPerSecond()))),
+        Math.min(Arrivals.RATE_MAX, Math.max(RATE_MIN, rate)),
         Math.min(RECORD_BYTES_MAX, Math.max(RECORD_BYTES_MIN, load.recordBytes())));
   }
 
@@ -169,9 +199,10 @@ record Advice(String purpose, List<String> settings) {
     if (!load.isGiven()) {
       return ", with your own ratePerSecond";
     }
-    return load.isCoveredBy(runnable(load))
-        ? ""
-        : " under a lighter load than yours, which cannot confirm the p99 limit";
+    if (!load.isCoveredBy(runnable(load))) {
+      return " under a lighter load than yours, which cannot confirm the p99 limit";
+    }
+    return load.recordsPerSecond() < RATE_MIN ? ", at a rate that is high enough for a p99" : "";
   }
 
   Sentence sentence(Function<List<String>, String> duration) {

@@ -35,10 +35,10 @@ record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) 
 
   private Optional<Bars> latencies() {
     List<Latency> all =
-        comparable(designs.stream().flatMap(one -> one.latency().stream()).toList(), Latency::p99);
+        comparable(designs.stream().flatMap(one -> one.latency().stream()).toList(), Latency::time);
     Map<String, List<Reading>> groups = new LinkedHashMap<>();
     groups.put("Median", all.stream().flatMap(one -> one.median().stream()).toList());
-    groups.put("p99", all.stream().map(Latency::p99).toList());
+    groups.put("p99", all.stream().filter(one -> !one.isMedian()).map(Latency::time).toList());
     return all.stream()
         .findFirst()
         .map(first -> new Bars("Append latency", "cluster", groups, first.network().words()));

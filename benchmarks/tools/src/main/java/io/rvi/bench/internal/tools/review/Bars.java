@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 record Bars(String title, String sample, Map<String, List<Reading>> groups, String conditions) {
   Stream<Reading> readings() {
-    return groups.values().stream().flatMap(List::stream).filter(Reading::hasValue);
+    return groups.values().stream().flatMap(List::stream).filter(Reading::isQuotable);
   }
 
   /** Returns the chart, or empty if it has no bars. */

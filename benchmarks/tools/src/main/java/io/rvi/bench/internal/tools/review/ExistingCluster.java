@@ -35,6 +35,16 @@ record ExistingCluster(List<Source> sources, String name) {
       return source.cite(figure, figure.shortText()).between(before, "");
     }
 
+    boolean isQuotable() {
+      return source.isQuotable(figure);
+    }
+
+    Sentence sentence(String name, boolean isShown) {
+      return isShown
+          ? words(" Its " + name + " was ").say(".")
+          : Sentence.of(" Its " + name + " has no reliable figure.");
+    }
+
     Measured asP99(Load wanted) {
       Load run = new Load(source.rate(), source.recordBytes());
       return Measured.p99(source, figure, words("a p99 of "))
@@ -102,15 +112,19 @@ record ExistingCluster(List<Source> sources, String name) {
             .findFirst();
     List<Found> stalls = worstFirst("stall.max");
     List<Found> unrecovered = worstFirst("unrecovered");
-    median.ifPresent(
-        one ->
-            opening
-                .append(one.words(" Its median was "))
-                .say(" at " + one.source().data().meanings().basis(one.figure()).load() + "."));
-    p99.ifPresent(one -> opening.append(one.words(" Its p99 was ")).say("."));
+    median
+        .filter(Found::isQuotable)
+        .ifPresent(
+            one ->
+                opening
+                    .append(one.words(" Its median was "))
+                    .say(" at " + one.source().data().meanings().basis(one.figure()).load() + "."));
+    p99.ifPresent(one -> opening.append(one.sentence("p99", one.isQuotable())));
+    // A problem of the run, such as a cluster that never recovered, does not undo an observed stall.
     stalls.stream()
         .findFirst()
-        .ifPresent(one -> opening.append(one.words(" Its longest stall was ")).say("."));
+        .ifPresent(
+            one -> opening.append(one.sentence("longest stall", one.figure().marks().isEmpty())));
     unrecovered.forEach(
         one -> opening.say(" It was not seen to recover in run " + one.source().key() + "."));
     return new Times(

@@ -61,7 +61,7 @@ final class FigureTable {
     addFailures();
     addStalls();
     library.nearest(wanted).stream()
-        .filter(one -> !shown(one.read("p50").stream()).isEmpty())
+        .filter(one -> hasFigure(shown(one.read("p50").stream())))
         .findFirst()
         .ifPresent(this::addLatencies);
     times(
@@ -274,24 +274,35 @@ final class FigureTable {
   }
 
   /**
-   * Finds the first run that has a reading of any design, and returns each design's first reading
-   * from that run.
+   * Finds the first run that has something to show for any design, and returns each design's first
+   * reading from that run.
    */
   private List<Reading> run(Stream<Reading> readings) {
     return Groups.by(readings.toList(), Reading::source).stream()
         .map(same -> shown(same.stream()))
-        .filter(same -> !same.isEmpty())
+        .filter(FigureTable::hasFigure)
         .findFirst()
         .orElse(List.of());
   }
 
+  private static boolean hasFigure(List<Reading> readings) {
+    return readings.stream().anyMatch(FigureTable::isWithheld)
+        ? readings.stream().anyMatch(Reading::isQuotable)
+        : !readings.isEmpty();
+  }
+
+  private static boolean isWithheld(Reading reading) {
+    return CitingRule.isTime(reading.figure()) && !reading.isQuotable();
+  }
+
   private void times(String title, String conditions, List<Reading> readings) {
-    if (readings.isEmpty()) {
+    if (!hasFigure(readings)) {
       return;
     }
     timesOfOneRun(title, conditions, readings);
     library
         .ofKafkaAlone(readings.get(0))
+        .filter(kafka -> !isWithheld(kafka))
         .ifPresent(
             kafka ->
                 timesOfOneRun(
@@ -336,6 +347,9 @@ final class FigureTable {
    * it.
    */
   static Sentence time(Reading reading) {
+    if (isWithheld(reading)) {
+      return new Sentence().tag("no reliable figure", "missing");
+    }
     CitedFigure figure = reading.source().details().shown(reading.figure());
     List<String> notes = reading.doubts();
     if (reading.source().isPooled(figure)) {

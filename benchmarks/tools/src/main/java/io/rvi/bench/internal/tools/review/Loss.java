@@ -47,9 +47,12 @@ record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
             source.readJmhCount("FailuresTolerated.lost"))
         .flatMap(List::stream)
         .forEach(one -> all.add(new Loss(one, "in crash trials")));
-    Stream.of("permanent-loss.lost", "permanent-loss-full.lost")
-        .flatMap(metric -> source.read(Subject.FAILURE_COUNTS, metric).stream())
-        .forEach(one -> all.add(new Loss(one, "when it restarted after a disk loss")));
+    source
+        .read(Subject.FAILURE_COUNTS, "permanent-loss.lost")
+        .forEach(one -> all.add(new Loss(one, "when all nodes crashed and some never returned")));
+    source
+        .read(Subject.FAILURE_COUNTS, "permanent-loss-full.lost")
+        .forEach(one -> all.add(new Loss(one, "when all replicas but one lost their disks")));
     source
         .read(Subject.ZONES, "records.lost")
         .forEach(one -> all.add(new Loss(one, "in zone trials")));

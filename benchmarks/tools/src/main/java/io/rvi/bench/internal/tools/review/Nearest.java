@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * cluster size that was measured with the same flush class, on a system that resembles the
  * reader's.
  *
- * <p>A p99 is quoted only from a run that meets these conditions:
+ * <p>A latency is quoted only if it is {@linkplain Source#isQuotable undisturbed}, and only from a
+ * run that meets these conditions:
  *
  * <ul>
  *   <li>The run used the recommended flush class. Its median latency is not below the shortest
@@ -25,25 +26,37 @@ import java.util.stream.Stream;
  *       reader gives {@code --fsync}, and only if that value is within a factor of two of the
  *       disk's median.
  *   <li>If the reader has several zones, the run did not use plain loopback.
+ *   <li>The run's replica count is within two of the recommended one.
  *   <li>The reader's rate and record size are at most 1.25 times those of the run. If the reader's
  *       rate is too high for the run's {@code ratePerSecond}, the run's {@code highRatePerSecond}
  *       is used.
  * </ul>
  *
- * <p>Among such runs, those on a typical network come first if the reader gave no round trip. Next,
- * the reader's own VALID runs are preferred, and then the rate that is nearest to the reader's,
- * which may be a step of a sweep. Among the best of these, a run that measured both protocols wins,
- * because only its times can be compared. After that, Kafka is preferred to rvi's ISR, and then the
- * nearest replica count wins.
+ * <p>Among such runs, those with a round trip below 5 ms come first if the reader gave none. Next,
+ * the reader's own VALID runs are preferred. Among the best of these, a run that measured both
+ * protocols wins, because only its times can be compared. After that, Kafka is preferred to rvi's
+ * ISR, then a usual client to one with a single request in flight, and then a p99 to a median. Ties
+ * go to a typical network, then to the rate that is nearest to the reader's, which may be a step of
+ * a sweep, and then to the nearest replica count.
  *
  * <p>A stall may be quoted from a run on any network, unless the reader's round trip and fsync time
  * add up to more than 5 ms. In that case, the run's hardware must resemble the reader's.
  */
 record Nearest(Library library, Sizing sizing, Requirements wanted) {
-  /** A p99 latency and the network over which it was measured. */
-  record Latency(Network network, Reading p99) {
+  private static final int REPLICAS_APART_MAX = 2;
+
+  /** A p99 or median latency, and the network over which it was measured. */
+  record Latency(Network network, Reading time) {
+    boolean isMedian() {
+      return time.figure().id().metric().equals(network.prefix() + "p50");
+    }
+
     Optional<Reading> median() {
-      return p99.sibling(network.prefix() + "p50").filter(Reading::hasValue);
+      return time.sibling(network.prefix() + "p50").filter(Reading::hasValue);
+    }
+
+    boolean isComparableWith(Latency other) {
+      return network.equals(other.network) && isMedian() == other.isMedian();
     }
   }
 
@@ -61,7 +74,7 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
     // Both protocols go through the ISR candidates in order, so that they choose the same run.
     for (Latency isr : isRaft ? others : own) {
       for (Latency raft : isRaft ? own : others) {
-        if (raft.network.equals(isr.network)) {
+        if (raft.isComparableWith(isr)) {
           return Optional.of(isRaft ? raft : isr);
         }
       }
@@ -84,27 +97,55 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
 
   private List<Latency> candidates(Requirements system) {
     Load load = wanted.load();
-    // If the reader gave no round trip, any network may be quoted, but typical ones are preferred.
-    Comparator<Latency> bySystem =
-        Comparator.<Latency>comparingDouble(
-                one -> system.roundTripMs() > 0 ? 0 : one.network.distance(system))
-            .thenComparingInt(one -> one.p99.source().rank())
-            .thenComparingDouble(one -> load.isGiven() ? one.network.rate() : 0);
+    Comparator<Latency> byRelevance =
+        Comparator.comparing(
+                (Latency one) ->
+                    system.roundTripMs() == 0 && one.network.roundTripMs() >= Network.DISTANT_MS)
+            .thenComparing(one -> !one.time.source().decides());
+    Comparator<Latency> byPreference =
+        byRelevance
+            .thenComparing(one -> !Family.of(sizing).isProduct(one.time.cell()))
+            .thenComparing(one -> one.time.hasOneRequestInFlight())
+            .thenComparing(Latency::isMedian)
+            .thenComparingDouble(one -> system.roundTripMs() > 0 ? 0 : one.network.distance(system))
+            .thenComparingInt(one -> one.time.source().rank())
+            .thenComparingDouble(one -> load.isGiven() ? one.network.rate() : 0)
+            .thenComparing(Latency::time, byDesign());
     boolean hasProductMissed =
         missedRate().filter(one -> Family.of(sizing).isProduct(one.count().cell())).isPresent();
     List<Latency> all =
         Stream.concat(library.nearest(system).stream(), sweeps())
             .filter(this::isSimilar)
             .flatMap(network -> network.atRatesFor(load))
-            .flatMap(network -> ofDesign(network.p99s()).map(p99 -> new Latency(network, p99)))
-            .filter(one -> load.isCoveredBy(one.network.loadOf(one.p99)))
-            .filter(one -> !hasProductMissed || Family.of(sizing).isProduct(one.p99.cell()))
+            .flatMap(this::ofNearestCell)
+            .filter(one -> one.time.isQuotable())
+            .filter(one -> !hasProductMissed || Family.of(sizing).isProduct(one.time.cell()))
+            .sorted(byPreference)
+            .toList();
+    return all.stream().takeWhile(one -> byRelevance.compare(one, all.get(0)) == 0).toList();
+  }
+
+  /**
+   * Returns the p99 and the median of the cell that is most like the recommended cluster. If they
+   * are disturbed, no other cell of the run stands in, because that would pick the lucky ones.
+   */
+  private Stream<Latency> ofNearestCell(Network network) {
+    List<Latency> all =
+        Stream.of("p99", "p50")
+            .flatMap(percentile -> ofDesign(network.sustained(percentile)))
+            .filter(one -> replicasApart(one) <= REPLICAS_APART_MAX)
+            .filter(one -> wanted.load().isCoveredBy(network.loadOf(one)))
+            .map(one -> new Latency(network, one))
             .filter(
                 one ->
-                    Figures.value(one.median().orElse(one.p99).figure()) >= wanted.writeMs(sizing))
-            .sorted(bySystem.thenComparing(Latency::p99, byDesign()))
+                    Figures.value(one.median().orElse(one.time).figure()) >= wanted.writeMs(sizing))
+            .sorted(Comparator.comparing(Latency::time, byDesign()))
             .toList();
-    return all.stream().takeWhile(one -> bySystem.compare(one, all.get(0)) == 0).toList();
+    return all.stream().filter(one -> one.time.cell().equals(all.get(0).time.cell()));
+  }
+
+  private int replicasApart(Reading reading) {
+    return Math.abs(reading.cell().replicas() - sizing.replicas());
   }
 
   private Stream<Network> sweeps() {
@@ -128,13 +169,14 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
                 .thenComparing(SweepLimit::count, byDesign()));
   }
 
-  /** Returns a sentence that gives the p99 and its conditions, or that says why there is none. */
-  Sentence p99() {
+  /** Returns a sentence that gives the latency and its conditions, or that says there is none. */
+  Sentence sentence() {
     String load = wanted.load().isGiven() ? " at this load" : "";
     return latency()
         .map(this::describe)
         .or(() -> missedRate().map(one -> one.sentence(sizing)))
-        .orElseGet(() -> Sentence.of("No run measured its p99 on a similar system" + load + "."));
+        .orElseGet(
+            () -> Sentence.of("There is no latency figure for a similar system" + load + "."));
   }
 
   /** Returns the design's median over a network, for the size that is nearest to the usual one. */
@@ -142,7 +184,8 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
     return ofDesign(network.read("p50"))
         .min(
             Comparator.comparing((Reading one) -> !Family.of(sizing).isProduct(one.cell()))
-                .thenComparingInt(one -> Library.oddity(one.cell())));
+                .thenComparingInt(one -> Library.oddity(one.cell())))
+        .filter(Reading::isQuotable);
   }
 
   /** Whether ISR's stall comes from another run than Raft's, which the review quotes first. */
@@ -172,7 +215,7 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
                         .filter(Reading::lostWholeZone)
                         .toList()
                     : source.read(Subject.STALLS, "leader-kill.max"))
-        .flatMap(stalls -> ofDesign(stalls).min(byDesign()).stream())
+        .flatMap(stalls -> ofDesign(stalls).filter(Reading::isQuotable).min(byDesign()).stream())
         .findFirst();
   }
 
@@ -189,39 +232,47 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
    */
   private Comparator<Reading> byDesign() {
     return Comparator.comparing((Reading one) -> !Family.of(sizing).isProduct(one.cell()))
-        .thenComparingInt(one -> Math.abs(one.cell().replicas() - sizing.replicas()))
+        .thenComparingInt(this::replicasApart)
         .thenComparing(one -> !Family.hasSize(one.cell(), sizing));
   }
 
   private Sentence describe(Latency latency) {
-    Reading p99 = latency.p99;
-    Optional<Latency> raft = Family.of(sizing) == Family.ISR ? rival().latency() : Optional.empty();
-    boolean isBeside = raft.filter(one -> one.network.equals(latency.network)).isPresent();
+    Reading time = latency.time;
+    Optional<Latency> other = rival().latency();
+    boolean isPaired = other.filter(latency::isComparableWith).isPresent();
+    // The review quotes Raft first, so ISR's sentence says what holds for both.
+    boolean isSecond = Family.of(sizing) == Family.ISR && other.isPresent();
+    boolean isBeside = isPaired && isSecond;
     String where =
         ConditionsText.join(
             latency.network.words(),
-            p99.source().machines(),
-            sizing.fsync() ? p99.source().disk() : "");
+            time.source().machines(),
+            sizing.fsync() ? time.source().disk() : "");
+    String percentile = latency.isMedian() ? "The median latency" : "The p99";
     Sentence text =
-        p99.atRate()
-            .between("The p99 of " + Words.design(p99) + " was ", " (")
+        time.atRate()
+            .between(percentile + " of " + Words.design(time) + " was ", " (")
             .say(
                 ConditionsText.join(
-                    Words.size(p99.cell(), sizing),
-                    Words.inFlight(p99),
+                    Words.size(time.cell(), sizing),
+                    Words.inFlight(time),
                     isBeside ? "same run" : where))
-            .say(raft.isEmpty() || isBeside ? ")." : "), which is not comparable with Raft's.");
-    if (Family.ISR.isProduct(p99.cell())
+            .say(isSecond && !isPaired ? "), which is not comparable with Raft's." : ").");
+    if (latency.isMedian() && (isBeside || !isPaired)) {
+      text.say(" That run has no reliable p99 to compare.");
+    }
+    if (Family.ISR.isProduct(time.cell())
         && latency.network.roundTripMs() >= Network.DISTANT_MS
-        && !p99.hasOneRequestInFlight()) {
+        && !time.hasOneRequestInFlight()) {
       library
-          .ofKafkaAlone(p99)
+          .ofKafkaAlone(time)
           .filter(Reading::hasOneRequestInFlight)
+          .filter(Reading::isQuotable)
           .filter(one -> Figures.value(one.figure()) >= wanted.writeMs(sizing))
           .ifPresent(
               one ->
                   text.append(
-                      one.flagged()
+                      one.cite()
                           .between(
                               " In another run, max.in.flight.requests.per.connection=1 gave ",
                               ".")));

@@ -89,11 +89,11 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   }
 
   /**
-   * Returns the p99 latencies. It leaves out a cell if any of its clusters missed the rate, because
-   * only the faster ones then have a p99.
+   * Returns the latencies of one percentile. It leaves out a cell if any of its clusters missed the
+   * rate, because only the faster ones then have a latency.
    */
-  List<Reading> p99s() {
-    return read("p99").stream()
+  List<Reading> sustained(String percentile) {
+    return read(percentile).stream()
         .filter(one -> one.sibling(prefix + "missed").filter(n -> n.count() > 0).isEmpty())
         .toList();
   }

@@ -62,6 +62,10 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.doubts(figure);
   }
 
+  boolean isQuotable() {
+    return source.isQuotable(figure);
+  }
+
   /** Returns the value and its unit as cited text, without the figure's warning marks. */
   Sentence cite() {
     return cite(
@@ -74,13 +78,8 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.cite(figure, text);
   }
 
-  /** Returns the value as cited text, followed by "(unreliable)" if there are doubts about it. */
-  Sentence flagged() {
-    return cite().say(doubts().isEmpty() ? "" : " (unreliable)");
-  }
-
   Sentence atRate() {
-    return flagged().say(load().isEmpty() ? "" : " at " + load());
+    return cite().say(load().isEmpty() ? "" : " at " + load());
   }
 
   /**
@@ -123,15 +122,16 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
   }
 
   /**
-   * Returns the caveat to show beside the number of disk losses survived. It is an empty string
-   * unless records were lost or unavailable afterwards.
+   * Returns the remark to show beside the number of disk losses survived. It is an empty string
+   * unless records were lost or unavailable in a harder trial, whose whole failure it then names.
    */
   String outage() {
+    String failure = " when all nodes crashed and " + count() + " never returned";
     if (sibling("permanent-loss.lost").filter(lost -> lost.count() > 0).isPresent()) {
-      return "records were lost after the restart";
+      return "records lost" + failure;
     }
     return sibling("permanent-loss.served").filter(served -> served.count() == 0).isPresent()
-        ? "records kept, log stayed offline"
+        ? "records kept, but offline" + failure
         : "";
   }
 

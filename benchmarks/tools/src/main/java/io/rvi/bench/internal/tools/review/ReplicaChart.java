@@ -84,7 +84,7 @@ final class ReplicaChart {
   private void addMedians() {
     List<Reading> medians =
         timed.read("p50").stream()
-            .filter(one -> one.hasValue() && Library.isCompared(one.cell()))
+            .filter(one -> one.isQuotable() && Library.isCompared(one.cell()))
             .sorted(
                 Comparator.comparing((Reading one) -> !Family.RAFT.includes(one.cell()))
                     .thenComparing(one -> !Family.isOwn(one.cell()))
@@ -139,6 +139,9 @@ final class ReplicaChart {
     List<String> counted =
         Curve.readings(counts).map(one -> one.source().key()).distinct().toList();
     List<String> footer = new ArrayList<>(ofTimes.footer());
+    if (timed.read("p50").stream().anyMatch(one -> one.hasValue() && !one.isQuotable())) {
+      footer.add("A missing point has no reliable figure.");
+    }
     if (!counted.isEmpty()) {
       footer.add(
           "The crashes survived do not depend on fsync, but ISR's need ZooKeeper to stay up. Counts: "

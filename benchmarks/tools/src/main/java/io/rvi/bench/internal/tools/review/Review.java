@@ -147,7 +147,9 @@ public final class Review {
     Appendix appendix = new Appendix(library, wanted);
     List<Block> blocks = new ArrayList<>();
     Optional<ReplicaChart> replicas = ReplicaChart.of(library);
-    Optional<RateChart> rates = RateChart.of(library);
+    // Without its disturbed points, the chart would show only the designs that had CPU to spare.
+    Optional<RateChart> rates =
+        RateChart.of(library).filter(chart -> chart.readings().allMatch(Reading::isQuotable));
     List<Block> finding = new ArrayList<>(List.of(new Paragraph(Style.HEADLINE, FINDING)));
     replicas.ifPresent(one -> finding.add(one.chart()));
     finding.add(appendix.losses());
@@ -171,8 +173,8 @@ public final class Review {
   }
 
   /**
-   * Returns the charts from the {@link #index} page that also appear in the documentation. Each is
-   * keyed by its path relative to that page.
+   * Returns the charts for the documentation. Each is keyed by its path relative to the {@link
+   * #index} page.
    */
   public Map<String, String> indexCharts() {
     Map<String, String> files = new LinkedHashMap<>();

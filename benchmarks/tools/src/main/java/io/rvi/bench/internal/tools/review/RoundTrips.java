@@ -59,6 +59,6 @@ record RoundTrips(Library library, List<Sizing> designs, Requirements wanted) {
     double trips = Figures.value(median.figure()) / network.roundTripMs();
     return median
         .cite(String.format(Locale.ROOT, "%.1f round trips", trips))
-        .say((median.doubts().isEmpty() ? "" : " (unreliable)") + " for " + Words.design(median));
+        .say(" for " + Words.design(median));
   }
 }

@@ -9,6 +9,7 @@ import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.RecordedConditions;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
@@ -199,6 +200,16 @@ public final class Source {
       doubts.add("unverified warm-up");
     }
     return doubts;
+  }
+
+  /**
+   * Whether a time may be shown. A review is pasted into other documents, where a warning beside a
+   * number is soon lost, so it leaves out every time that is in doubt or rests on too few samples.
+   */
+  boolean isQuotable(CitedFigure time) {
+    return time.value() != null
+        && doubts(time).isEmpty()
+        && !CitingRule.isPreview(time, data.meanings().basis(time));
   }
 
   boolean isPooled(CitedFigure figure) {

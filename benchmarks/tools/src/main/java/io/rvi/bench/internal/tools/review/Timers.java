@@ -160,15 +160,12 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen, boo
   }
 
   /**
-   * Returns the sentence that suggests a timer. It calls the timer cautious only if no observed
-   * stall exceeded the limit.
+   * Returns the sentence that suggests a timer. It does so without reservation only if no
+   * observed stall exceeded the limit.
    */
   private String suggestion(String setting, int timerMs, double limitMs) {
     if (allStalls().allMatch(one -> meets(one, limitMs))) {
-      return "A cautious choice "
-          + (seen.isEmpty() ? "for the stall limit is " : "is ")
-          + setting
-          + ".";
+      return "The stall limit calls for " + setting + ".";
     }
     boolean isRefuted =
         seen.filter(one -> !meets(one.figure(), limitMs) && one.detectionMs() <= timerMs)
@@ -193,7 +190,7 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen, boo
             Family.ISR.isProduct(stall.cell()) ? Words.CONTROLLERS_UP : "",
             isSeenApart ? "not comparable with Raft's" : "");
     return stall
-        .flagged()
+        .cite()
         .between(
             (" After " + Failure.of(stall).words + ", " + Words.system(stall))
                 + (stall.detection().isEmpty() ? "" : " with " + stall.detection())

@@ -50,7 +50,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     return new Timers(
         wanted.remoteWriteMs(sizing),
         stallNetworks().flatMap(this::ownStalls).filter(Measured::canReject).toList(),
-        nearest().stall().map(this::longest),
+        nearest().stall().map(this::longest).filter(Reading::isQuotable),
         nearest().isStallApart());
   }
 
@@ -67,7 +67,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
             .strong(Family.of(sizing).title + ":")
             .append(Sentence.of(wanted.leastWrite(sizing)).between(" ", ""))
             .say(" ")
-            .append(nearest().p99()),
+            .append(nearest().sentence()),
         Limit.of(p99, ownNetworks().flatMap(this::ownLatencies).toList()),
         Limit.of(
             timers.verdicts(sizing, wanted.survival().losesZone()),
@@ -108,7 +108,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   private Stream<Measured> ownLatencies(Network network) {
     return network
         .atRatesFor(wanted.load())
-        .flatMap(links -> own(links.p99s()).map(p99 -> ownLatency(links, p99)));
+        .flatMap(links -> own(links.sustained("p99")).map(p99 -> ownLatency(links, p99)));
   }
 
   /**

@@ -98,15 +98,16 @@ final class Words {
     return switch (event) {
       case FOLLOWER -> "a follower lost power";
       case LEADER -> "the leader lost power";
-      case ACK_SET -> "all acknowledging replicas lost power";
+      case ACK_SET -> "all acknowledging replicas lost power while the others were down";
       case ALL -> "all replicas lost power";
       case ACKER_WITH_LAGGARDS ->
           "all replicas were down and one lost power"
               + (run.leftOrderToChance(event) ? "" : " before the leader crashed");
       case ACKER_LAST -> "all replicas were down and the last to fail lost power";
-      case LAST_STANDING -> "the last in-sync replica lost power";
-      case UNCLEAN_ELECTION -> "unclean leader election was enabled";
-      case TRUNCATION -> "replicas were set to truncate to the high watermark";
+      case LAST_STANDING -> "all other replicas were down and the leader lost power";
+      case UNCLEAN_ELECTION ->
+          "the last in-sync replica crashed, with unclean leader election enabled";
+      case TRUNCATION -> "all replicas crashed and were set to truncate to the high watermark";
     };
   }
 }

@@ -364,7 +364,8 @@ final class ReviewTest {
         .total(KAFKA, "tolerance", "permanent-loss.served", 0, "");
 
     assertThat(text(Requirements.USUAL, run.own()))
-        .contains("on Kafka: 1 disk loss (records kept, log stayed offline)");
+        .contains(
+            "on Kafka: 1 disk loss (records kept, but offline when all nodes crashed and 1 never returned)");
   }
 
   private static Source randomRun(char digit, Random random) {
@@ -567,7 +568,7 @@ final class ReviewTest {
     Limit theory = Limit.of(timers.verdicts(raft, false), List.of());
 
     assertThat(theory.at(2_249).orElseThrow().reason().text()).contains("which no run confirms");
-    assertThat(theory.at(2_250).orElseThrow().reason().text()).startsWith("A cautious choice");
+    assertThat(theory.at(2_250).orElseThrow().reason().text()).startsWith("The stall limit calls for");
   }
 
   @Test
