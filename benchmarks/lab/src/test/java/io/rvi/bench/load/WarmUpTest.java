@@ -1,13 +1,19 @@
 package io.rvi.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.api.ErrorCode;
+import io.rvi.api.NotCommittedException;
+import io.rvi.bench.lab.LabException;
 import io.rvi.bench.load.warmup.WarmUp;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.bench.load.warmup.WarmUpLoad;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Test;
@@ -185,6 +191,41 @@ final class WarmUpTest {
 
     assertThat(curve.steady()).isFalse();
     assertThat(curve.windows()).hasSize(5);
+  }
+
+  @Test
+  void shouldEndWithTheBackendsErrorIfEveryOperationFails() {
+    WarmUpLoad failing = failingWith(ErrorCode.NO_LEADER);
+
+    assertThatThrownBy(() -> failing.driver().run(Duration.ofMillis(50)))
+        .isInstanceOf(LabException.class)
+        .hasMessage("every operation of the warm-up failed: the backend's reason");
+  }
+
+  @Test
+  void shouldLeaveARefusalToTheMeasuredLoad() throws InterruptedException {
+    WarmUpLoad refused = failingWith(ErrorCode.STORAGE);
+
+    assertThat(refused.driver().run(Duration.ofMillis(50)).operations()).isZero();
+  }
+
+  @Test
+  void shouldOutlastAnErrorAtTheStart() throws InterruptedException {
+    WarmUpLoad load =
+        WarmUpLoad.closedLoop(
+            index ->
+                ++window == 0
+                    ? new CompletableFuture<>().orTimeout(100, TimeUnit.MILLISECONDS)
+                    : CompletableFuture.completedFuture(index),
+            Duration.ofSeconds(10));
+
+    assertThat(load.driver().run(Duration.ofMillis(50)).operations()).isPositive();
+  }
+
+  private static WarmUpLoad failingWith(ErrorCode code) {
+    NotCommittedException error = new NotCommittedException(code, "the backend's reason");
+    return WarmUpLoad.closedLoop(
+        index -> CompletableFuture.failedFuture(error), Duration.ofSeconds(1));
   }
 
   private WarmUp warmUp(WarmUpLimits limits, IntToLongFunction compilationMs) {

@@ -1,5 +1,7 @@
 package io.rvi.bench.load.warmup;
 
+import io.rvi.api.LogException;
+import io.rvi.bench.lab.LabException;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.ClosedLoop;
 import io.rvi.bench.load.ClosedLoopPlan;
@@ -10,6 +12,8 @@ import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.RunningLoad;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -26,6 +30,12 @@ public record WarmUpLoad(String name, Driver driver) {
 
   /** A full-speed burst lasts for 1/n of its window, where n is this value. */
   private static final int BURST_PART = 2;
+
+  /** A new cluster may fail for a window or two, while its first leader settles. */
+  private static final int FAILED_WINDOWS_MAX = 3;
+
+  /** A window that is repeated is this long, because the first may last only milliseconds. */
+  private static final Duration RETRY_WINDOW = Duration.ofSeconds(1);
 
   /** Runs one window of a load. */
   @FunctionalInterface
@@ -44,14 +54,37 @@ public record WarmUpLoad(String name, Driver driver) {
     }
   }
 
-  /** Returns a load that runs one operation at a time, back to back. */
+  /**
+   * Returns a load that runs one operation at a time, back to back. Cold JVMs start with this load,
+   * so it throws a {@link LabException} with the backend's error if no operation ever succeeds.
+   */
   public static WarmUpLoad closedLoop(Operation operation, Duration deadline) {
+    AtomicBoolean hasSucceeded = new AtomicBoolean();
     return new WarmUpLoad(
         "closed loop",
         length -> {
-          ClosedLoopPlan plan = new ClosedLoopPlan(1, Duration.ZERO, length, deadline);
-          return Sample.of(new ClosedLoop(plan, operation).run().service());
+          for (int attempt = 1; ; attempt++) {
+            Duration window = attempt == 1 ? length : RETRY_WINDOW;
+            ClosedLoopPlan plan = new ClosedLoopPlan(1, Duration.ZERO, window, deadline);
+            ClosedLoop loop = new ClosedLoop(plan, operation);
+            Sample sample = Sample.of(loop.run().service());
+            hasSucceeded.compareAndSet(false, sample.operations() > 0);
+            // The measured load reports a refusal, together with the backend's remedy.
+            if (hasSucceeded.get() || loop.firstError().isEmpty() || loop.refusal().isPresent()) {
+              return sample;
+            }
+            if (attempt == FAILED_WINDOWS_MAX) {
+              throw failure(loop.firstError().orElseThrow());
+            }
+          }
         });
+  }
+
+  private static LabException failure(Throwable error) {
+    Throwable cause =
+        error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+    String reason = cause instanceof LogException ? cause.getMessage() : cause.toString();
+    return new LabException("every operation of the warm-up failed: " + reason, cause);
   }
 
   /** Returns a load that starts operations on a schedule. */
