@@ -111,6 +111,9 @@ final class DocumentedUsageTest {
     root.parseArgs(
         Stream.concat(Stream.of(command.name()), command.options().stream())
             .toArray(String[]::new));
+    if (command.options().stream().anyMatch(word -> word.startsWith("backendPath="))) {
+      return; // The backend must be built first, which ExampleBackendTest does.
+    }
     for (CommandSpec mixin : subcommand.getCommandSpec().mixins().values()) {
       if (mixin.userObject() instanceof ConfigOptions options) {
         Plan plan = PlanDraft.plan(options.read(context)).plan();
