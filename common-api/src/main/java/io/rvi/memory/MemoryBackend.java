@@ -6,6 +6,7 @@ import io.rvi.api.RequestFailedException;
 import io.rvi.spi.Capability;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
@@ -87,6 +88,11 @@ public final class MemoryBackend implements LogBackend {
   @Override
   public Set<Capability> capabilities() {
     return Set.of(Capability.values());
+  }
+
+  @Override
+  public Map<Feature, String> missingFeatures() {
+    return Map.of(Feature.PROCESSES, "its nodes and clients must share one JVM");
   }
 
   /** The common settings plus {@code memory.replication}. {@code flush} has no effect. */

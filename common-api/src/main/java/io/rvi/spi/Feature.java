@@ -13,6 +13,8 @@ import io.rvi.api.Flush;
  *       class (a value of the {@code flush} setting, which says when a replica must fsync).
  *   <li>Without {@code EMBEDDED}, which no {@code ServerBackend} has, it skips everything under
  *       {@code topology=embedded}.
+ *   <li>Without {@code PROCESSES}, it uses {@code topology=embedded} for every backend. It skips
+ *       this backend instead if another one cannot be embedded, or was asked to run as processes.
  *   <li>Without {@code LINK_FAULTS}, it skips the work that delays or cuts traffic between nodes:
  *       latency measurements with {@code linkDelay}, trials that delay or cut off a follower or
  *       isolate the leader, the {@code deployment} experiment, and fault schedules that act on the
@@ -50,7 +52,9 @@ public enum Feature {
    */
   FIXED_MEMBERSHIP,
   /** A node exits when asked to stop, even under load. */
-  ORDERLY_STOP;
+  ORDERLY_STOP,
+  /** Nodes that clients can reach from another JVM. */
+  PROCESSES;
 
   /** The feature that a flush class needs. */
   public static Feature of(Flush flush) {

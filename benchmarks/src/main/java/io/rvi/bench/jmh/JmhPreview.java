@@ -3,6 +3,7 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.stats.SampleSize;
 import java.util.Optional;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.input.ShellWords;
@@ -61,6 +62,8 @@ final class JmhPreview {
         lines.add("Its counts of failures survived can be cited.");
       }
       lines.add("Its times cannot be cited, because " + String.join(" and ", obstacles) + ".");
+    }
+    if (!obstacles.isEmpty() && combinations.stream().noneMatch(JmhPreview::needsOneJvm)) {
       List<String> citable = shortestLoads().map(edit -> edit.apply(typed)).orElse(typed);
       for (ArgumentEdit remedy : remedies) {
         citable = remedy.apply(citable);
@@ -160,6 +163,11 @@ final class JmhPreview {
       obstacles.add("its nodes share one JVM");
       remedies.add(ArgumentEdit.ofParameter("topology", "processes"));
     }
+  }
+
+  private static boolean needsOneJvm(Combination one) {
+    return one.cells().stream()
+        .anyMatch(cell -> BackendSupport.of(cell.backend()).lacks(Topology.PROCESSES).isPresent());
   }
 
   private void checkWarmUp() {

@@ -61,6 +61,7 @@ final class Preflight {
     preflight.normalize();
     preflight.checkFlushLists();
     preflight.problems.throwIfAny();
+    preflight.embedIfNeeded();
     KeyChecks.limitCells(Combinations.count(options, selection));
     preflight.checkHostCount();
     preflight.warnings.addAll(OptionChecks.check(options, selection, preflight.problems));
@@ -132,6 +133,26 @@ final class Preflight {
                 warnings,
                 options::warnInTable)
             ::normalize);
+  }
+
+  private void embedIfNeeded() {
+    if (!List.copyOf(values("topology")).equals(List.of("processes"))) {
+      return;
+    }
+    List<String> names =
+        Stream.of("backend", Combination.BACKENDS)
+            .filter(defaults::containsKey)
+            .flatMap(name -> values(name).stream())
+            .flatMap(list -> LatencyByReplicas.split(list).stream())
+            .toList();
+    BackendSupport.whyEmbedded(
+            Lab.backends().stream().filter(one -> names.contains(one.name())).toList(),
+            options.getParameter("topology").hasValue())
+        .ifPresent(
+            why -> {
+              options.narrow("topology", List.of("embedded"));
+              warnings.add(why);
+            });
   }
 
   /** Whether every selected benchmark measures several clusters in each fork. */

@@ -1,5 +1,8 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.config.internal.OneJvm;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.config.internal.DriverFile;
 import io.rvi.bench.config.internal.GivenValues;
@@ -277,6 +280,18 @@ final class ConfigLayers implements HostKeys.Values {
    */
   List<Deviation> lostShortcuts() {
     return lostShortcuts;
+  }
+
+  /** Changes the topology if a selected backend can only run embedded. */
+  void embedIfNeeded(Collection<LogBackend> selected) {
+    String key = RunKeys.TOPOLOGY.key();
+    Origin origin = origin(key);
+    Optional<String> why =
+        BackendSupport.whyEmbedded(selected, origin.isUsers() && !value(OneJvm.KEY));
+    if (why.isPresent() && value(RunKeys.TOPOLOGY) == Topology.PROCESSES) {
+      given.put(key, new Sourced("embedded", origin));
+      deviations.add(new Deviation(key, origin, Deviations.Kind.UNSUPPORTED, why.get()));
+    }
   }
 
   /** The lowest min ISR that the user set for one of these backends, or 0. */

@@ -76,6 +76,7 @@ public final class RunConfigReader {
     FaultSchedule faults = ReleasedFields.faults(layers, problems);
     // Check combinations of values only if every value is valid by itself.
     problems.throwIfAny();
+    layers.embedIfNeeded(selected(layers.value(RunKeys.BACKEND)));
     List<Deviation> deviations = new ArrayList<>(layers.deviations());
     int hosts = hosts(layers, deviations);
     Grid grid = grid(layers, hosts, deviations);
@@ -243,8 +244,12 @@ public final class RunConfigReader {
   }
 
   private List<LogBackend> selected(Grid grid) {
+    return selected(grid.backends());
+  }
+
+  private List<LogBackend> selected(List<String> names) {
     return BackendPath.addTo(given).stream()
-        .filter(backend -> grid.backends().contains(backend.name()))
+        .filter(backend -> names.contains(backend.name()))
         .toList();
   }
 

@@ -73,6 +73,9 @@ public record BackendSupport(LogBackend backend) {
    * topology to use instead.
    */
   public Optional<String> lacks(Topology topology) {
+    if (topology != Topology.EMBEDDED && lacks(Feature.PROCESSES).isPresent()) {
+      return lacks(Feature.PROCESSES).map(why -> why + "; use topology=embedded");
+    }
     if (topology.isRemote()) {
       return lacks(Feature.REMOTE_HOSTS).map(why -> why + "; use topology=processes");
     }
@@ -82,6 +85,32 @@ public record BackendSupport(LogBackend backend) {
                 Optional.of("its servers are separate programs").filter(why -> has(Trait.EXTERNAL)))
         .filter(why -> topology == Topology.EMBEDDED)
         .map(why -> why + "; use topology=processes");
+  }
+
+  /**
+   * Returns why these backends must run embedded instead of as local processes, or empty if they
+   * need not or cannot. All of them move, because times from different topologies cannot be
+   * compared.
+   *
+   * @param wantsProcesses whether the user asked for processes. That wish is kept if any of the
+   *     backends can follow it.
+   */
+  public static Optional<String> whyEmbedded(
+      Collection<LogBackend> backends, boolean wantsProcesses) {
+    List<BackendSupport> all = backends.stream().map(BackendSupport::new).toList();
+    List<BackendSupport> bound =
+        all.stream().filter(one -> one.lacks(Feature.PROCESSES).isPresent()).toList();
+    if (bound.isEmpty()
+        || (wantsProcesses && bound.size() < all.size())
+        || all.stream().anyMatch(one -> one.lacks(Topology.EMBEDDED).isPresent())) {
+      return Optional.empty();
+    }
+    BackendSupport first = bound.get(0);
+    return Optional.of(
+        "every node runs embedded, and no time can be cited, because "
+            + first.backend.name()
+            + " cannot run as processes: "
+            + first.lacks(Feature.PROCESSES).orElseThrow());
   }
 
   /** Returns why the backend cannot run an experiment, or empty if it can. */
