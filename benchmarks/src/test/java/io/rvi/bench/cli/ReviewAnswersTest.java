@@ -154,6 +154,7 @@ final class ReviewAnswersTest {
           --rate 40000                  | Kafka without fsync completed 24000 appends/s, but could not keep up with 48000 in 2 of 5 clusters (3 replicas, 1024 B records, one host
           --rate 40000                  | Raft: There is no latency figure for a similar system at this load.
           --rate 12000 --p99 20ms       | Kafka without fsync was 37.1 ms at 12000 appends/s (3 replicas, one host
+          --rate 100000 --record-bytes 200 | ISR: There is no latency figure for a similar system at this load.
           --rate 1000                   | Kafka without fsync was 15.2 ms at 1000 appends/s (3 replicas, same run)
           --survive zone --p99 10ms     | The median latency of Raft on framed TCP with fsync was 3.98 ms
           --survive zone+1,power=all --stall 3s | ISR: There is no latency figure

@@ -176,7 +176,7 @@ record Advice(String purpose, List<String> settings) {
     long seconds = Math.max(SECONDS_MIN, (long) Math.ceil(APPENDS_MIN / run.recordsPerSecond()));
     settings.add("duration=" + seconds + "s");
     if (run.recordsPerSecond() > Loads.RECORDED_RATE_MAX
-        || run.recordsPerSecond() * run.recordBytes() * seconds > RETENTION_MIB << 20) {
+        || run.recordsPerSecond() * run.recordBytes() * seconds > (RETENTION_MIB << 20)) {
       settings.add("log.retention.bytes=" + RETENTION_MIB + "MiB");
       if (backend.equals(Family.ISR.product)) {
         // By default, Kafka deletes only segments of 1 GiB, and only every five minutes.

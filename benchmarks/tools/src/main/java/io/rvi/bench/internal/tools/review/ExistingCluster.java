@@ -120,7 +120,7 @@ record ExistingCluster(List<Source> sources, String name) {
                     .append(one.words(" Its median was "))
                     .say(" at " + one.source().data().meanings().basis(one.figure()).load() + "."));
     p99.ifPresent(one -> opening.append(one.sentence("p99", one.isQuotable())));
-    // A problem of the run, such as a cluster that never recovered, does not undo an observed stall.
+    // A problem of the run, such as a cluster that never recovered, does not undo a stall.
     stalls.stream()
         .findFirst()
         .ifPresent(

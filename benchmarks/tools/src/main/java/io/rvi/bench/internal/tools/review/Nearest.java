@@ -174,9 +174,14 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
     String load = wanted.load().isGiven() ? " at this load" : "";
     return latency()
         .map(this::describe)
-        .or(() -> missedRate().map(one -> one.sentence(sizing)))
+        .or(() -> missedRate().filter(this::hadNoLargerRecords).map(one -> one.sentence(sizing)))
         .orElseGet(
             () -> Sentence.of("There is no latency figure for a similar system" + load + "."));
+  }
+
+  /** A rate that was missed with larger records may be within reach with the reader's. */
+  private boolean hadNoLargerRecords(SweepLimit missed) {
+    return missed.count().cell().recordBytes() <= wanted.load().recordBytes() * Network.TOLERANCE;
   }
 
   /** Returns the design's median over a network, for the size that is nearest to the usual one. */

@@ -568,7 +568,8 @@ final class ReviewTest {
     Limit theory = Limit.of(timers.verdicts(raft, false), List.of());
 
     assertThat(theory.at(2_249).orElseThrow().reason().text()).contains("which no run confirms");
-    assertThat(theory.at(2_250).orElseThrow().reason().text()).startsWith("The stall limit calls for");
+    assertThat(theory.at(2_250).orElseThrow().reason().text())
+        .startsWith("The stall limit calls for");
   }
 
   @Test
