@@ -48,7 +48,7 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
   void verdict(RunVerdict verdict, Path bundle) {
     boolean hasPassed = verdict.failure().isEmpty();
     if (hasResults(verdict)) {
-      verdict.lines().forEach(this::say);
+      verdict.linesBelowTable().forEach(this::say);
       if (verdict.validity() == Validity.PREVIEW) {
         say("A preview has too few repetitions for its times to be cited.");
       }

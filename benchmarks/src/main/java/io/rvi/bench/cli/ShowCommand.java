@@ -246,7 +246,9 @@ final class ShowCommand implements Callable<Integer> {
       blocks.add(Items.of(data.table().notes()));
       blocks.addAll(data.tables());
     } else {
-      blocks.add(new Paragraph("Add --all for every replica count and table."));
+      String reasons =
+          data.meanings().problems().isEmpty() ? "" : ", and for all of the run's problems";
+      blocks.add(new Paragraph("Add --all for every replica count and table" + reasons + "."));
     }
     return blocks;
   }

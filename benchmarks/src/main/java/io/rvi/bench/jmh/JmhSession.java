@@ -252,7 +252,7 @@ final class JmhSession {
     List<String> problems =
         bundle == null
             ? verdict.problems().stream().map(problem -> "! " + problem.text()).distinct().toList()
-            : verdict.lines();
+            : verdict.linesBelowTable();
     problems.forEach(verdict.failure().isPresent() ? err::println : this::say);
     if (bundle != null) {
       if (!terminal.isInteractive() || options.isSilent()) {

@@ -44,7 +44,7 @@ final class AuditedRunTest {
             reason ->
                 assertThat(reason).startsWith(cell).contains("latency load", "throughput load"),
             reason -> assertThat(reason).startsWith("rate, " + cell));
-    assertThat(cite(bundle, cell)).contains("PROMISE BROKEN");
+    assertThat(cite(bundle, cell)).contains("a safety guarantee was violated");
     shell.run(0, "verify", bundle.directory());
   }
 
@@ -59,7 +59,7 @@ final class AuditedRunTest {
         .singleElement()
         .asString()
         .containsPattern("node \\S+ left the in-sync set");
-    assertThat(cite(bundle, backend + "-n3-none-1024")).contains("REPLICA DROPPED");
+    assertThat(cite(bundle, backend + "-n3-none-1024")).contains("a replica dropped out");
     shell.run(0, "verify", bundle.directory());
   }
 

@@ -286,7 +286,7 @@ final class CliTest {
     String key = out.toString(UTF_8).replaceAll("(?s).*(rvi:[0-9a-f]{12}).*", "$1");
     out.reset();
     assertThat(run("cite", key + "#" + P99, "-o", temp.toString())).isZero();
-    assertThat(out.toString(UTF_8)).contains("= 12.5 ms", key + "#" + P99, "DEGRADED: preview");
+    assertThat(out.toString(UTF_8)).contains("= 12.5 ms", key + "#" + P99, "caution: preview");
     out.reset();
     assertThat(run("show", key + "#" + P99, "--json", "-o", temp.toString())).isZero();
     assertThat(Json.parse(out.toString(UTF_8)).path("value").asDouble(0)).isEqualTo(12.5);

@@ -57,7 +57,8 @@ final class JmhBundleTest {
         .anyMatch(path -> path.endsWith("/f00/memory-n2-none-1024/latency.csv.gz"));
     assertThat(succeed("verify", bundle.directory().toString())).contains(bundle.id());
     assertThat(succeed("cite", id))
-        .contains(id, "1 trial on 1 cluster", "ONE JVM", "relative to isr (averaged over forks)")
+        .contains(id, "1 trial on 1 cluster", "relative to isr (averaged over forks)")
+        .contains("all nodes shared one JVM")
         .doesNotContain("Seconds=");
     assertThat(succeed("show", bundle.id(), "--all")).contains("Median latency (10 appends/s)");
     assertThat(Reports.markdown(bundle))
@@ -200,9 +201,9 @@ final class JmhBundleTest {
             json ->
                 assertThat(Json.parse(json).findValuesAsString("recordBytes"))
                     .containsExactly("64", "128"));
-    assertThat(List.of(run.out(), succeed("cite", bundle.directory().toString())))
-        .allSatisfy(
-            table -> assertThat(table).containsOnlyOnce("memory skips recordBytes=2097152"));
+    assertThat(run.out()).containsOnlyOnce("memory skips recordBytes=2097152");
+    assertThat(succeed("cite", bundle.directory().toString()))
+        .containsOnlyOnce("memory was not run with recordBytes=2097152");
     assertThat(succeed("verify", bundle.directory().toString())).contains(bundle.id());
   }
 

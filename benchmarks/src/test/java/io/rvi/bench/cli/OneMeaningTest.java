@@ -88,7 +88,7 @@ final class OneMeaningTest {
     ReportData data = StoredReport.data(Bundle.open(Checkout.bundle("20261229T040646Z-398d9547")));
 
     assertThat(table(data.withDeviations(RunFiles.write(found))))
-        .containsSubsequence("| :-- |", "Warning: isr skips replicas=1");
+        .containsSubsequence("| :-- |", "isr was not run with replicas=1 at min ISR 2, because");
     assertThat(table(data.withDeviations("{\"version\": 1, \"settings\": [], \"durability\": []}")))
         .isEqualTo(table(data));
   }

@@ -113,11 +113,11 @@ final class RunOutputTest {
     assertThat(rvi("show", "--all", bundle.id())).contains("Crashes survived", "Times are cold");
     assertThat(rvi("cite", "latest"))
         .startsWith("|")
-        .contains("| Median latency", "NOT STEADY", "Conditions: ")
+        .contains("| Median latency", "did not reach a steady state", "Conditions: ")
         .containsOnlyOnce("rvi:");
     assertThat(rvi("show", "latest", "isr", "latency")).startsWith(id + " ");
-    assertThat(rvi("cite", id)).contains(marked);
-    assertThat(rvi("compare", bundle.id(), bundle.id())).contains("ms*", "(NOT STEADY)");
+    assertThat(rvi("cite", id)).contains("caution: the warm-up did not reach a steady state");
+    assertThat(rvi("compare", bundle.id(), bundle.id())).contains("ms*", "did not reach a steady state");
     assertThat(rvi("compare", bundle.id(), bundle.id(), "--all")).contains(marked);
     assertThat(bundle.read("derived/figures.csv")).contains(",ms,,NOT_STEADY");
     assertThat(bundle.read("derived/curves.csv")).containsPattern("response.p90,.*NOT_STEADY");
@@ -174,6 +174,19 @@ final class RunOutputTest {
     verdict.cell("any", "other", "other").addMarks(List.of(Mark.NOT_STEADY));
     assertThat(verdict.lines())
         .containsExactly("DEGRADED:", "! PREVIEW, preset quick", "! cell, other: NOT STEADY");
+  }
+
+  @Test
+  void shouldLeaveMarksToTheTableUnlessTheRunFailed() {
+    RunVerdict verdict = new RunVerdict();
+    verdict.cell("any", "cell", "cell").addMarks(List.of(Mark.CPU_STARVED));
+    assertThat(verdict.linesBelowTable()).isEmpty();
+
+    verdict.cell("any", "cell", "cell").addIf(true, Severity.DEGRADED, "appends refused", "full");
+    assertThat(verdict.linesBelowTable()).containsExactly("! cell: appends refused: full");
+
+    verdict.add(Severity.UNSAFE, "a record was lost");
+    assertThat(verdict.linesBelowTable()).isEqualTo(verdict.lines()).hasSize(4);
   }
 
   @Test

@@ -168,7 +168,7 @@ final class StatedSettingsTest {
         .contains(
             "1024 B records",
             "Median latency (100 appends/s)",
-            "failures under 100 appends/s",
+            "100 appends/s during failures",
             "isr, min ISR 2")
         .doesNotContain("one JVM");
     assertThat(table(run, embedded, embedded.assignments())).contains("all nodes in one JVM");

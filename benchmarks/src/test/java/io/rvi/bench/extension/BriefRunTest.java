@@ -86,7 +86,7 @@ final class BriefRunTest {
             "ratio/memory-n3-none-100/p50.against-boastful.within-run",
             "ratio/memory-n3-none-4096/p50.against-boastful.within-run",
             "ratio/memory-n3-none-4096/p50.against-baseline.within-run");
-    assertThat(output).containsPattern("memory +memory\\R.*min ISR 1 +100 B +4096 B");
+    assertThat(output).containsPattern("min ISR 1, 4096 B +memory, 100 B +memory, 4096 B");
   }
 
   @Test
@@ -129,11 +129,10 @@ final class BriefRunTest {
         .containsPattern("\\| Longest gap without a failure \\| 3 \\| [\\d.]+ ms\\S*† \\|")
         .contains("| Protocol alone", "crashes simulated in one JVM", "† Not citable");
     assertThat(rvi.run(0, "cite " + key + "#outage/" + CELL + "/leader-kill"))
-        .contains("nodes halted in one JVM", "preset brief")
-        .doesNotContain("by other figures");
+        .contains("nodes halted in one JVM", "caution: a preview");
     assertThat(rvi.run(0, "cite " + key + "#tolerance/" + CELL + "/writes-resume.measured"))
         .contains("nodes halted in one JVM")
-        .contains("by other figures");
+        .doesNotContain("preview", "PREVIEW");
   }
 
   private static void assertMedianOfThreeStalls(Bundle bundle) throws IOException {

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.documents.render.HtmlRenderer;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.documents.report.FirstScreen;
 import io.rvi.bench.internal.documents.report.ReportDocument;
-import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleIndex;
@@ -16,6 +14,7 @@ import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
@@ -91,11 +90,11 @@ final class StoredReportsTest {
   void shouldKeepTheReservationsOfTheStandardRun() throws IOException {
     Element page = page(SharedRuns.STANDARD);
 
-    assertThat(Samples.values(page, "Median latency")).contains("0.452 ms*†", "2.59 ms*†");
+    assertThat(Samples.values(page, "Median latency")).contains("0.452 ms*†", "2.59 ms*‡†");
     assertThat(page.select(".summary + p, .summary + p + p").text())
         .contains("cold JVMs", "SENDER LATE", "NOT STEADY");
-    assertThat(page.select(".findings").text())
-        .contains("did not resume (leader crash)", "stayed unavailable");
+    assertThat(page.select(".findings").text()).contains("did not resume (leader crash)");
+    assertThat(page.select(".summary").text()).contains("stayed offline");
     assertThat(page.select("#latency-by-replicas text").text())
         .contains("cold JVMs, SENDER LATE, NOT STEADY")
         .doesNotContain("Replicas");
@@ -140,22 +139,33 @@ final class StoredReportsTest {
               .map(one -> one.id().toString())
               .toList();
       losses += lost.size();
+      Map<String, String> files = ReportFiles.of(StoredReport.data(bundle));
 
       assertThat(
-              Summary.of(data).warnings(true).stream()
-                  .map(warning -> Jsoup.parse(HtmlRenderer.fragment(warning)))
-                  .flatMap(page -> page.select("a.figure").eachAttr("data-id").stream()))
+              Jsoup.parse(files.getOrDefault(ReportFiles.HTML, ""))
+                  .select(".findings [data-id], .summary [data-id]")
+                  .eachAttr("data-id")
+                  .stream()
+                  .flatMap(ids -> Arrays.stream(ids.split(" ", -1))))
           .containsAll(lost);
       // The filter skips three charts that only the first release drew.
-      assertThat(
-              ReportFiles.of(StoredReport.data(bundle)).keySet().stream()
-                  .map(name -> "report/" + name))
+      assertThat(files.keySet().stream().map(name -> "report/" + name))
           .containsAll(
               bundle.files("report/").stream()
                   .filter(name -> !name.matches(".*/(baseline|cost|timeline)\\..*"))
                   .toList());
     }
     assertThat(losses).isGreaterThan(8);
+  }
+
+  @Test
+  void shouldSayInTheChartOverTimeWhichLoadMissedItsRate() throws IOException {
+    Element sweep = page("20270104T005208Z-ef518b12").expectFirst("#latency-over-time svg");
+
+    assertThat(sweep.text())
+        .containsPattern("kafka [^/]*, 48000 appends/s, rate missed")
+        .containsOnlyOnce("appends/s, rate missed")
+        .contains("growing queue");
   }
 
   @Test

@@ -7,11 +7,17 @@ import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.report.FirstScreen;
 import io.rvi.bench.internal.stored.Catalog;
 import io.rvi.bench.result.Bundle;
+import io.rvi.bench.stats.Mark;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +28,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 final class TableNotesTest {
   private static final int WORDS_MAX = 200;
+
+  /** A qualified name, or a name in camel case other than that of a product. */
+  private static final Pattern JAVA_CLASS =
+      Pattern.compile("\\b(io|java|org)\\.\\w+\\.|\\b(?!ZooKeeper)([A-Z][a-z]{2,}){2,}\\b");
+
+  /** A time or a count of records, which a note would hardly contain by chance. */
+  private static final Pattern VALUE = Pattern.compile("[\\d.]{3,} ms|\\d+ of \\d{3,}");
+
   private static final Map<String, String> TABLES = new HashMap<>();
 
   @BeforeAll
@@ -52,6 +66,91 @@ final class TableNotesTest {
   }
 
   @Test
+  void shouldUseNoTermThatOnlyRviKnows() {
+    String marks = Stream.of(Mark.values()).map(Mark::label).collect(Collectors.joining("|"));
+
+    assertThat(TABLES)
+        .allSatisfy(
+            (name, text) ->
+                assertThat(text)
+                    .as(name)
+                    .doesNotContainPattern(JAVA_CLASS)
+                    .doesNotContainPattern("-n\\d+-")
+                    .doesNotContainPattern(marks)
+                    .doesNotContainPattern("VALID|DEGRADED|\\bvoid\\b|\\bcell\\b|custom settings"));
+  }
+
+  @Test
+  void shouldHaveOneRowForEachMeasureAndReplicaCount() {
+    TABLES.forEach(
+        (name, text) -> {
+          List<List<String>> rows = rows(text);
+          boolean hasSizes = rows.get(0).get(1).equals("Replicas");
+          List<String> keys = new ArrayList<>();
+          String measure = "";
+          for (List<String> row : rows.subList(2, rows.size())) {
+            measure = row.get(0).isEmpty() ? measure : row.get(0);
+            // Neither a setting nor a rule that a column already implies makes a new measure.
+            keys.add(
+                measure.replaceAll(" \\(\\S+=\\S+\\)|, waiting for (all|a majority)$", "")
+                    + (hasSizes ? row.get(1) : ""));
+          }
+
+          assertThat(rows.get(0)).as(name).doesNotHaveDuplicates();
+          assertThat(keys).as(name).isNotEmpty().doesNotHaveDuplicates();
+        });
+    assertThat(rows(table("FailuresTolerated"))).hasSize(2 + 18);
+  }
+
+  @Test
+  void shouldRepeatNoCellInANote() {
+    TABLES.forEach(
+        (name, text) -> {
+          String notes = text.substring(text.lastIndexOf("|\n"));
+          Stream<String> values =
+              rows(text).stream()
+                  .skip(2)
+                  .flatMap(row -> row.subList(1, row.size() - 1).stream())
+                  .flatMap(cell -> VALUE.matcher(cell).results().map(MatchResult::group));
+
+          assertThat(values).as(name).isNotEmpty().noneMatch(notes::contains);
+        });
+  }
+
+  @Test
+  void shouldPutWhatHappenedToALogInItsCell() {
+    assertThat(table("failures"))
+        .contains(
+            "| 2061 of 3212 (stayed offline) |",
+            "| 329 of 1030\\* (waited for a crashed replica) |",
+            "\\* a trial did not go as planned",
+            "Power losses were simulated")
+        .doesNotContain("\n- ");
+  }
+
+  @Test
+  void shouldExplainAMissedRateAndLeaveTheSameDesignsStallsAlone() {
+    assertThat(table("zones"))
+        .contains("| rate missed |", "| 1162 ms (1138 to 1192) |")
+        .contains("100 appends/s in 1 of 5 repetitions", "all 1008 appends were acknowledged");
+  }
+
+  private static List<List<String>> rows(String text) {
+    return text.lines()
+        .filter(line -> line.startsWith("|"))
+        .map(line -> List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))
+        .toList();
+  }
+
+  private static String table(String name) {
+    return TABLES.entrySet().stream()
+        .filter(one -> one.getKey().startsWith(name + " "))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
   void shouldStateASettingOnceForAllBackendsThatShareIt() {
     assertThat(TABLES.get("other-systems 20270104T054304Z-2ecd843e"))
         .contains("inFlight 1 (isr and raft: 5)", "600ms (mysql: 5500ms; zookeeper: 600ms for");
@@ -75,12 +174,6 @@ final class TableNotesTest {
     "FailuresTolerated, Crashes survived"
   })
   void shouldOpenWithTheQuestionOfTheRun(String name, String row) {
-    String key =
-        TABLES.keySet().stream()
-            .filter(one -> one.startsWith(name + " "))
-            .findFirst()
-            .orElseThrow();
-
-    assertThat(Objects.requireNonNull(TABLES.get(key))).contains(":-- |\n| " + row);
+    assertThat(table(name)).contains(":-- |\n| " + row);
   }
 }

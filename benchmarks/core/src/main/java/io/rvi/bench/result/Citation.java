@@ -5,8 +5,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Formats citations of a figure or a whole bundle. Each includes the id, the date, the bundle's
- * validity and its limitations.
+ * Formats citations of a figure or a whole bundle. Each includes the id, the date, and the
+ * limitations of what it cites.
  *
  * @param bundle a complete bundle
  */

@@ -1,8 +1,10 @@
 package io.rvi.bench.result;
 
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 /** Builds the text of a citation of a figure or a bundle, within a length limit. */
 final class CitationText {
   private static final int PHRASE_MAX = 80;
+  private static final String CAUTION = "; caution: ";
   private static final String OMITTED = "; more in rvi show";
 
   private CitationText() {}
@@ -31,14 +34,15 @@ final class CitationText {
     String notes = superseded(bundle) + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
     String validity = validity(bundle);
     return fit(
-        () -> validity + reasons(validity, "; ", caveats) + notes + list("; ", "; ", conditions),
+        () -> validity + reasons(validity, caveats) + notes + list("; ", "; ", conditions),
         List.of(conditions, caveats),
         lengthMax);
   }
 
   /**
-   * Returns the citation text for one figure. If the text is too long, conditions and caveats are
-   * dropped, but nothing else is.
+   * Returns the citation text for one figure. It mentions a problem of the run's other figures only
+   * if the run is invalid or violated a guarantee. If the text is too long, conditions and caveats
+   * are dropped, but nothing else is.
    */
   static String of(
       Bundle bundle, FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)
@@ -55,16 +59,15 @@ final class CitationText {
                     .replaceFirst("(, [^,()]*?)\\.?$", "$1,")
                     .replaceFirst(
                         "\\.?$", figure.unit().matches("[num]?s|x") ? " was " : " came to "))
-            + basis.textWithTotal(shown);
+            + basis.textWithTotal(shown).replace(Mark.suffix(figure.marks()), "");
     String sample = basis.sample(figure);
 
     boolean hasSample = figure.value() != null && !figure.note().contains(sample);
-    List<String> details =
-        phrases(
-            List.of(
-                figure.likeControl() ? "the same gap occurs without a fault" : "",
-                sentences.length > 1 ? sentences[1] : "",
-                figure.note()));
+    List<String> remarks = new ArrayList<>(basis.ofLoss(figure));
+    remarks.add(figure.likeControl() ? "the same gap occurs without a fault" : "");
+    remarks.add(sentences.length > 1 ? sentences[1] : "");
+    remarks.add(figure.note());
+    List<String> details = phrases(remarks);
     // Add the sample separately, because other phrases may be shortened and the sample must not be.
     if (hasSample) {
       details.add(0, shown.labelledInterval() + ", " + sample);
@@ -72,20 +75,17 @@ final class CitationText {
     List<String> cell =
         Stream.of(oneLine(basis.subject(figure))).filter(text -> !text.isEmpty()).toList();
     List<String> conditions = phrases(basis.otherConditions(figure));
-    List<String> caveats = phrases(basis.caveats(figure));
-    boolean isUnaffected = caveats.isEmpty() && figure.marks().isEmpty() && figure.value() != null;
-    boolean isLimited = List.of(Validity.DEGRADED, Validity.PREVIEW).contains(bundle.validity());
-    String validity =
-        "; bundle " + validity(bundle) + (isUnaffected && isLimited ? " by other figures" : "");
+    List<String> marks = figure.marks().stream().map(PlainWords::of).toList();
+    List<String> caveats = phrases(basis.caveats(figure).stream().map(PlainWords::of).toList());
+    String invalid = bundle.validity() == Validity.INVALID ? "; bundle " + validity(bundle) : "";
     String superseded =
         basis.correction(figure).map(text -> "; " + text).orElse("") + superseded(bundle);
-    String standing = validity(bundle);
     return fit(
         () ->
             (value + " (" + String.join("; ", details) + ")")
                 + list(" for ", ", ", Stream.concat(cell.stream(), conditions.stream()).toList())
-                + validity
-                + reasons(standing, ", ", caveats)
+                + invalid
+                + list(CAUTION, "; ", Stream.concat(marks.stream(), caveats.stream()).toList())
                 + superseded,
         List.of(conditions, caveats),
         lengthMax);
@@ -100,8 +100,8 @@ final class CitationText {
    * Formats the caveats that follow the validity. If the validity is PREVIEW, the caveat that
    * explains it starts with the same word. That repetition is removed.
    */
-  private static String reasons(String validity, String separator, List<String> caveats) {
-    return list(": ", separator, caveats).replace(" " + validity + ", ", " ");
+  private static String reasons(String validity, List<String> caveats) {
+    return list(": ", "; ", caveats).replace(" " + validity + ", ", " ");
   }
 
   private static String superseded(Bundle bundle) throws BundleException {

@@ -1,18 +1,21 @@
 package io.rvi.bench.result;
 
 import io.rvi.bench.internal.stored.Corrections;
+import io.rvi.bench.internal.stored.LossConditions;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RecordedConditions;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.legacy.LegacyBases;
 import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.legacy.LegacyRoles;
+import io.rvi.bench.internal.stored.legacy.LegacyWording;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.FigureConditions;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.MeasuredDesign;
 import io.rvi.bench.internal.stored.meaning.Sample;
+import io.rvi.bench.internal.stored.meaning.SettingWords;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.spi.ParityItem;
@@ -41,6 +44,7 @@ public final class FigureBasis {
   private final Meanings meanings;
   private final Rules rules;
   private final RecordedConditions run;
+  private final LossConditions losses;
 
   /** Reads what the bundle stores about its figures. */
   public FigureBasis(Bundle bundle) throws BundleException {
@@ -50,6 +54,7 @@ public final class FigureBasis {
         bundle.has(RunFiles.PLAN) ? Json.parse(bundle.read(RunFiles.PLAN)) : Json.object();
     rules = new Rules(plan.path("rules").asInt(1));
     run = RecordedConditions.read(bundle);
+    losses = new LossConditions(plan);
     bundle.figures().forEach(figure -> figures.put(figure.id(), figure));
   }
 
@@ -142,7 +147,7 @@ public final class FigureBasis {
     Basis basis = meanings.basis(figure);
     FigureConditions own = run.of(figure.id(), basis);
     MeasuredDesign design = own.design();
-    List<String> phrases = new ArrayList<>(basis.conditions());
+    List<String> phrases = new ArrayList<>(conditions(figure));
     if (design != null) {
       phrases.removeIf(phrase -> phrase.startsWith("min.insync.replicas="));
       if (phrases.isEmpty()) {
@@ -181,7 +186,35 @@ public final class FigureBasis {
 
   /** The load, topology and settings that the figure depends on, the most important first. */
   public List<String> conditions(CitedFigure figure) {
-    return meanings.basis(figure).conditions();
+    List<List<String>> settings =
+        run.cells().stream()
+            .filter(cell -> cell.name().equals(figure.id().cell()))
+            .map(SettingWords::of)
+            .distinct()
+            .toList();
+    // Variants of a cell share its name, and the stored count does not say which one it describes.
+    return meanings.basis(figure).conditions().stream()
+        .flatMap(
+            one ->
+                settings.size() == 1 && LegacyWording.countsSettings(one)
+                    ? settings.get(0).stream()
+                    : Stream.of(one))
+        .toList();
+  }
+
+  /**
+   * Says how the records behind a figure were put at risk, and whether the log served them again.
+   * The list is empty unless the figure is from a power loss or an unsafe setting.
+   */
+  List<String> ofLoss(CitedFigure figure) {
+    Basis basis = meanings.basis(figure);
+    FigureId id = figure.id();
+    List<String> phrases = new ArrayList<>(losses.of(basis));
+    LossConditions.served(basis)
+        .map(metric -> figures.get(new FigureId(id.experiment(), id.cell(), metric)))
+        .filter(served -> served.value() != null && !served.id().equals(id))
+        .ifPresent(served -> phrases.add("the log served again in " + textWithTotal(served)));
+    return phrases;
   }
 
   /**

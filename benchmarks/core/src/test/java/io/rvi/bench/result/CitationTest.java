@@ -27,6 +27,9 @@ final class CitationTest {
   private static final String QUICK = "20261225T044204Z-aeca36ea";
   private static final String DELAYED = "20261220T125532Z-5922653b";
   private static final String OUTAGES = "20261231T232713Z-2d34be9a";
+  private static final String FAILURES = "20270103T071451Z-96032e63";
+  private static final String ZONES = "20270103T093156Z-d551d7ca";
+  private static final String KAFKA_TIMEOUTS = "20270104T024002Z-ec60d2ef";
   private static final String CELL = "isr-n3-none-1024";
 
   @TempDir Path temp;
@@ -37,18 +40,18 @@ final class CitationTest {
         .matches("outage leader-kill.p50 = \\d{3} ms \\(95% CI \\d{3} to \\d{3}, .*\\.\n")
         .contains(
             "30 trials on 5 clusters", "for raft", "3 replicas, without fsync, 1024 B records")
-        .contains("100 appends/s, failure detection 600ms", "DEGRADED by other figures")
-        .doesNotContain("SENDER");
+        .contains("100 appends/s, failure detection 600ms")
+        .doesNotContain("DEGRADED", "caution");
     assertThat(cite(STANDARD, "latency/" + CELL + "/append.response.p50"))
-        .contains("10 repetitions on 10 clusters", "250 appends/s", "fixed warm-up", "SENDER LATE")
-        .doesNotContain("SENDER BUSY", "failure detection");
+        .contains("10 repetitions on 10 clusters", "250 appends/s", "fixed warm-up", "sent late")
+        .doesNotContain("15% of a core", "failure detection");
     assertThat(cite(STANDARD, "rate/" + CELL + "/sustained"))
-        .contains("p99 limit 50ms", "SENDER BUSY");
+        .contains("p99 limit 50ms", "15% of a core");
     assertThat(cite(STANDARD, "throughput/" + CELL + "/append.saturation"))
         .containsPattern("= \\d{3}0+ records/s")
         .contains("not a capacity");
     assertThat(cite(DELAYED, "latency/" + CELL + "/append.response.p50"))
-        .contains("no interval", "8 appends/s, link delay lognormal(10ms, 0.6)", "PREVIEW");
+        .contains("no interval", "8 appends/s, link delay lognormal(10ms, 0.6)", "a preview");
   }
 
   @ParameterizedTest
@@ -85,6 +88,41 @@ final class CitationTest {
   }
 
   @Test
+  void shouldSayThatAPowerLossWasSimulatedAndWhetherTheLogServedAgain() throws IOException {
+    assertThat(cite(FAILURES, "durability/isr-n3-m2-none-1024/ack-set.lost"))
+        .contains("was simulated", "write-back after 2 s", "served again in 0 of 3 trials")
+        .doesNotContain("caution", "DEGRADED");
+    assertThat(cite(FAILURES, "durability/kafka-n3-m2-none-1024/acker-last.lost"))
+        .contains("served again in 2 of 2 trials", "caution: a trial did not go as planned");
+    assertThat(cite("20261220T075151Z-7529669e", "durability/" + CELL + "/unclean-election.lost"))
+        .contains("served again")
+        .doesNotContain("simulated");
+  }
+
+  @Test
+  void shouldKeepTheProblemsOfALoadFromTheSameDesignsStalls() throws IOException {
+    String kafka = "deployment/kafka-n3-m2-none-1024/";
+
+    assertThat(cite(ZONES, kafka + "zone-loss.led")).doesNotContain("caution", "DEGRADED");
+    assertThat(cite(ZONES, kafka + "append.p50")).contains("not reached", "consumers fell behind");
+  }
+
+  @Test
+  void shouldSayWhatTheSettingsWere() throws IOException {
+    assertThat(cite(KAFKA_TIMEOUTS, "outage/kafka-n3-m2-none-1024/follower-kill.p50"))
+        .contains("Kafka's default timeouts and backoffs, request.deadline=120s")
+        .doesNotContain("custom settings");
+    assertThat(cite(FAILURES, "outage/kafka-n3-m2-none-1024/follower-kill.p50"))
+        .doesNotContain("default");
+
+    Bundle tuned = stored("20270101T004551Z-385bd3f5");
+    CitedFigure median = figure(tuned, "latency/ratis-n3-group-1024/append.response.p50");
+    assertThat(new FigureBasis(tuned).conditions(median))
+        .contains("raft.server.log.log-metadata.enabled=false")
+        .noneMatch(one -> one.contains("custom settings"));
+  }
+
+  @Test
   void shouldNotCallAWarmedBundleCold() throws IOException {
     assertThat(cite(QUICK, "latency/" + CELL + "/append.response.p50")).doesNotContain("cold");
     assertThat(new Citation(stored(QUICK)).of(Citation.Style.TEXT)).doesNotContain("cold");
@@ -93,9 +131,9 @@ final class CitationTest {
   @Test
   void shouldKeepAMarkToItsOwnFigure() throws IOException {
     assertThat(cite(QUICK, "latency/raft-n3-none-1024/append.response.p50"))
-        .containsOnlyOnce("NOT STEADY");
+        .containsOnlyOnce("steady state");
     assertThat(cite(QUICK, "tolerance/raft-n3-none-1024/writes-resume.measured"))
-        .doesNotContain("NOT STEADY");
+        .doesNotContain("steady state");
   }
 
   @Test
@@ -103,7 +141,7 @@ final class CitationTest {
     String baseline = "floor/raft-n3-none-1024/floor.response.p50";
 
     assertThat(cite(DELAYED, baseline)).doesNotContain("link delay");
-    assertThat(cite(QUICK, baseline)).doesNotContain("NOT STEADY", "cluster");
+    assertThat(cite(QUICK, baseline)).doesNotContain("steady state", "cluster");
   }
 
   @Test
@@ -177,9 +215,10 @@ final class CitationTest {
     assertThat(citation.of(Citation.Style.TEXT, lost("all")))
         .contains(
             "= 12345 records",
-            "DEGRADED: counts differ, PROMISE BROKEN in another cell, void trial");
+            "caution: counts differ; a safety guarantee was violated in another design",
+            "a trial did not go as planned");
     assertThat(citation.of(Citation.Style.TEXT, lost("ack-set")))
-        .contains("DEGRADED: PROMISE BROKEN in another cell (");
+        .contains("caution: a safety guarantee was violated in another design of this run (");
   }
 
   @Test

@@ -39,7 +39,7 @@ final class DecisionMarkdownTest {
     String text = text();
 
     assertThat(text)
-        .contains("**Status: DEGRADED. PREVIEW: ")
+        .contains("**PREVIEW: ", "The bundle as a whole is DEGRADED.")
         .contains("## Method, limits and marks")
         .contains("tmpfs, in memory: fsync costs nothing here")
         .contains("rvi:0123456789ab#")

@@ -13,6 +13,7 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,12 +32,20 @@ final class LossFindingsTest {
 
   @Test
   void shouldNameEveryDesignThatLostRecordsAndNoOther() throws IOException {
-    assertThat(oneLoses(RAFT, ISR).onePowerLoss(KAFKA, 200, 205, true).findings().get(0))
-        .contains("205 of 500 on kafka", "210 of 500 on raft")
-        .doesNotContain("on isr", "with fsync");
-    assertThat(oneLoses(ISR, RAFT).findings().get(0))
-        .contains("210 of 500 on isr")
-        .doesNotContain("raft");
+    SampleLosses run = oneLoses(RAFT, ISR).onePowerLoss(KAFKA, 200, 205, true);
+
+    assertThat(run.findings()).contains("Acknowledged records were lost, as the table shows.");
+    assertThat(columns(run.row("Records lost"), "2\\d\\d of 500.*"))
+        .containsOnly("kafka, min ISR 2, without fsync", "raft, without fsync");
+    assertThat(columns(oneLoses(ISR, RAFT).row("Records lost"), "210 of 500.*"))
+        .containsOnly("isr, min ISR 2, without fsync");
+  }
+
+  private static List<String> columns(Map<String, String> row, String pattern) {
+    return row.entrySet().stream()
+        .filter(cell -> cell.getValue().matches(pattern))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   @Test
@@ -63,22 +72,20 @@ final class LossFindingsTest {
     assertThat(run.value("durability", KAFKA, event + "resumed.after-restart.p50"))
         .as("the time for which the trial kept the leader down is left out")
         .isEqualTo(2_000);
-    assertThat(run.findings()).anyMatch(line -> line.startsWith("Writes had to wait"));
+    assertThat(run.row("Records lost").values())
+        .anyMatch(cell -> cell.contains("waited for a crashed replica in some trials"));
   }
 
   @Test
   void shouldSayWhoStaysOfflineWithTheLastDisk() throws IOException {
     for (boolean isrServes : List.of(true, false)) {
-      assertThat(
-              new SampleLosses()
-                  .diskLosses(ISR, isrServes, 0)
-                  .diskLosses(RAFT, !isrServes, 0)
-                  .findings())
-          .filteredOn(line -> line.contains("unavailable"))
+      SampleLosses run =
+          new SampleLosses().diskLosses(ISR, isrServes, 0).diskLosses(RAFT, !isrServes, 0);
+
+      assertThat(columns(run.row("all in sync"), ".*stayed offline.*"))
           .singleElement()
           .asString()
-          .contains(isrServes ? "raft" : "isr")
-          .doesNotContain(isrServes ? "isr" : "raft");
+          .startsWith(isrServes ? "raft" : "isr");
     }
   }
 
@@ -93,6 +100,7 @@ final class LossFindingsTest {
     assertThat(run.findings())
         .anyMatch(one -> one.contains("50 on raft"))
         .noneMatch(one -> one.contains("unavailable"));
+    assertThat(run.row("all in sync").values()).noneMatch(one -> one.contains("offline"));
   }
 
   @Test

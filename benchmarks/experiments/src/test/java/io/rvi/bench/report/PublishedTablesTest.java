@@ -57,11 +57,7 @@ final class PublishedTablesTest {
         new FirstScreen(List.of(), StoredReport.summary(SharedRuns.committed(JMH_LATENCY)));
 
     assertThat(first.quotation(""))
-        .containsSubsequence(
-            "median, waiting for all",
-            "| 0.410 ms (",
-            "median, waiting for a majority",
-            "| 0.361 ms (")
+        .containsSubsequence("Protocol alone: median", "| 0.410 ms (0.393 to 0.428) | 0.361 ms (")
         .contains("modified by rvi, on gRPC")
         .doesNotContain("†");
     assertThat(String.join(" ", TextRenderer.render(first.terminal(), 80)).replaceAll(" +", " "))
@@ -74,7 +70,7 @@ final class PublishedTablesTest {
         .contains("isr 1, raft 8", "linger 0ms, 5 in flight")
         .contains(
             "queue a producer's requests at Kafka's broker",
-            "waiting for all | 25.6 ms",
+            "20 ms added to each round trip | 25.6 ms",
             "jitter chosen");
   }
 

@@ -45,16 +45,17 @@ final class SampleLimitsTest {
           outage/raft-n5-none-1024/leader-kill.p50.detections | (range 1.43 to 1.69,
           outage/isr-n5-none-1024/leader-kill.overhead | (interval 95.4 to 200, too narrow for 95% confidence, 5 trials
           latency/isr-n3-none-1024/append.response.p50 | (95% CI 0.506 to 0.685, 5 repetitions
-          rate/raft-n3-none-1024/sustained | came to 2960 records/s [SHORT STEPS]
-          rate/raft-n3-none-1024/sustained.median | came to 12000 records/s [SHORT STEPS]
+          rate/raft-n3-none-1024/sustained | came to 2960 records/s (no interval
+          rate/raft-n3-none-1024/sustained | caution: each rate was offered for less than 30 s
+          rate/raft-n3-none-1024/sustained.median | came to 12000 records/s (95% CI
+          rate/raft-n3-none-1024/sustained.median | caution: each rate was offered for less than 30 s
           """)
   void shouldCiteWhatTheSampleHolds(String id, String words) throws IOException {
     CitedFigure stored = new FigureIndex(bundle.figures()).find(FigureId.parse(id)).orElseThrow();
     CitedFigure figure = StoredReport.figure(bundle, stored);
 
     assertThat(figure).isIn(figures);
-    assertThat(new Citation(bundle).of(Citation.Style.TEXT, figure))
-        .contains(words, "bundle VALID");
+    assertThat(new Citation(bundle).of(Citation.Style.TEXT, figure)).contains(words);
   }
 
   @Test

@@ -23,6 +23,7 @@ import io.rvi.bench.result.Validity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -150,6 +151,17 @@ final class SampleLosses {
             "{}",
             List.of());
     return Jsoup.parse(Objects.requireNonNull(files.get(ReportFiles.HTML)));
+  }
+
+  /** Returns the cells of the summary's row, under the headings of their columns. */
+  Map<String, String> row(String name) throws IOException {
+    Element table = page().expectFirst(".summary");
+    List<Element> headings = table.select("thead th");
+    Map<String, String> cells = new HashMap<>();
+    for (Element cell : table.expectFirst("tbody tr:contains(" + name + ")").children()) {
+      cells.put(headings.get(cell.elementSiblingIndex()).text(), cell.text());
+    }
+    return cells;
   }
 
   List<String> findings() throws IOException {

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.documents.report.FirstScreen;
 import io.rvi.bench.report.Conditions.Standing;
 import io.rvi.bench.result.CitedFigure;
@@ -70,7 +71,7 @@ final class SummaryTest {
     FigureId id = FigureId.parse("outage/" + RAFT + "leader-kill.p50");
 
     assertThat(quotation(new CitedFigure(id, 900.0, null, null, false, 1, "ms", "")))
-        .contains("VALID", "may be chance");
+        .contains("may be chance");
     assertThat(quotation(new CitedFigure(id, 900.0, 800.0, 950.0, false, 9, "ms", "")))
         .doesNotContain("may be chance");
   }
@@ -149,6 +150,49 @@ final class SummaryTest {
     assertThat(Samples.svg(data, "percentiles"))
         .containsOnlyOnce("[p]</text>")
         .containsOnlyOnce("Hollow: [p] JVM PAUSES");
+  }
+
+  @Test
+  void shouldGiveEachReasonForDoubtASignOfItsOwn() {
+    ReportData data =
+        data(
+            median(ISR, 0.4).withMarks(List.of(Mark.CPU_STARVED)),
+            median(RAFT, 0.8).withMarks(List.of(Mark.CPU_STARVED, Mark.JVM_PAUSES)));
+
+    assertThat(values(data, "Median latency")).containsExactly("0.400 ms*", "0.800 ms*‡");
+    assertThat(new FirstScreen(List.of(), data).quotation(""))
+        .contains("\\* the CPUs were overloaded; ‡ a JVM paused for over 1% of the time.");
+  }
+
+  @Test
+  void shouldOpenWithTheRatesOnlyIfADesignMissedItsRate() {
+    CitedFigure missed =
+        CitedFigure.missing(median(ISR, 1).id(), "ms", "any").withMarks(List.of(Mark.SATURATED));
+    FigureId reached = FigureId.parse("latency/" + ISR + "append.achieved");
+    ReportData data = data(missed, CitedFigure.of(reached, 412, "records/s"));
+
+    assertThat(new FirstScreen(List.of(), data).quotation(""))
+        .containsPattern(":-- \\|\n\\| Rate reached.* \\| 412 records/s† \\| 500 records/s")
+        .contains("| Median latency | rate missed | 0.412 ms");
+    assertThat(Samples.svg(data, "latency-by-replicas")).contains("missed");
+    assertThat(new FirstScreen(List.of(), data()).quotation("")).doesNotContain("Rate reached");
+  }
+
+  @Test
+  void shouldKeepAProblemToTheFiguresThatItAffects() {
+    List<String> reasons =
+        List.of(
+            "outages of isr-n3-none-1024: leader-kill: 1 of 12 trials are void",
+            "rate, raft-n3-none-1024: SENDER LATE",
+            "hosts share a kernel");
+    Standing standing = new Standing("id", "0123456789abcdef", Validity.DEGRADED, reasons);
+    ReportData data =
+        Samples.data(data().table(), data().book().all(), new Conditions(standing, List.of(), ""));
+
+    assertThat(values(data, "Stall: leader crash")).containsExactly("612 ms*†", "612 ms†");
+    assertThat(new FirstScreen(List.of(), data).quotation(""))
+        .contains("some trials did not go as planned", "- hosts share a kernel")
+        .doesNotContain("DEGRADED", "sent late", "LATE", "-n3-");
   }
 
   @Test
@@ -293,13 +337,14 @@ final class SummaryTest {
   @Test
   void shouldNotSayThatNothingWasLostIfALogCouldNotBeRead() {
     String event = "durability/" + ISR + "all.";
+    ReportData data =
+        data(figure(event + "lost", 0), figure(event + "trials", 3), figure(event + "served", 2));
 
-    assertThat(
-            findings(
-                data(
-                    figure(event + "lost", 0),
-                    figure(event + "trials", 3),
-                    figure(event + "served", 2))))
+    assertThat(new FirstScreen(List.of(), data).quotation(""))
+        .containsOnlyOnce("stayed offline in some trials) |")
+        .doesNotContain("No acknowledged", "unavailable");
+    List<String> lines = TextRenderer.render(new FirstScreen(List.of(), data).terminal(), 80);
+    assertThat(String.join(" ", lines))
         .contains("stayed unavailable")
         .doesNotContain("No acknowledged");
   }

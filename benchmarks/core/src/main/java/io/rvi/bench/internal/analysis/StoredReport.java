@@ -19,6 +19,7 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -88,10 +89,11 @@ public final class StoredReport {
   public static ReportData summary(Bundle bundle) throws BundleException {
     ReportData data = data(bundle, forLimits(bundle), run -> List.of());
     // The first screen shows the experiments' sections only for fault schedules, timelines, JMH
-    // runs, and experiments that have no metric in the summary table.
+    // runs, missed rates, and experiments that have no metric in the summary table.
     return bundle.has(RunFiles.FAULT_TRIALS)
             || bundle.has(RunFiles.ATTACH)
             || bundle.has(RunFiles.JMH_PLAN)
+            || data.meanings().problems().stream().anyMatch(one -> one.mark() == Mark.SATURATED)
             || Summary.of(data).table().isEmpty()
         ? data(bundle)
         : data;

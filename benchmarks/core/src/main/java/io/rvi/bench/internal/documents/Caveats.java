@@ -12,14 +12,12 @@ import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,36 +27,6 @@ import java.util.stream.Stream;
  * as {@code NOT STEADY}).
  */
 public record Caveats(ReportData data) {
-
-  /** Explanations of the marks whose names are not self-explanatory. */
-  public static final Map<Mark, String> MARKS =
-      Map.of(
-          Mark.SENDER_LATE,
-          "the load generator sent late, so part of the latency is its own",
-          Mark.CPU_STARVED,
-          "the CPUs were overloaded",
-          Mark.SENDER_BUSY,
-          "the load generator used more than 15% of a core",
-          Mark.NOT_STEADY,
-          "the warm-up did not reach a steady state, or latency drifted afterwards",
-          Mark.FEW_SLICES,
-          "one or two moments decide this percentile",
-          Mark.JVM_PAUSES,
-          "a JVM paused for over 1% of the time",
-          Mark.SHORT_STEPS,
-          "each rate was offered for less than 30 s, so a sustained rate is not a capacity",
-          Mark.SATURATED,
-          "the offered rate was not reached, so no latency is reported",
-          Mark.ONE_JVM,
-          "all nodes shared one JVM with the client, so do not cite the times",
-          Mark.QUOTA,
-          "the cluster throttled the client, so the figure describes a quota");
-
-  /** A mark's meaning, followed by its name. */
-  public static String explained(Mark mark) {
-    return MARKS.containsKey(mark) ? MARKS.get(mark) + " (" + mark.label() + ")" : mark.label();
-  }
-
   boolean isInvalid() {
     return data.conditions().standing().validity() == Validity.INVALID;
   }
@@ -133,6 +101,18 @@ public record Caveats(ReportData data) {
     return List.copyOf(words);
   }
 
+  /**
+   * Returns the labels of the problems that affect this figure and have no mark, such as a void
+   * trial. Problems of the whole run are left out.
+   */
+  public List<String> unmarked(CitedFigure figure) {
+    return data.meanings().problems().stream()
+        .filter(one -> one.mark() == null && !one.scope().cell().isEmpty())
+        .filter(one -> data.meanings().affects(one, figure))
+        .map(Problem::label)
+        .toList();
+  }
+
   /** The marks of a cell as a whole, including a violation in any of its trials. */
   List<String> marks(Row row) {
     Stream<String> broken = Stream.of(Mark.PROMISE_BROKEN.label()).filter(label -> isUnsafe(row));
@@ -172,55 +152,38 @@ public record Caveats(ReportData data) {
     return words.isEmpty() ? "" : "Caution: " + String.join(", ", words) + ".";
   }
 
-  /** The run's validity, and what a reader must know before using any figure. */
-  public Paragraph status() {
-    Conditions.Standing standing = data.conditions().standing();
+  /**
+   * What a reader must know before using any figure. The text is empty if there is nothing.
+   *
+   * @param hasDaggers whether the figures themselves show which of them must not be cited
+   */
+  public Paragraph status(boolean hasDaggers) {
     Sentence text = new Sentence();
-    List<Problem> problems = data.meanings().problems();
-    boolean isPreview = !isInvalid() && Problem.onlyPreview(problems);
     if (isInvalid()) {
-      text.say(" Do not use these figures.");
+      text.say("The run is INVALID. Do not use these figures.");
     } else if (isGrave()) {
-      text.say(" A backend violated a safety guarantee.");
+      text.say("A backend violated a safety guarantee.");
     }
-    if (data.qualifiers().preview()) {
-      text.say(
-          (isPreview ? " Too" : " PREVIEW: too")
-              + " few repetitions for latency intervals, so do not cite the times.");
+    if (data.qualifiers().preview() && !hasDaggers) {
+      text.separate(" ")
+          .say("PREVIEW: too few repetitions for latency intervals, so do not cite the times.");
     }
     cold()
-        .filter(any -> data.book().all().stream().anyMatch(this::isTimed))
+        .filter(any -> !hasDaggers && data.book().all().stream().anyMatch(this::isTimed))
         .ifPresent(
             reason ->
-                text.say(
-                    " Measured with "
-                        + reason.label()
-                        + ": do not cite loopback latencies, rates or their ratios."));
+                text.separate(" ")
+                    .say("Measured with " + reason.label())
+                    .say(": do not cite loopback latencies, rates or their ratios."));
     int interruptions = data.qualifiers().interruptions();
     if (interruptions > 0) {
-      text.say(
-          " The run was resumed after "
-              + Figures.count(interruptions, "interruption", "interruptions")
-              + ", so its trials did not all run in one sitting.");
+      text.separate(" ")
+          .say("The run was resumed after ")
+          .say(Figures.count(interruptions, "interruption", "interruptions"))
+          .say(", so its trials did not all run in one sitting.");
     }
-    Style style =
-        isGrave()
-            ? Style.WARNING
-            : text.isEmpty() && problems.isEmpty() ? Style.SOFT : Style.CAUTION;
     return new Paragraph(
-        style,
-        Sentence.of(
-                "Status: " + (isPreview ? DecisionTable.PREVIEW : standing.validity().name()) + ".")
-            .append(text)
-            .link("Details", "limits"));
-  }
-
-  /** Describes every problem that the status paragraph does not already mention. */
-  public List<String> problems() {
-    List<Problem> all =
-        data.meanings().problems().stream()
-            .filter(one -> !(data.qualifiers().preview() && Problem.onlyPreview(List.of(one))))
-            .toList();
-    return Problem.lines(all, Caveats::explained);
+        isGrave() ? Style.WARNING : Style.CAUTION,
+        text.isEmpty() ? text : text.link("Details", "limits"));
   }
 }

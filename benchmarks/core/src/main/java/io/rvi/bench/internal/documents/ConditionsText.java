@@ -202,13 +202,14 @@ public record ConditionsText(ReportData data) {
   }
 
   /** Creates a chart of values that have no ids. Its footer names the run instead. */
-  public Chart chartWithoutIds(String id, Sentence finding, Plot plot, String method) {
+  public Chart chartWithoutIds(
+      String id, Sentence finding, Plot plot, String method, String warning) {
     plot.colourAs(Palette.of(data));
     String conditions = join(records(data.table().rows(), true), host());
     List<String> footer =
         List.of(
             method + " Conditions: " + conditions + ".", data.conditions().standing().citation());
-    return new Chart(id, finding, "", "", footer, plot);
+    return new Chart(id, finding, "", warning, footer, plot);
   }
 
   /**

@@ -103,12 +103,13 @@ public final class CellVerdict {
   /** Records a problem if the load has consumers and they did not keep up. */
   public void addConsumers(@Nullable LoadFinding load) {
     LoadFinding received = load == null ? null : load.endToEnd();
-    addIf(
-        received != null
-            && received.refusal() == null
-            && (received.saturated() || received.counts().of(Outcome.TIMED_OUT) > 0),
-        Severity.DEGRADED,
-        "consumers fell behind or missed records");
+    new CellVerdict(verdict, scope.underLoad(), where)
+        .addIf(
+            received != null
+                && received.refusal() == null
+                && (received.saturated() || received.counts().of(Outcome.TIMED_OUT) > 0),
+            Severity.DEGRADED,
+            "consumers fell behind or missed records");
   }
 
   /**

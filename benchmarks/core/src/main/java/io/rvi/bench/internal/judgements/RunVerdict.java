@@ -158,6 +158,26 @@ public final class RunVerdict {
   }
 
   /**
+   * Like {@link #lines}, for the end of a run that printed its table. The table already says which
+   * of its figures have marks, so a run that passed lists only its other problems, and the marks
+   * whose evidence says which replica or records to look at.
+   */
+  public List<String> linesBelowTable() {
+    if (failure().isPresent() || validity() != Validity.DEGRADED) {
+      return lines();
+    }
+    return problems().stream()
+        .filter(
+            one ->
+                !one.marksLoad()
+                    || one.mark() == Mark.NOT_READ_BACK
+                    || one.mark() == Mark.REPLICA_DROPPED)
+        .map(one -> "! " + one.text())
+        .distinct()
+        .toList();
+  }
+
+  /**
    * Whether a mark (a kind of warning) affects a row's median latency or throughput. A mark that
    * affects only a tail percentile is shown on that percentile and does not degrade the bundle.
    */

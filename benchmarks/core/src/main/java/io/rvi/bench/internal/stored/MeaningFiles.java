@@ -108,7 +108,9 @@ public final class MeaningFiles {
   /** A bundle's problems. An incomplete bundle reports only that it is incomplete. */
   public static List<Problem> problems(Bundle bundle) throws BundleException {
     return bundle.isComplete() && bundle.has(PROBLEMS)
-        ? RunFiles.read(bundle, PROBLEMS, StoredProblems.class).problems()
+        ? RunFiles.read(bundle, PROBLEMS, StoredProblems.class).problems().stream()
+            .map(LegacyProblems::narrowed)
+            .toList()
         : LegacyProblems.of(bundle.reasons());
   }
 

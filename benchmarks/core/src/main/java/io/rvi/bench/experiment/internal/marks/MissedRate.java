@@ -28,6 +28,11 @@ public enum MissedRate {
     this.words = words;
   }
 
+  /** Says who missed the rate, in a clause. */
+  public String words() {
+    return words;
+  }
+
   /** Judges a load that missed its rate. */
   public static MissedRate of(LoadFinding load) {
     Slices slices = load.slices();

@@ -161,7 +161,7 @@ public final class MarkdownRenderer extends Renderer {
     for (Table.Row row : table.rows()) {
 
       String name = addsCell ? " " + escape(cellName(row)) + " |" : "";
-      lines.add(row(row.cells(), cell -> escape(cell.whole())) + name);
+      lines.add(row(row.cells(), MarkdownRenderer::cell) + name);
     }
     text.add(lines.toString());
     IntStream.range(0, table.headings().size())
@@ -169,6 +169,11 @@ public final class MarkdownRenderer extends Renderer {
         .flatMap(column -> ids(table, column).stream())
         .reduce((left, right) -> left + "; " + right)
         .ifPresent(ids -> text.add("Ids: " + ids + "."));
+  }
+
+  /** A lone dash cannot start a list inside a table, so it stays readable as plain text. */
+  private static String cell(Table.Cell cell) {
+    return cell.whole().equals("-") ? "-" : escape(cell.whole());
   }
 
   /**

@@ -3,7 +3,6 @@ package io.rvi.bench.internal.documents.report;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.internal.documents.Caveats;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.documents.ParityRow;
 import io.rvi.bench.internal.documents.ReportData;
@@ -15,17 +14,16 @@ import io.rvi.bench.internal.documents.render.Block.Style;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.render.Table;
+import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The collapsed reference sections at the end of a report. */
@@ -95,7 +93,7 @@ record Appendix(ReportData data, Summary summary) {
 
   private Section limits() {
     Set<String> warnings = new LinkedHashSet<>(data.conditions().standing().reasons());
-    Set<Mark> marks = new HashSet<>();
+    Set<Mark> marks = EnumSet.noneOf(Mark.class);
     data.meanings()
         .problems()
         .forEach(problem -> Optional.ofNullable(problem.mark()).ifPresent(marks::add));
@@ -115,11 +113,8 @@ record Appendix(ReportData data, Summary summary) {
     lines.add(
         "Intervals are 95% confidence intervals unless they are labelled otherwise. One from trials on fewer than five clusters covers only the clusters measured. A range is the smallest and the largest observation.");
     lines.addAll(data.table().notes());
-    for (Map.Entry<Mark, String> mark : new TreeMap<>(Caveats.MARKS).entrySet()) {
-      if (marks.contains(mark.getKey())) {
-        lines.add(mark.getKey().label() + " means that " + mark.getValue() + ".");
-      }
-    }
+    marks.forEach(mark -> lines.add(mark.label() + " means that " + PlainWords.of(mark) + "."));
+    lines.add("The bundle as a whole is " + data.conditions().standing().validity() + ".");
     lines.addAll(warnings);
     return new Section("limits", "Method, limits and marks", Items.of(lines));
   }

@@ -59,11 +59,22 @@ record Charts(ReportData data, Readings run) {
         ConditionsText.join(
             run.samples(readings),
             loads.size() == 1 ? loads.get(0) : "",
-            topic.setup.inWords(setup));
+            topic.setup.inWords(setup),
+            missedRates(readings));
     return Optional.of(
         new Block.Answer(
             Summary.caveats(readings),
             setup.chart(topic.file(), Sentence.of(topic.question), "", plot, "", conditions)));
+  }
+
+  /** Names the designs that lack a value which the chart has for another design. */
+  private String missedRates(List<Reading> readings) {
+    String names =
+        Sentence.names(
+            run.designs().stream()
+                .filter(own -> readings.stream().anyMatch(one -> run.missedRate(own, one.figure())))
+                .map(own -> own.fullName(run.designs())));
+    return names.isEmpty() ? "" : "no value where " + names + " missed the rate";
   }
 
   private static boolean isLogarithmic(Reading one) {

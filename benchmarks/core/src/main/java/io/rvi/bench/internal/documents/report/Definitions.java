@@ -1,31 +1,69 @@
 package io.rvi.bench.internal.documents.report;
 
+import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.report.Metric.Kind;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Builds the sentences that explain the rows of a summary table, so that they are not misread. The
- * sentences depend only on which rows and backends the table has, not on the measured values.
+ * Builds the sentences that explain the rows of a summary table, so that they are not misread. No
+ * sentence interprets a measured value.
  */
-record Definitions(Summary summary) {
+record Definitions(Summary summary, Medium medium) {
   String text() {
     Stream<String> fixed = summary.readings().stream().map(one -> one.metric().definition);
-    return TableConditions.sentences(
-        Stream.concat(Stream.of(stalls(), latency(), followers()), fixed).distinct());
+    Stream<String> first = Stream.of(unlessInTerminal(crashes()));
+    Stream<String> last = Stream.of(stalls(), latency(), ratios(), followers(), repeats());
+    return TableConditions.sentences(Stream.of(first, fixed, last).flatMap(all -> all).distinct());
+  }
+
+  /** Leaves a text out in a terminal, whose reader has the manual at hand, and little room. */
+  private String unlessInTerminal(String text) {
+    return medium == Medium.TERMINAL ? "" : text;
+  }
+
+  private String crashes() {
+    return summary.shows(Topic.TOLERANCE) ? "Surviving a crash means that writes resume." : "";
   }
 
   private String stalls() {
-    return summary.shows(Kind.STALL) && !summary.shows(Kind.CONTROL)
-        ? "A stall is the longest gap between acknowledgements. No gap without a failure was measured."
+    if (!summary.shows(Kind.STALL)) {
+      return "";
+    }
+    boolean hasNone = summary.readings().stream().anyMatch(one -> one.figure().likeControl());
+    String stall =
+        "A stall is the longest gap between acknowledgements"
+            + (hasNone ? ", or \"none\" if the failure added nothing." : ".");
+    return summary.shows(Kind.CONTROL)
+        ? unlessInTerminal(stall)
+        : stall + " No gap without a failure was measured.";
+  }
+
+  private String ratios() {
+    List<Design> designs = summary.readings().stream().map(Reading::design).toList();
+    return summary.shows(Kind.RATIO) && Design.varies(designs, Design::flush)
+        ? "A ratio compares designs with the same fsync setting."
         : "";
+  }
+
+  private String repeats() {
+    String backends =
+        Sentence.names(
+            summary.readings().stream()
+                .filter(one -> one.run().isRepeated(one))
+                .map(one -> one.design().backend()));
+    return backends.isEmpty()
+        ? ""
+        : "For " + backends + ", which ran once for each min ISR, the first run's times are shown.";
   }
 
   private String latency() {
     if (summary.shows(Kind.BASELINE)) {
-      return "The protocol alone ran on bare sockets.";
+      return "\"Protocol alone\" is a minimal program on bare sockets"
+          + (unlessInTerminal(" that waits for the same replicas") + ".");
     }
     return summary.shows(Kind.LATENCY, Kind.QUEUED_LATENCY)
-        ? "Latency reflects both code and protocol, which this run did not separate."
+        ? "Latency reflects both code and protocol."
         : "";
   }
 

@@ -9,7 +9,9 @@ import io.rvi.bench.internal.documents.render.Block.Paragraph;
 import io.rvi.bench.internal.documents.render.Block.Style;
 import io.rvi.bench.internal.documents.render.MarkdownRenderer;
 import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.documents.render.Table;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
@@ -33,10 +35,10 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
    */
   List<Block> page() {
     List<Block> blocks = new ArrayList<>(status());
-    blocks.add(warnings());
-    blocks.addAll(results());
+    blocks.add(warnings(Medium.PAGE));
+    blocks.addAll(results(Medium.PAGE));
     blocks.add(new Paragraph(Style.SOFT, join(conditions().settings(), intervals())));
-    blocks.add(new Paragraph(Style.SOFT, join(notes(), summary.caveats())));
+    blocks.add(new Paragraph(Style.SOFT, join(notes(Medium.PAGE), summary.caveats())));
     return blocks;
   }
 
@@ -45,18 +47,27 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
    * warnings about lost records come after the table.
    */
   public List<Block> terminal() {
-    List<Block> blocks = new ArrayList<>(results());
+    List<Block> blocks = new ArrayList<>(results(Medium.TERMINAL));
+    String notes = notes(Medium.TERMINAL);
     blocks.add(new Paragraph(""));
-    blocks.add(new Paragraph(join(conditions().settings(), implementations(), notes())));
-    blocks.add(warnings());
+    blocks.add(new Paragraph(join(conditions().settings(), implementations(), notes)));
+    blocks.add(warnings(Medium.TERMINAL));
     return blocks;
   }
 
-  /** Returns the blocks that state the run's validity and list its problems. */
+  /** Returns the blocks that state the problems of the whole table, if it has any. */
   public List<Block> status() {
-    Caveats caveats = new Caveats(data);
-    return List.of(
-        caveats.status(), new Block.Group("problems", List.of(Items.of(caveats.problems()))));
+    return status(false);
+  }
+
+  private List<Block> status(boolean hasDaggers) {
+    Paragraph status = new Caveats(data).status(hasDaggers);
+    Block problems = Block.Group.of("problems", Items.of(problems().lines()));
+    return status.text().isEmpty() ? List.of(problems) : List.of(status, problems);
+  }
+
+  private TableProblems problems() {
+    return new TableProblems(data, summary);
   }
 
   /**
@@ -64,7 +75,7 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
    * problems, the notes, the conditions and the source.
    */
   public String quotation(String source) {
-    return MarkdownRenderer.fragment(quoted(notes(), source));
+    return MarkdownRenderer.fragment(quoted(notes(Medium.QUOTATION), source));
   }
 
   /**
@@ -76,38 +87,36 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   private List<Block> quoted(String notes, String source) {
-    Caveats caveats = new Caveats(data);
-    List<Block> blocks = new ArrayList<>(results());
+    boolean isGrave = new Caveats(data).isGrave();
+    List<Block> blocks = new ArrayList<>(results(Medium.QUOTATION));
     blocks.add(
         Items.of(
-            Stream.concat(
-                    summary.warnings(countsEveryLoss()).stream().map(Sentence::text),
-                    caveats.problems().stream())
+            summary.warnings(countsEveryLoss(), Medium.QUOTATION).stream()
+                .map(Sentence::text)
                 .toList()));
-    blocks.add(new Paragraph(join(notes, intervals())));
-    blocks.add(
-        new Paragraph(
-            join(
-                conditions().settings(),
-                implementations(),
-                caveats.status().text().text(),
-                source)));
+    blocks.addAll(isGrave ? 0 : blocks.size(), status(problems().marksEveryPreview()));
+    blocks.add(new Paragraph(join(intervals(), notes)));
+    blocks.add(new Paragraph(join(implementations(), conditions().settings(), source)));
     return blocks;
   }
 
   /**
    * Returns the tables, followed by the warnings about what they leave out or compare unequally.
    */
-  private List<Block> results() {
-    List<Block> blocks = new ArrayList<>(tables());
+  private List<Block> results(Medium medium) {
+    List<Block> blocks = new ArrayList<>(tables(medium));
     if (!data.warnings().isEmpty()) {
-      blocks.add(Items.of(data.warnings().stream().map(one -> "Warning: " + one + ".").toList()));
+      blocks.add(Items.of(data.warnings().stream().map(one -> warning(one, medium)).toList()));
     }
     return blocks;
   }
 
-  private List<Block> tables() {
-    List<Block> blocks = Stream.concat(summary.table().stream(), extras()).toList();
+  private static String warning(String stored, Medium medium) {
+    return (medium == Medium.TERMINAL ? "Warning: " + stored : PlainWords.ofWarning(stored)) + ".";
+  }
+
+  private List<Block> tables(Medium medium) {
+    List<Block> blocks = Stream.concat(summary.table(medium).stream(), extras()).toList();
     // If no experiment of the run has a row in the table of metrics, show the experiments' own
     // tables.
     return !blocks.isEmpty()
@@ -131,25 +140,33 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   private boolean countsEveryLoss() {
     return !new Caveats(data).isGrave()
         && data.meanings().problems().stream().noneMatch(one -> one.mark() == Mark.NOT_READ_BACK)
-        && (data.cells().isEmpty() || extras().allMatch(Paragraph.class::isInstance));
+        && (data.cells().isEmpty() || extras().noneMatch(Table.class::isInstance));
   }
 
-  private Block warnings() {
-    return new Block.Group("findings", List.of(new Items(summary.warnings(countsEveryLoss()))));
+  private Block warnings(Medium medium) {
+    return Block.Group.of("findings", new Items(summary.warnings(countsEveryLoss(), medium)));
   }
 
   private String intervals() {
-    List<CitedFigure> bounded =
-        summary.readings().stream().map(Reading::figure).filter(Figures::hasInterval).toList();
-    if (bounded.stream().anyMatch(one -> one.intervalKind() == IntervalKind.MEASURED_CLUSTERS)) {
-      return "Unlabelled intervals have 95% confidence, below five clusters only for those measured.";
+    List<IntervalKind> kinds =
+        summary.readings().stream()
+            .map(Reading::figure)
+            .filter(Figures::hasInterval)
+            .map(CitedFigure::intervalKind)
+            .toList();
+    if (kinds.isEmpty()) {
+      return summary.readings().stream().anyMatch(one -> one.figure().unit().equals("ms"))
+          ? "The times have no intervals, so a difference between them may be chance."
+          : "";
     }
-    if (!bounded.isEmpty()) {
-      return "Unlabelled intervals have 95% confidence.";
+    if (kinds.stream().allMatch(IntervalKind.RANGE::equals)) {
+      return "";
     }
-    return summary.readings().stream().anyMatch(one -> one.figure().unit().equals("ms"))
-        ? "The times have no intervals, so a difference between them may be chance."
-        : "";
+    return (kinds.contains(IntervalKind.RANGE) ? "Unlabelled intervals" : "Intervals")
+        + " have 95% confidence"
+        + (kinds.contains(IntervalKind.MEASURED_CLUSTERS)
+            ? ", for the measured clusters only if these are fewer than five."
+            : ".");
   }
 
   private TableConditions conditions() {
@@ -157,8 +174,8 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   /** What the rows mean, and how the columns differ. */
-  private String notes() {
-    return join(summary.definitions(), conditions().differences());
+  private String notes(Medium medium) {
+    return join(summary.definitions(medium), conditions().differences());
   }
 
   String implementations() {

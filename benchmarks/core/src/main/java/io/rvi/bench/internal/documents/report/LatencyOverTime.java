@@ -40,6 +40,11 @@ final class LatencyOverTime {
         "Each panel is the first repetition of a load."
             + (hasTurns ? " The loads took turns, and the axis leaves out the breaks." : "")
             + (hasFailures ? " A failed append is drawn at its deadline." : "");
+    String warning =
+        data.timelines().stream().anyMatch(one -> missedRate(data, one))
+            ? "Caution: a load whose title says \"rate missed\" fell behind in at least one"
+                + " repetition. The times of such a repetition are those of a growing queue."
+            : "";
     return Optional.of(
         new Block.Answer(
             "The bars show what rvi observed at the same time, which need not be the cause.",
@@ -48,7 +53,15 @@ final class LatencyOverTime {
                     "latency-over-time",
                     Sentence.of("How does latency vary over time?"),
                     new TimePlot(data.backends(), loads),
-                    method)));
+                    method,
+                    warning)));
+  }
+
+  private static boolean missedRate(ReportData data, Timeline load) {
+    String rate = Measurement.rate(load.ratePerSecond());
+    return data.book().all().stream()
+        .filter(one -> one.id().cell().equals(load.cell()) && Readings.missedRate(one))
+        .anyMatch(one -> data.meanings().basis(one).load().startsWith(rate));
   }
 
   private static TimePlot.Interval interval(Timeline.Point point) {
@@ -75,6 +88,7 @@ final class LatencyOverTime {
             .map(one -> one.fullName(designs))
             .orElse(load.cell()),
         Measurement.rate(load.ratePerSecond()),
-        load.linkDelay() == null ? "" : "links delayed by " + load.linkDelay());
+        load.linkDelay() == null ? "" : "links delayed by " + load.linkDelay(),
+        missedRate(data, load) ? "rate missed" : "");
   }
 }

@@ -7,6 +7,7 @@ import io.rvi.bench.internal.stored.plan.Scenarios;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,9 +36,13 @@ final class Metric {
     QUEUED_LATENCY,
     /** A latency of the baseline that uses the same acknowledgement rule as the design. */
     BASELINE,
+    /** A latency relative to that of another backend. */
+    RATIO,
     STALL,
     /** The longest gap between acknowledgements without a failure. */
-    CONTROL
+    CONTROL,
+    /** The rate that a load reached. It is shown only if a load missed its rate, and then first. */
+    RATE_REACHED
   }
 
   /**
@@ -65,6 +70,8 @@ final class Metric {
   String definition = "";
   String companion = "";
   String conjunction = "";
+  Function<Reading, String> remark = reading -> "";
+  String remarked = "";
   Predicate<Reading> filter = reading -> true;
   BiFunction<Readings, Design, String> absence = (run, design) -> "";
   BiFunction<Design, Rules, String> scenario = (design, rules) -> "";
@@ -114,6 +121,18 @@ final class Metric {
   Metric warnIf(Predicate<Reading> condition) {
     isWarning = true;
     return onlyIf(condition);
+  }
+
+  /**
+   * Replaces this warning by a few words in a cell, wherever the table shows the same design's
+   * figure {@code id}.
+   *
+   * @param isAlways whether the warning holds for every trial
+   */
+  Metric remark(String words, String id, Predicate<Reading> isAlways) {
+    remark = reading -> isAlways.test(reading) ? words : words + " in some trials";
+    remarked = id;
+    return this;
   }
 
   /** Omits the values from this warning, so that it lists only the names of the designs. */
@@ -210,6 +229,13 @@ final class Metric {
   Metric absentIf(Predicate<Row> condition, String words) {
     absence = (run, design) -> Stream.ofNullable(design.row()).anyMatch(condition) ? words : "";
     return this;
+  }
+
+  /** Says so in place of a ratio for the backend that the others are compared with. */
+  Metric relativeToFirst() {
+    absence =
+        (run, design) -> design.backend().equals(run.designs().get(0).backend()) ? "reference" : "";
+    return onlyIf(one -> one.level().equals(one.run().designs().get(0).backend()));
   }
 
   /**

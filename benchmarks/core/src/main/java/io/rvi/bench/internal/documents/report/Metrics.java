@@ -34,6 +34,8 @@ public final class Metrics {
   private static final String LOST = "Acknowledged records were lost";
   private static final String STOPPED = "In at least one trial, writes did not resume";
   private static final String OFFLINE = "In at least one trial, the log stayed unavailable";
+  private static final String POWER_LOSSES =
+      "Power losses were simulated, and their sizes do not rank the designs.";
   private static final String STALLS =
       "A stall is the longest gap between acknowledgements. Most stalls depend on the failure detection time, which is a setting.";
   private static final String PLANNED_STOPS =
@@ -102,6 +104,8 @@ public final class Metrics {
     detection();
     existingClusters();
     otherBenchmarks();
+    rateReached("");
+    rateReached("high-rate.");
     return List.copyOf(rows);
   }
 
@@ -117,6 +121,19 @@ public final class Metrics {
         .onlyIf(isShown.and(one -> one.sibling("cost/sent.measured").isPresent()));
   }
 
+  private void rateReached(String level) {
+    String median = level + "append.response.p50";
+    row("Rate reached", "latency/" + level + "append.achieved")
+        .unit("records/s")
+        .underLoad()
+        .summary(Kind.RATE_REACHED)
+        .everySize()
+        .onlyIf(
+            one ->
+                one.run().designs().stream()
+                    .anyMatch(design -> one.run().missedRate(design, "latency", median)));
+  }
+
   private void failuresSurvived() {
     survived("Crashes survived", "writes-resume", JMH_FAILURES + "writesResumeAfter")
         .everySize()
@@ -128,8 +145,8 @@ public final class Metrics {
     survived("Disk losses survived, worst case", "permanent-loss", JMH_FAILURES + "permanentLoss")
         .everySize()
         .absentIf(row -> row.faults().permanentLoss().undecided(), CrashCounts.UNDECIDED)
-        .definition("Surviving a disk loss means losing no record; writes may stop.")
-        .caveat("In the worst case of a disk loss, the fewest replicas allowed hold a record.");
+        .definition(
+            "Surviving a disk loss means losing no record; in the worst case, the fewest replicas allowed hold it.");
     survived(
         "Disk losses survived, all in sync",
         "permanent-loss-full",
@@ -171,19 +188,20 @@ public final class Metrics {
             one ->
                 one.differsFromCompanion()
                     && one.sibling(id + ".lost").map(Figures::value).orElse(0.0) == 0)
+        .remark("stayed offline", id + ".measured", one -> one.value() == 0)
         .withoutValues();
   }
 
   private void powerLoss(DurabilityEvent event) {
     String id = "durability/" + event.label();
-    String caveat = "A loss's size ranks no design, and a zero proves none safe.";
+    String caveat = "The size of a loss does not rank the designs, and a zero proves none safe.";
     row("Records lost", id + ".lost")
         .when(event)
         .count()
         .beside(" of ", id + ".acked")
         .summary()
         .everySize()
-        .definition(caveat);
+        .definition(event.takesPower() ? POWER_LOSSES : caveat);
     row("Trials that lost records", id + ".losing")
         .when(event)
         .count()
@@ -197,10 +215,13 @@ public final class Metrics {
         .when(event)
         .beside(" of ", id + ".trials")
         .warnIf(Reading::differsFromCompanion)
+        .remark("stayed offline", id + ".lost", one -> one.value() == 0)
         .withoutValues();
     row("Writes had to wait for a crashed replica", id + ".resumed.with-intact")
         .when(event)
+        .beside(" of ", id + ".trials")
         .warnIf(one -> one.value() > 0)
+        .remark("waited for a crashed replica", id + ".lost", one -> !one.differsFromCompanion())
         .withoutValues();
     row("Nothing was erased, so the trials do not show what happens", id + ".erasing")
         .when(event)
@@ -290,10 +311,10 @@ public final class Metrics {
     rules("", "ratio/p50.against-majority");
     row("Median latency relative to #", "ratio/p50.against-*", JMH_LATENCY + "p50.against-*")
         .unit("x")
-        .summary()
+        .summary(Kind.RATIO)
         .everySize()
-        .onlyIf(one -> one.level().equals(one.run().designs().get(0).backend()))
-        .caveat("Relative latencies compare loads that took turns, with the same fsync setting.");
+        .relativeToFirst()
+        .caveat("Relative latencies compare loads that took turns.");
     row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99")
         .underLoad()
         .summary(Kind.LATENCY);
@@ -365,7 +386,7 @@ public final class Metrics {
     row("p99 latency of all partitions of a pausing node", "deployment/pauses.all.p99")
         .summary()
         .chart(Topic.DEPLOYMENT_PAUSES);
-    row("p99 latency of the partitions that it follows", "deployment/pauses.followed.p99")
+    row("p99 latency of partitions that a pausing node follows", "deployment/pauses.followed.p99")
         .summary()
         .chart(Topic.DEPLOYMENT_PAUSES);
     row("Between servers", "deployment/cross-zone.servers")

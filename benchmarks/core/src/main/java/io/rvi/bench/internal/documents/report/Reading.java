@@ -50,10 +50,10 @@ record Reading(
 
   String name(String shownLevel) {
     String varied = run.book().variant(figure).orElse(variant.replace('.', ' ').strip());
-    String details = ConditionsText.join(metric.namesLoad ? run.load(figure) : "", varied);
-    String rule = metric.kind == Metric.Kind.BASELINE ? run.rule(design) : "";
+    String load = metric.namesLoad ? run.load(figure) : "";
+    boolean isOffered = metric.kind == Metric.Kind.RATE_REACHED && !load.isEmpty();
+    String details = ConditionsText.join(isOffered ? load + " offered" : load, varied);
     return metric.name.replace("#", shownLevel)
-        + (rule.isEmpty() ? "" : ", waiting for " + rule)
         + metric.scenario.apply(design, run.rules())
         + (details.isEmpty() ? "" : " (" + details + ")");
   }

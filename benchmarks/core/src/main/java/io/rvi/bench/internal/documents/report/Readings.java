@@ -4,7 +4,9 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.documents.Caveats;
 import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
@@ -13,6 +15,7 @@ import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -148,7 +151,38 @@ final class Readings {
 
   /** Returns the readings of a metric that pass the metric's filter. */
   List<Reading> shown(Metric metric) {
-    return all(metric).stream().filter(metric.filter).toList();
+    List<Reading> all = all(metric).stream().filter(metric.filter).toList();
+    // A JMH command that varies min ISR measures a backend without that setting once for each
+    // value. Such a repetition is shown only if it is a warning, or a count that differs.
+    return metric.isWarning
+        ? all
+        : Groups.by(all, Readings::place).stream().map(alike -> alike.get(0)).toList();
+  }
+
+  private static List<Object> place(Reading one) {
+    return List.of(
+        one.design(), one.level(), one.name(), CitingRule.isTime(one.figure()) ? 0 : one.value());
+  }
+
+  /** Whether {@link #shown} leaves out a further measurement of this reading's time. */
+  boolean isRepeated(Reading one) {
+    return CitingRule.isTime(one.figure())
+        && all(one.metric()).stream().filter(other -> place(other).equals(place(one))).count() > 1;
+  }
+
+  /** Whether a design lacks the figure that another has, because it missed the offered rate. */
+  boolean missedRate(Design design, CitedFigure ofOther) {
+    return missedRate(design, ofOther.id().experiment(), ofOther.id().metric());
+  }
+
+  boolean missedRate(Design design, String experiment, String metric) {
+    return book.find(new FigureId(experiment, design.cell(), metric))
+        .filter(Readings::missedRate)
+        .isPresent();
+  }
+
+  static boolean missedRate(CitedFigure figure) {
+    return figure.value() == null && figure.marks().contains(Mark.SATURATED);
   }
 
   List<Reading> all(Metric metric) {
@@ -202,28 +236,17 @@ final class Readings {
    * be empty.
    */
   String samples(List<Reading> readings) {
-    return Stream.ofNullable(data)
-        .flatMap(known -> readings.stream().map(one -> known.meanings().basis(one.figure())))
-        .flatMap(basis -> Stream.ofNullable(basis.sample()))
+    List<Sample> samples =
+        Stream.ofNullable(data)
+            .flatMap(known -> readings.stream().map(one -> known.meanings().basis(one.figure())))
+            .flatMap(basis -> Stream.ofNullable(basis.sample()))
 
-        // Skip a sample that is larger than its count of attempted trials. That count can be too
-        // low, because it comes from the run's findings, which some older public methods do not
-        // receive.
-        .filter(sample -> sample.size() <= sample.outOf())
-        .map(Sample::words)
-        .distinct()
-        .collect(Collectors.joining(" or "));
-  }
-
-  /**
-   * Names the replicas that a design waits for before it acknowledges, such as {@code all}. Returns
-   * an empty string if the design's protocol is unknown.
-   */
-  String rule(Design design) {
-    boolean isKnown =
-        design.row() == null || (data != null && data.declarations().containsKey(design.backend()));
-    // Of up to two replicas, a majority is all of them.
-    return !isKnown ? "" : design.waitsForAll() || design.replicas() <= 2 ? "all" : "a majority";
+            // Skip a sample that is larger than its count of attempted trials. That count can be
+            // too low, because it comes from the run's findings, which some older public methods do
+            // not receive.
+            .filter(sample -> sample.size() <= sample.outOf())
+            .toList();
+    return Sample.words(samples);
   }
 
   /** Returns the reasons why a figure must not be cited, or an empty set if it may be cited. */
@@ -232,15 +255,17 @@ final class Readings {
   }
 
   /**
-   * Returns the reasons to doubt a figure, other than those that make it uncitable. The marks of
-   * its cell are included, because early bundles mark the cell instead of the figure.
+   * Returns the labels of the reasons to doubt a figure, other than those that make it uncitable.
+   * The marks of its cell are included, because early bundles mark the cell instead of the figure.
    */
   List<String> doubts(CitedFigure figure) {
     List<String> stated = against(figure).stream().map(Uncitable::label).toList();
     return Stream.concat(
-            figure.marks().stream().map(Caveats::explained),
+            figure.marks().stream().map(Mark::label),
             Stream.ofNullable(data)
-                .flatMap(known -> new Caveats(known).of(List.of(figure)).stream()))
+                .map(Caveats::new)
+                .flatMap(known -> Stream.of(known.of(List.of(figure)), known.unmarked(figure)))
+                .flatMap(List::stream))
         .filter(doubt -> !stated.contains(doubt))
         .toList();
   }

@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
-import io.rvi.bench.internal.documents.render.Block.Paragraph;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.render.Table;
 import io.rvi.bench.internal.figures.Groups;
@@ -16,9 +15,9 @@ import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,9 +35,6 @@ public final class Summary {
    */
   private static final int SIZES_MAX = 2;
 
-  private static final String CAUTION = "*";
-  private static final String UNCITABLE = "†";
-
   private final Readings run;
   private final List<Reading> shown;
 
@@ -47,6 +43,7 @@ public final class Summary {
         run,
         Metrics.ALL.stream()
             .filter(metric -> metric.isInSummary)
+            .sorted(Comparator.comparing(metric -> metric.kind != Metric.Kind.RATE_REACHED))
             .flatMap(metric -> Readings.ofUsualSizes(run.shown(metric), sizesMax).stream())
             .toList());
   }
@@ -134,9 +131,15 @@ public final class Summary {
 
   /** Returns the table and its footnotes, or an empty list if no metric was measured. */
   public List<Block> table() {
+    return table(Medium.TERMINAL);
+  }
+
+  List<Block> table(Medium medium) {
     if (shown.isEmpty()) {
       return List.of();
     }
+    Footnotes footnotes = new Footnotes(run, shown.stream().map(Reading::figure).toList(), medium);
+    Warnings warnings = new Warnings(run, shown, medium);
     List<List<Design>> columns = Groups.by(run.designs(), one -> one.name(run.designs()));
     boolean showsSizes = Design.varies(run.designs(), Design::replicas);
     List<Table.Heading> headings = new ArrayList<>();
@@ -155,40 +158,16 @@ public final class Summary {
         if (showsSizes) {
           cells.add(Table.Cell.of(Integer.toString(row.get(0).design().replicas())));
         }
-        columns.forEach(column -> cells.add(cell(row, column)));
+        columns.forEach(column -> cells.add(cell(row, column, footnotes, warnings)));
         cells.add(Table.Cell.of(sample(row)));
         rows.add(new Table.Row("", cells));
         name = "";
       }
     }
     Block table = new Block.Group("summary", List.of(new Table("", headings, rows)));
-    List<CitedFigure> figures = shown.stream().map(Reading::figure).toList();
     List<Block> blocks = new ArrayList<>(List.of(table));
-    footnote(
-            CAUTION + " Use with caution",
-            figures.stream().flatMap(one -> run.doubts(one).stream()))
-        .ifPresent(blocks::add);
-    footnote(
-            UNCITABLE + " Not citable",
-            figures.stream()
-                .flatMap(one -> run.against(one).stream())
-                .sorted()
-                .map(Uncitable::explanation))
-        .ifPresent(blocks::add);
+    blocks.addAll(footnotes.blocks());
     return blocks;
-  }
-
-  private static Optional<Block> footnote(String heading, Stream<String> reasons) {
-    String text = reasons.distinct().collect(Collectors.joining("; "));
-    return text.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Paragraph(heading + ": " + text + "."));
-  }
-
-  /** Returns the warning symbols that follow a figure in the table, if any. */
-  private String signs(CitedFigure figure) {
-    return (run.doubts(figure).isEmpty() ? "" : CAUTION)
-        + (run.against(figure).isEmpty() ? "" : UNCITABLE);
   }
 
   private String sample(List<Reading> row) {
@@ -197,30 +176,46 @@ public final class Summary {
         run.book().pooling(row.stream().map(Reading::figure).toList()).orElse(""));
   }
 
-  private Table.Cell cell(List<Reading> row, List<Design> column) {
-    for (Reading one : row) {
-      if (column.contains(one.design())) {
-        // A cell has at most one parenthesis.
-        boolean showsInterval = Figures.hasInterval(one.figure()) && !one.figure().likeControl();
-        return new Table.Cell(
-            one.text().text() + signs(one.figure()),
-            one.figures().stream().map(CitedFigure::id).toList(),
-            showsInterval ? one.figure().shortInterval() : "");
-      }
+  private Table.Cell cell(
+      List<Reading> row, List<Design> column, Footnotes footnotes, Warnings warnings) {
+    List<Reading> own = row.stream().filter(one -> column.contains(one.design())).toList();
+    if (own.isEmpty()) {
+      return Table.Cell.of(absence(row.get(0), column));
     }
-    Reading other = row.get(0);
-    return Table.Cell.of(
-        column.stream()
-            .filter(design -> design.replicas() == other.design().replicas())
-            .map(design -> other.metric().absence.apply(run, design))
-            .filter(reason -> !reason.isEmpty())
-            .findFirst()
-            .orElse("-"));
+    CitedFigure figure = own.get(0).figure();
+    // A stall that is like the control already has a parenthesis.
+    boolean showsInterval = Figures.hasInterval(figure) && !figure.likeControl();
+    return new Table.Cell(
+        own.stream()
+            .map(one -> one.text().text() + footnotes.signs(one.figure()))
+            .collect(Collectors.joining(" or ")),
+        own.stream().flatMap(one -> one.figures().stream()).map(CitedFigure::id).toList(),
+        ConditionsText.join(
+            showsInterval ? figure.shortInterval() : "",
+            String.join(", ", warnings.remarks(own.get(0)))));
+  }
+
+  /** Says why a column lacks the value that {@code other} is in another column. */
+  private String absence(Reading other, List<Design> column) {
+    return column.stream()
+        .filter(design -> design.replicas() == other.design().replicas())
+        .map(
+            design ->
+                run.missedRate(design, other.figure())
+                    ? "rate missed"
+                    : other.metric().absence.apply(run, design))
+        .filter(reason -> !reason.isEmpty())
+        .findFirst()
+        .orElse("-");
   }
 
   /** Returns definitions for the table rows whose names alone would be misleading. */
   public String definitions() {
-    return new Definitions(this).text();
+    return definitions(Medium.TERMINAL);
+  }
+
+  String definitions(Medium medium) {
+    return new Definitions(this, medium).text();
   }
 
   /**
@@ -249,37 +244,16 @@ public final class Summary {
   }
 
   /**
-   * Returns the warnings about lost records, followed by the warnings about all other failures. No
-   * warning is ever left out.
+   * Returns the warnings about lost records, followed by the warnings about all other failures. A
+   * warning is left out only if {@link #table()} shows it.
    *
    * @param isSound whether the run has no problem that could hide a loss from its figures
    */
   public List<Sentence> warnings(boolean isSound) {
-    List<Sentence> warnings = new ArrayList<>(sentences(metric -> metric.countsLostRecords));
-    boolean wasChecked =
-        Metrics.ALL.stream()
-            .anyMatch(metric -> metric.countsLostRecords && !run.all(metric).isEmpty());
-    boolean wasAllRead = sentences(metric -> metric.countsUnreadRecords).isEmpty();
-    if (warnings.isEmpty() && wasAllRead && wasChecked && isSound) {
-      warnings.add(Sentence.of("No acknowledged record was found missing."));
-    }
-    warnings.addAll(sentences(metric -> metric.isWarning && !metric.countsLostRecords));
-    return warnings;
+    return warnings(isSound, Medium.TERMINAL);
   }
 
-  private List<Sentence> sentences(Predicate<Metric> wanted) {
-    List<Reading> all =
-        Metrics.ALL.stream().filter(wanted).flatMap(metric -> run.shown(metric).stream()).toList();
-    return Groups.by(all, Reading::name).stream()
-        .map(
-            alike ->
-                Sentence.list(alike.stream().map(this::mention).toList())
-                    .between(alike.get(0).name() + ": ", "."))
-        .toList();
-  }
-
-  private Sentence mention(Reading one) {
-    Sentence value = one.metric().showsValues ? one.text().say(" on ") : new Sentence();
-    return value.say(one.design().fullName(run.designs()));
+  List<Sentence> warnings(boolean isSound, Medium medium) {
+    return new Warnings(run, shown, medium).sentences(isSound);
   }
 }

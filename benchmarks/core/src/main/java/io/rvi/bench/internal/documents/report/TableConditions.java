@@ -10,6 +10,7 @@ import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.report.Metric.Kind;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.SettingWords;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.ParityItem;
 import java.util.EnumSet;
@@ -94,7 +95,7 @@ record TableConditions(ReportData data, Summary summary) {
             .map(Basis::load)
             .distinct()
             .collect(Collectors.joining(" or "));
-    return loads.isEmpty() || data.cells().isEmpty() ? "" : "failures under " + loads;
+    return loads.isEmpty() || data.cells().isEmpty() ? "" : loads + " during failures";
   }
 
   /**
@@ -120,7 +121,7 @@ record TableConditions(ReportData data, Summary summary) {
     return sentences(
         Stream.of(
             isOnOneHost() && !isInOneJvm() && Design.varies(loaded, Design::replicas)
-                ? "More replicas are slower partly from sharing CPUs."
+                ? "More replicas are slower partly because they share CPUs."
                 : "",
             isSimulated && loaded.stream().anyMatch(one -> one.flush() != Flush.NONE)
                 ? "Latencies with fsync follow from the delays chosen for the disk."
@@ -157,7 +158,7 @@ record TableConditions(ReportData data, Summary summary) {
                     .map(one -> one.getKey() + " " + one.getValue())
                     .collect(Collectors.joining(", ", "Min ISR differs: ", "."))
                 : "",
-            hasLoneCopies ? "Min ISR 1 allows single copies." : ""));
+            hasLoneCopies ? "Min ISR 1 allows a single copy." : ""));
   }
 
   private boolean canQueue() {
@@ -221,19 +222,28 @@ record TableConditions(ReportData data, Summary summary) {
                     + "."
                 : "",
             hasPlainRatis ? "ratis has mostly default settings, whereas raft has tuned ones." : "",
-            showsStalls
-                ? about(
-                    products.stream().filter(name -> !data.has(name, Cell.Trait.FIXED_DETECTION)),
-                    "Unlisted timeouts of %s are rvi's, not the defaults.")
-                : "",
+            showsStalls ? timeouts(products) : "",
             limits.stream().anyMatch(isPlacement)
                 ? about(products.stream(), "Leaders of %s may be unbalanced.")
                 : "",
             unmatched.isEmpty() ? "" : "Settings differ: " + unmatched + ".",
-            about(having(Cell.Trait.NOTICES_KILLS), "Without a timer, %s can notice a kill."),
+            about(having(Cell.Trait.NOTICES_KILLS), "%s can notice a kill at once."),
             about(
                 having(Cell.Trait.FIXED_DETECTION),
                 "The stalls of %s follow from a fixed timer.")));
+  }
+
+  private String timeouts(List<String> products) {
+    List<String> restored =
+        data.cells().stream().filter(SettingWords::hasKafkasTimers).map(Cell::backend).toList();
+    return sentences(
+        Stream.of(
+            about(restored.stream(), "The timeouts and backoffs set for %s are Kafka's defaults."),
+            about(
+                products.stream()
+                    .filter(name -> !data.has(name, Cell.Trait.FIXED_DETECTION))
+                    .filter(name -> !restored.contains(name)),
+                "Unlisted timeouts of %s are rvi's, not the defaults.")));
   }
 
   /**
@@ -279,7 +289,7 @@ record TableConditions(ReportData data, Summary summary) {
     return "A zone loss pauses rvi's ZooKeeper there, but no other coordinator."
         + (data.rules().separatesDeploymentFailures()
                 && data.cells().stream().noneMatch(cell -> cell.topology() == Topology.EMBEDDED)
-            ? " Failures hit nodes without the optimizing compiler."
+            ? " Failures hit JVMs without the optimizing compiler."
             : "")
         + (lostOneNode
             ? " Each node had a zone of its own, so a zone loss took only one replica."

@@ -10,13 +10,13 @@ import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Sample;
+import io.rvi.bench.internal.stored.meaning.SettingWords;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Json;
-import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -36,9 +35,6 @@ import tools.jackson.databind.JsonNode;
 public final class BasisBuilder {
   /** The units of times, rates and their ratios, as opposed to counts and sizes. */
   private static final Set<String> SPEEDS = Set.of("ms", "us", "records/s", "x");
-
-  /** If a cell has more settings than this, they are counted instead of listed. */
-  private static final int SETTINGS_MAX = 2;
 
   private final RunData run;
   private final Map<String, Cell> cells = new HashMap<>();
@@ -195,7 +191,7 @@ public final class BasisBuilder {
             case PROCESSES -> isHalted(how) ? "nodes halted in one JVM" : "one host";
           });
     }
-    conditions.addAll(settings(cell));
+    conditions.addAll(SettingWords.of(cell));
     return conditions.stream().filter(phrase -> !phrase.isEmpty()).toList();
   }
 
@@ -214,14 +210,6 @@ public final class BasisBuilder {
       conditions.add("a key-value store used as a log");
     }
     return conditions;
-  }
-
-  private static List<String> settings(Cell cell) {
-    Map<String, String> others = new TreeMap<>(cell.settings());
-    others.keySet().removeAll(Set.of(Cell.MIN_IN_SYNC, CommonSettings.FAILURE_DETECTION.key()));
-    return others.size() > SETTINGS_MAX
-        ? List.of(others.size() + " custom settings")
-        : others.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList();
   }
 
   /** Returns the distinct Java releases, such as 17, that appear in these host environments. */

@@ -42,6 +42,18 @@ public final class LegacyProblems {
     return reasons.stream().map(LegacyProblems::of).toList();
   }
 
+  /** Earlier releases let slow consumers cast doubt on the same cell's stalls too. */
+  public static Problem narrowed(Problem stored) {
+    return stored.label().equals("consumers fell behind or missed records")
+        ? new Problem(
+            stored.severity(),
+            stored.scope().underLoad(),
+            stored.mark(),
+            stored.label(),
+            stored.text())
+        : stored;
+  }
+
   private static Problem of(String reason) {
     Optional<String> failure = FAILURES.stream().filter(reason::contains).findFirst();
     Severity severity =

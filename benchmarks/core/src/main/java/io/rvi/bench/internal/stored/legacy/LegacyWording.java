@@ -84,6 +84,11 @@ public final class LegacyWording {
         stored.subject());
   }
 
+  /** Whether a stored condition only counts a cell's settings, instead of naming them. */
+  public static boolean countsSettings(String condition) {
+    return condition.matches("\\d+ custom settings");
+  }
+
   private static String meaning(FigureId id, String stored) {
     if (stored.equals(VERDICT)) {
       return "The ratio of two append latencies ("

@@ -46,6 +46,11 @@ public final class Meanings {
         .anyMatch(one -> Problem.onlyPreview(List.of(one)) && one.concerns(basis(figure)));
   }
 
+  /** Whether a problem casts doubt on a figure. */
+  public boolean affects(Problem problem, CitedFigure figure) {
+    return problem.concerns(basis(figure));
+  }
+
   /** Returns a figure's limitations, other than its own marks, as short phrases. */
   public List<String> caveats(CitedFigure figure) {
     return caveats(figure, problem -> true);

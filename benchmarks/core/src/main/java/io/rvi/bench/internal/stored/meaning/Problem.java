@@ -45,6 +45,11 @@ public record Problem(
     /** Every figure of a steady load. */
     public static final Scope LOADS = new Scope("", "", "", true);
 
+    /** Returns the part of this scope that a steady load measured. */
+    public Scope underLoad() {
+      return new Scope(experiment, cell, part, true);
+    }
+
     private boolean covers(Basis basis) {
       Basis.Subject subject = basis.subject();
       return (experiment.isEmpty() || experiment.equals(subject.experiment()))

@@ -5,7 +5,7 @@ public enum Uncitable {
   INVALID_RUN("invalid run", "the run is invalid"),
   SUPERSEDED(
       "superseded by the run failures", "chance ordered these failures, so cite the run failures"),
-  PREVIEW("preview", "under five measurements, or one cluster"),
+  PREVIEW("preview", "fewer than five measurements or two clusters"),
   ONE_JVM("ONE JVM", "all nodes in one JVM"),
   COLD_JVMS("cold JVMs", "measured on cold JVMs"),
   UNVERIFIED_WARM_UP("unverified warm-up", "measured after an unverified warm-up");

@@ -2,7 +2,9 @@ package io.rvi.bench.internal.stored.plan;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
 import io.rvi.bench.experiment.OutageEvent;
+import java.math.BigDecimal;
 
 /** Describes what each trial event does to a cluster. */
 public final class Scenarios {
@@ -62,6 +64,14 @@ public final class Scenarios {
       case ZOOKEEPER_QUORUM_LOST -> "loss of ZooKeeper's quorum";
       case QUORUM_AND_FOLLOWER_LOST -> "loss of ZooKeeper's quorum and a follower";
     };
+  }
+
+  /** Says how long a write could stay in the page cache. */
+  public static String describe(WriteBack writeBack) {
+    String seconds =
+        BigDecimal.valueOf(writeBack.period().toMillis(), 3).stripTrailingZeros().toPlainString();
+    return (writeBack.simulated() ? "simulated write-back after " : "kernel write-back within ")
+        + (seconds + " s");
   }
 
   private static String onePowerLoss(

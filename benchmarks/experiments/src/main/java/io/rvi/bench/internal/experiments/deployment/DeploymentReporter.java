@@ -12,6 +12,7 @@ import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.documents.RatioTable;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.report.Metrics;
+import io.rvi.bench.internal.documents.report.MissedLoads;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Disturbance;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Victim;
@@ -248,7 +249,10 @@ public final class DeploymentReporter implements ExperimentReport {
             + rows.get(0).plan().pauseMs()
             + " ms in every second; all: also those that it leads. servers, clients: cross-zone"
             + " bytes per payload byte. n/a: too few appends, or not measured.");
-    List<Section> sections = new ArrayList<>();
+    MissedLoads missed =
+        new MissedLoads(rows.stream().map(DeploymentFigures::cell).toList(), false);
+    rows.forEach(row -> missed.add(row.cell(), row.loads()));
+    List<Section> sections = new ArrayList<>(missed.sections("Missed rates across zones"));
     sections.add(steady().section("Deployments", "Append latency and traffic", rows, notes));
     sections.addAll(
         ratios(run)

@@ -9,6 +9,7 @@ import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.documents.RatioTable;
 import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.documents.report.MissedLoads;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.internal.figures.PairedRatio.Series;
@@ -265,7 +266,9 @@ public final class DistanceReporter implements ExperimentReport {
       return List.of();
     }
     List<DistanceFigures> rows = DistanceFigures.of(run);
-    List<Section> sections = new ArrayList<>();
+    MissedLoads missed = new MissedLoads(rows.stream().map(DistanceFigures::cell).toList(), false);
+    rows.forEach(row -> missed.add(row.cell(), List.copyOf(row.byFork().values())));
+    List<Section> sections = new ArrayList<>(missed.sections("Missed rates at a distance"));
     sections.add(
         backends().section("Network distance", "Append latency", rows, notes(found, rows)));
     sections.addAll(

@@ -221,7 +221,7 @@ final class DurabilityColumns {
     WriteBack writeBack = Objects.requireNonNull(run.plan().durability()).writeBack();
     String remark =
         writeBack != null && row.promise() == Promise.MAY_BE_LOST
-            ? DurabilityTables.writeBackInWords(writeBack)
+            ? Scenarios.describe(writeBack)
             : "";
     return lost.getCount() == 0
         ? null

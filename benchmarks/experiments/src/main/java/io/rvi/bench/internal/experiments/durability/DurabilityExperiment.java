@@ -258,7 +258,7 @@ public final class DurabilityExperiment implements Experiment {
     double writing =
         Estimates.seconds(WriteBacks.untilFirst(writeBack))
             + Estimates.seconds(writeBack.period()) / 2;
-    String size = ConditionsText.join(scenario, DurabilityTables.writeBackInWords(writeBack));
+    String size = ConditionsText.join(scenario, Scenarios.describe(writeBack));
     return Optional.of(new Task(size, seconds + writing, work));
   }
 

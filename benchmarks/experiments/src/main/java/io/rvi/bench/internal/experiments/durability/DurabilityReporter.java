@@ -99,7 +99,7 @@ public final class DurabilityReporter implements ExperimentReport {
     if (plan != null && plan.writeBack() != null) {
       notes.add(
           "Where a power loss may lose records, it came within the period after the first write-back ("
-              + DurabilityTables.writeBackInWords(plan.writeBack())
+              + Scenarios.describe(plan.writeBack())
               + ").");
     }
     return rows.isEmpty()
@@ -116,7 +116,7 @@ public final class DurabilityReporter implements ExperimentReport {
   @Override
   public List<Block> summary(ReportData data) {
     String policy =
-        "If all in-sync replicas lose records, rvi's ISR stays offline by its own policy, whereas Kafka would serve the shortened log. To accept the loss, restart it with unclean.leader.election.enable=true.";
+        "If all in-sync replicas lose records, rvi's ISR stays offline by its own policy, whereas Kafka would serve the shortened log.";
     return data.cells().stream().anyMatch(cell -> stayedOfflineByPolicy(cell, data.book()))
         ? List.of(new Block.Paragraph(policy))
         : List.of();

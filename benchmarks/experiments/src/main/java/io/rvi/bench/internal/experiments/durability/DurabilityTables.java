@@ -5,12 +5,10 @@ import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
-import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
 import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.DurabilityTable.Row;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.stats.ZeroEvents;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,13 +114,5 @@ public final class DurabilityTables {
             .toArray();
     int count = sorted.length;
     return count == 0 ? null : (sorted[(count - 1) / 2] + sorted[count / 2]) / 2;
-  }
-
-  /** Describes the write-back, for example {@code kernel write-back within 35 s}. */
-  public static String writeBackInWords(WriteBack writeBack) {
-    String seconds = Figures.plain(writeBack.period().toMillis() / 1e3) + " s";
-    return writeBack.simulated()
-        ? "simulated write-back after " + seconds
-        : "kernel write-back within " + seconds;
   }
 }

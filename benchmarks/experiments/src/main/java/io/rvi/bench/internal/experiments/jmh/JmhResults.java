@@ -1,11 +1,13 @@
 package io.rvi.bench.internal.experiments.jmh;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.plan.Rules;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -124,13 +127,24 @@ public final class JmhResults {
    * empty.
    */
   String variantInWords(Combination combination) {
+    return variantInWords(combination, JmhResults::settings);
+  }
+
+  /** Like {@link #variantInWords(Combination)}, but without min ISR, which has its own columns. */
+  private String variantInTable(Combination combination) {
+    return variantInWords(combination, JmhResults::settingsBesideColumns);
+  }
+
+  private String variantInWords(
+      Combination combination, Function<Combination, List<String>> settings) {
     return combination.params().entrySet().stream()
         .filter(one -> isInVariant(combination, one.getKey()))
         .map(
             one ->
                 one.getKey().equals(SETTINGS)
-                    ? ownSettings(combination)
+                    ? ownSettings(combination, settings)
                     : one.getKey() + "=" + one.getValue())
+        .filter(words -> !words.isEmpty())
         .collect(Collectors.joining(", "));
   }
 
@@ -138,21 +152,25 @@ public final class JmhResults {
    * Describes the settings that distinguish a combination from the other combinations of the same
    * benchmark.
    */
-  private String ownSettings(Combination combination) {
+  private String ownSettings(
+      Combination combination, Function<Combination, List<String>> settings) {
     List<List<String>> all =
         planned.stream()
             .filter(other -> other.benchmark().equals(combination.benchmark()))
-            .map(JmhResults::settings)
+            .map(settings)
             .distinct()
             .toList();
+    if (all.size() == 1) {
+      return "";
+    }
     UnaryOperator<List<String>> unshared =
         own -> own.stream().filter(one -> !all.stream().allMatch(of -> of.contains(one))).toList();
     // Show all settings if the differing ones do not identify each combination, because rows with
     // equal names would merge. For example, two combinations can differ only in the order of their
     // settings, and that order matters.
     boolean areDistinct = all.stream().map(unshared).distinct().count() == all.size();
-    List<String> shown =
-        areDistinct ? unshared.apply(settings(combination)) : settings(combination);
+    List<String> given = settings.apply(combination);
+    List<String> shown = areDistinct ? unshared.apply(given) : given;
     return shown.isEmpty() ? "no further setting" : inWords(shown);
   }
 
@@ -169,6 +187,12 @@ public final class JmhResults {
         .toList();
   }
 
+  private static List<String> settingsBesideColumns(Combination combination) {
+    return settings(combination).stream()
+        .filter(one -> !one.replaceFirst("^[\\w-]+:", "").startsWith(Cell.MIN_IN_SYNC + "="))
+        .toList();
+  }
+
   /**
    * Returns a description of each figure's variant. The description includes the JMH mode if the
    * benchmark ran in several modes.
@@ -178,8 +202,12 @@ public final class JmhResults {
     for (JmhEntry entry : entries) {
       String mode =
           entriesOf(entry.combination()).size() > 1 ? entry.json().path("mode").asString("") : "";
-      String own = ConditionsText.join(variantInWords(entry.combination()), mode);
-      scoresOf(entry, pooled).forEach(score -> words.put(score.cited().id(), own));
+      String full = ConditionsText.join(variantInWords(entry.combination()), mode);
+      String brief = ConditionsText.join(variantInTable(entry.combination()), mode);
+      // A column does not show the min ISR of a ratio's denominator.
+      for (Score score : scoresOf(entry, pooled).toList()) {
+        words.put(score.cited().id(), score.figure().unit().equals("x") ? full : brief);
+      }
     }
     return words;
   }
@@ -254,26 +282,30 @@ public final class JmhResults {
    */
   List<Block> notes(List<String> changed, List<Score> pooled, boolean hasConditions) {
     boolean areSettingsStated =
-        hasConditions && planned.stream().map(JmhResults::settings).distinct().count() == 1;
+        hasConditions
+            && planned.stream().map(JmhResults::settingsBesideColumns).distinct().count() == 1;
+    boolean isOneBenchmark = planned.stream().map(Combination::name).distinct().count() == 1;
     Set<String> notes = new LinkedHashSet<>();
     for (Combination one : planned) {
       List<String> words = new ArrayList<>(List.of(ParameterWords.load(one)));
       words.addAll(ParameterWords.conditions(one, changed));
       entriesOf(one).stream().map(JmhEntry::iterations).distinct().forEach(words::add);
-      words.add(areSettingsStated ? "" : inWords(settings(one)));
+      words.add(areSettingsStated ? "" : inWords(settingsBesideColumns(one)));
       words.add(
           one.cells().get(0).topology() == Topology.EMBEDDED
               ? "all nodes in one JVM (do not cite its times)"
               : "");
       words.removeIf(String::isEmpty);
-      notes.add(title(one) + ": " + String.join(", ", words) + ".");
+      String subject =
+          ConditionsText.join(isOneBenchmark ? "Load under JMH" : one.name(), variantInTable(one));
+      notes.add(subject + ": " + String.join(", ", words) + ".");
     }
     for (JmhEntry entry : entries) {
       if (entry.isUndecided()) {
+        Cell cell = entry.combination().cells().get(0);
+        String size = Figures.count(cell.replicas(), "replica", "replicas");
         notes.add(
-            "The crashes survived by "
-                + entry.combination().cells().get(0).name()
-                + " are undecided.");
+            "The crashes survived by " + cell.backend() + " with " + size + " are undecided.");
       }
       if (entry.combination().params().containsKey("seconds")
           && entry.combination().params().containsKey("ratePerSecond")

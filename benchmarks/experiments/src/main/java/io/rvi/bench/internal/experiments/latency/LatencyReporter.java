@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.documents.EndToEnd;
 import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.documents.report.MissedLoads;
 import io.rvi.bench.internal.figures.PooledPercentile;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
@@ -145,7 +146,14 @@ public final class LatencyReporter implements ExperimentReport {
 
   @Override
   public List<Section> tables(RunData run) {
-    List<Section> sections = new ArrayList<>(new HighRateSection(run).sections());
+    MissedLoads missed = new MissedLoads(run.plan().cells(), true);
+    for (LoadLevel level : LoadLevel.of(run.plan())) {
+      for (Cell cell : run.plan().cells()) {
+        missed.add(cell, level.loads(run.findings(), cell.name()));
+      }
+    }
+    List<Section> sections = new ArrayList<>(missed.sections("Missed rates"));
+    sections.addAll(new HighRateSection(run).sections());
     sections.addAll(endToEnd(run).sections("End-to-end latency"));
     sections.addAll(new LatencyRatios(run).sections());
     sections.addAll(ReplicationShares.KIND.sections(ReplicationShares.of(run)));

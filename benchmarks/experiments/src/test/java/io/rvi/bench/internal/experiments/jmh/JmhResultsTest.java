@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,7 @@ final class JmhResultsTest {
         .contains(
             "OpenLoopLatency: median latency|1 ms†",
             "OpenLoopLatency: p50 time to a consumer|3 ms*†",
-            "OpenLoopLatency: 250 appends/s, 2 consumers, measured for 1 s, linger=1ms.",
+            "Load under JMH: 250 appends/s, 2 consumers, measured for 1 s, linger=1ms.",
             "There were too few operations for a p99.");
     assertThat(table(load, Map.of("floor.p50", List.of(1.0))))
         .contains("There were too few operations for a median or a p99.");
@@ -118,6 +119,30 @@ final class JmhResultsTest {
     assertThat(rows(varied("linger=1ms;linger=1ms", "linger=1ms;linger=5ms", "linger=1ms")))
         .hasSize(3)
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void shouldShowABackendOnceThatRanForEachMinIsrUnlessItsCountsDiffer() {
+    List<Combination> planned = new ArrayList<>();
+    ArrayNode entries = Json.object().arrayNode();
+    for (double least : List.of(1.0, 2.0)) {
+      Map<String, String> settings = Map.of("settings", "isr:min.insync.replicas=" + (int) least);
+      Combination one = new Combination(FAILURES.benchmark(), settings, List.of(cell("raft")), 1);
+      planned.add(one);
+      ObjectNode entry = entry(one, Map.of("outage", List.of(least * 100)));
+      ObjectNode counts = entry.withObject("/secondaryMetrics");
+      metric(counts.putObject("writesResumeAfter"), "crashes", List.of(1.0));
+      metric(counts.putObject("permanentLoss"), "crashes", List.of(least));
+      entries.add(entry);
+    }
+
+    assertThat(lines(new JmhResults(planned, entries), false))
+        .containsOnlyOnce(
+            "Crashes survived|1",
+            "Disk losses survived, worst case|1 or 2",
+            "Stall: leader crash|100 ms†")
+        .anyMatch(line -> line.contains("raft, which ran once for each min ISR"))
+        .noneMatch(line -> line.contains("min.insync.replicas") || line.contains("200 ms"));
   }
 
   private static JmhResults varied(String... settings) {
@@ -174,7 +199,7 @@ final class JmhResultsTest {
     assertThat(
             TextRenderer.render(
                 new JmhReporter().tables(store(plan(APPENDS), entry)).get(0).blocks(), 200))
-        .contains("AppendLatency: closed loop" + ending);
+        .contains("Load under JMH: closed loop" + ending);
   }
 
   @Test
@@ -213,7 +238,7 @@ final class JmhResultsTest {
             table(
                 FAILURES,
                 Map.of("writesResumeAfter", List.of(2.0), "undecided", List.of(0.0, 1.0))))
-        .contains("The crashes survived by isr-n3-none-1024 are undecided.")
+        .contains("The crashes survived by isr with 3 replicas are undecided.")
         .noneMatch(line -> line.startsWith("Crashes survived"));
   }
 

@@ -1,0 +1,70 @@
+package io.rvi.bench.internal.documents.report;
+
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Block.Paragraph;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.stored.meaning.PlainWords;
+import io.rvi.bench.internal.stored.meaning.Uncitable;
+import io.rvi.bench.result.CitedFigure;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says what is wrong with the figures of one table, with a sign for each reason. */
+final class Footnotes {
+  /** If there are more reasons than signs, the last sign stands for all the remaining ones. */
+  private static final List<String> CAUTIONS = List.of("*", "‡", "§", "¶", "‖");
+
+  private static final String UNCITABLE = "†";
+
+  private final Readings run;
+  private final List<CitedFigure> figures;
+  private final Medium medium;
+  private final List<String> doubts;
+
+  Footnotes(Readings run, List<CitedFigure> figures, Medium medium) {
+    this.run = run;
+    this.figures = figures;
+    this.medium = medium;
+    this.doubts = figures.stream().flatMap(this::doubts).distinct().toList();
+  }
+
+  private Stream<String> doubts(CitedFigure figure) {
+    return run.doubts(figure).stream()
+        .map(medium == Medium.QUOTATION ? PlainWords::of : PlainWords::withName);
+  }
+
+  private String sign(String doubt) {
+    return CAUTIONS.get(Math.min(doubts.indexOf(doubt), CAUTIONS.size() - 1));
+  }
+
+  /** Returns the signs that follow one of the figures, if any. */
+  String signs(CitedFigure figure) {
+    List<String> own = doubts(figure).map(this::sign).toList();
+    return CAUTIONS.stream().filter(own::contains).collect(Collectors.joining())
+        + (run.against(figure).isEmpty() ? "" : UNCITABLE);
+  }
+
+  List<Block> blocks() {
+    Stream<String> cautions =
+        Groups.by(doubts, this::sign).stream()
+            .map(alike -> sign(alike.get(0)) + " " + String.join(", or ", alike));
+    Stream<String> reasons =
+        figures.stream()
+            .flatMap(one -> run.against(one).stream())
+            .sorted()
+            .map(Uncitable::explanation);
+    return Stream.of(
+            footnote("Use with caution", cautions), footnote(UNCITABLE + " Not citable", reasons))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<Block> footnote(String heading, Stream<String> reasons) {
+    String text = reasons.distinct().collect(Collectors.joining("; "));
+    return text.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Paragraph(heading + ": " + text + "."));
+  }
+}

@@ -1,0 +1,76 @@
+package io.rvi.bench.internal.documents.report;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.internal.marks.MissedRate;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.load.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Explains, below a run's table, each load that has no latency because it missed its rate. */
+public final class MissedLoads {
+  private final List<Design> designs;
+  private final boolean areRatesTabled;
+  private final List<String> items = new ArrayList<>();
+
+  /**
+   * Creates an empty list.
+   *
+   * @param cells all cells of the experiment, from which a name must tell a cell apart
+   * @param areRatesTabled whether the table shows the median of the rates that these loads reached
+   */
+  public MissedLoads(List<Cell> cells, boolean areRatesTabled) {
+    this.designs = cells.stream().map(Design::of).toList();
+    this.areRatesTabled = areRatesTabled;
+  }
+
+  /** Adds an item if any of these repetitions of one load missed its rate. */
+  public void add(Cell cell, List<LoadFinding> loads) {
+    List<LoadFinding> missed =
+        loads.stream()
+            .filter(LoadFinding::saturated)
+            .sorted(Comparator.comparingDouble(LoadFinding::achievedPerSecond))
+            .toList();
+    if (missed.isEmpty()) {
+      return;
+    }
+    LoadFinding slowest = missed.get(0);
+    boolean isOne = loads.size() == 1;
+    String reached =
+        isOne && areRatesTabled
+            ? ""
+            : (missed.size() > 1 ? " The slowest" : " It")
+                + (" reached " + Measurement.rate((double) Math.round(slowest.achievedPerSecond())))
+                + ".";
+    items.add(
+        Design.of(cell).fullName(designs)
+            + (" missed the rate of " + Measurement.rate(slowest.targetPerSecond()))
+            + (isOne ? "" : " in " + missed.size() + " of " + loads.size() + " repetitions")
+            + (", and so has no latency." + reached + " " + cause(slowest)));
+  }
+
+  private static String cause(LoadFinding load) {
+    long acknowledged = load.counts().of(Outcome.COMMITTED);
+    if (load.openLoopRefusal().isPresent()) {
+      return "The backend refused appends after acknowledging " + acknowledged + ".";
+    }
+    String cause = MissedRate.of(load).words();
+    long due = load.counts().total();
+    long unsent = load.counts().of(Outcome.OVERFLOWED);
+    return (Character.toUpperCase(cause.charAt(0)) + cause.substring(1) + ". In the end, ")
+        + (acknowledged == due ? "all " : acknowledged + " of the ")
+        + (due + " appends were acknowledged")
+        + (unsent == 0 ? "." : ", and " + unsent + " were never sent.");
+  }
+
+  /** Returns the section with the list, or no section if every load reached its rate. */
+  public List<Section> sections(String title) {
+    return items.isEmpty()
+        ? List.of()
+        : List.of(Section.of(title, Block.Items.of(items)).onFirstScreen());
+  }
+}
