@@ -135,6 +135,16 @@ final class TableNotesTest {
         .contains("100 appends/s in 1 of 5 repetitions", "all 1008 appends were acknowledged");
   }
 
+  @Test
+  void shouldKeepARoundedRateInsideItsInterval() {
+    assertThat(table("sweep-in-memory")).contains("| 12000 records/s (12000 to 12100) |");
+  }
+
+  @Test
+  void shouldNotLimitASettingThatAffectsEveryRow() {
+    assertThat(table("round-trip")).contains("links delayed by 500us each way, ");
+  }
+
   private static List<List<String>> rows(String text) {
     return text.lines()
         .filter(line -> line.startsWith("|"))

@@ -28,7 +28,8 @@ public interface Phrasebook {
   /**
    * The words for a setting.
    *
-   * @param words the phrase, with {@code #} in place of the value
+   * @param words the phrase, with {@code #} in place of the value. A part in square brackets is
+   *     stated only if the run also had an experiment that the setting does not affect
    * @param neutral a value that changes nothing, and is therefore not stated; may be empty
    * @param experiments the experiments whose figures the setting can affect; empty for all
    */

@@ -126,7 +126,7 @@ public final class SettingPhrases {
             (key, phrase) ->
                 conditions.facts().stream()
                     .filter(fact -> fact.name().equals(key) && isStated(fact, phrase))
-                    .forEach(fact -> phrases.add(phrase.words().replace("#", fact.value()))));
+                    .forEach(fact -> phrases.add(words(phrase).replace("#", fact.value()))));
     set()
         .filter(fact -> !isListed(fact.name()))
         .filter(fact -> backends.stream().noneMatch(name -> fact.name().startsWith(name + ".")))
@@ -188,6 +188,15 @@ public final class SettingPhrases {
     boolean isNeutral =
         fact.value().equals(phrase.neutral()) || (isZero(phrase.neutral()) && isZero(fact.value()));
     return isWanted && !isNeutral && ran(phrase.experiments());
+  }
+
+  private String words(Phrase phrase) {
+    boolean affectsAll =
+        conditions
+            .value(EXPERIMENT)
+            .filter(list -> phrase.experiments().containsAll(List.of(list.split("\\s*,\\s*", -1))))
+            .isPresent();
+    return phrase.words().replaceAll("\\[(.*)]", affectsAll ? "" : "$1");
   }
 
   private static boolean isZero(String value) {

@@ -13,7 +13,7 @@ public final class ExperimentPhrases implements Phrasebook {
   private static final Map<String, Phrase> PHRASES = new LinkedHashMap<>();
 
   static {
-    String delay = "links delayed by # each way for latencies and zones";
+    String delay = "links delayed by # each way[ for latencies and zones]";
     add("linkDelay", When.SET, delay, "0ms", "latency", "deployment");
     add("arrivals", When.SET, "# arrivals", "constant", "latency");
     add("duration", When.ALWAYS, "loads measured for #", "", "latency", "deployment", "distance");

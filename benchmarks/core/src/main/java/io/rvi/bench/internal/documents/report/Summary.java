@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.LargeRate;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.render.Table;
 import io.rvi.bench.internal.figures.Groups;
@@ -191,7 +192,7 @@ public final class Summary {
             .collect(Collectors.joining(" or ")),
         own.stream().flatMap(one -> one.figures().stream()).map(CitedFigure::id).toList(),
         ConditionsText.join(
-            showsInterval ? figure.shortInterval() : "",
+            showsInterval ? LargeRate.interval(figure) : "",
             String.join(", ", warnings.remarks(own.get(0)))));
   }
 
