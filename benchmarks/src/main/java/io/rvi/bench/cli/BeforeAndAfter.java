@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.documents.Caveats;
 import io.rvi.bench.internal.documents.report.SummaryEntry;
+import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.internal.tools.compare.BundlePair;
 import io.rvi.bench.internal.tools.compare.Judgement;
 import io.rvi.bench.report.BundleComparison.Row;
@@ -67,7 +67,7 @@ final class BeforeAndAfter {
             .flatMap(line -> Stream.of(line.before, line.after))
             .flatMap(entry -> entry.figure().marks().stream())
             .distinct()
-            .map(Caveats::explained)
+            .map(PlainWords::of)
             .collect(Collectors.joining("; "));
     if (!marks.isEmpty()) {
       text.add("* Use with caution: " + marks + ".");

@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;

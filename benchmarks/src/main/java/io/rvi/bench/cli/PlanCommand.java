@@ -1,8 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
-import io.rvi.bench.internal.engine.TimeRange;
-import java.time.Duration;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
@@ -14,12 +11,15 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.report.RunJson;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -101,7 +101,13 @@ final class PlanCommand implements Callable<Integer> {
             (kind, time) ->
                 shares.add(
                     String.format(Locale.ROOT, "%s %.1f min", kind, time.toSeconds() / 60.0)));
-    terminal.print("\n" + Figures.count(trials.size(), "step", "steps") + ", seed " + plan.seed() + ": " + shares);
+    terminal.print(
+        "\n"
+            + Figures.count(trials.size(), "step", "steps")
+            + ", seed "
+            + plan.seed()
+            + ": "
+            + shares);
     if (terminal.isInteractive() && !root.isVerbose()) {
       // Listing hundreds of steps would scroll the summary off the screen.
       terminal.print("--verbose lists the steps, and what theory expects of them.");

@@ -1,7 +1,5 @@
 package io.rvi.bench.jmh;
 
-import java.util.LinkedHashMap;
-import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.experiment.Cell;
@@ -9,6 +7,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.stored.plan.Repetitions;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,8 +62,8 @@ final class ExpectedTime {
 
   /**
    * Whether to build a class data sharing archive for the servers before the benchmarks run. The
-   * archive helps the two benchmarks that start many servers in each fork. Returns false if
-   * {@code -jvm} is given, because a different JVM could not use the archive.
+   * archive helps the two benchmarks that start many servers in each fork. Returns false if {@code
+   * -jvm} is given, because a different JVM could not use the archive.
    */
   static boolean sharesClasses(JmhOptions options, Selection selection) {
     int nodes = 0;

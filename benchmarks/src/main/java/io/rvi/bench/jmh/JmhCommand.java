@@ -1,12 +1,12 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.spi.StartException;
@@ -232,7 +232,11 @@ public final class JmhCommand {
           new JmhSession(terminal, launcher, options, selection, warnings)
               .check(new JmhSettings(options, selection, null));
       new JmhPreview(options, selection, true)
-          .lines(parity.differences().isEmpty(), program(request), request.arguments, request.environment)
+          .lines(
+              parity.differences().isEmpty(),
+              program(request),
+              request.arguments,
+              request.environment)
           .forEach(out::println);
       return ExitCode.FINE;
     }
@@ -251,7 +255,8 @@ public final class JmhCommand {
             request.file == null ? null : ConfigFile.read(request.file), jvm, request.version);
   }
 
-  private void announce(JmhOptions options, Selection selection, Request request) throws IOException {
+  private void announce(JmhOptions options, Selection selection, Request request)
+      throws IOException {
     String program = program(request);
     TimeRange expected = ExpectedTime.of(options, selection);
     if (options.runsDefaultBenchmark()) {

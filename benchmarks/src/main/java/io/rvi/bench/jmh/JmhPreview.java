@@ -1,7 +1,5 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.stats.SampleSize;
-import java.util.Optional;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.experiments.jmh.Combination;
@@ -9,10 +7,12 @@ import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.openjdk.jmh.runner.BenchmarkListEntry;

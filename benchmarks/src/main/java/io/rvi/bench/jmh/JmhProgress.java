@@ -1,13 +1,13 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.internal.engine.TimeRange;
-import java.util.Optional;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +42,8 @@ final class JmhProgress implements AutoCloseable {
     combinations = Combinations.of(options, selection);
     forks = combinations.stream().mapToInt(one -> ExpectedTime.forks(options, one)).sum();
     pace =
-        new ForkPace(ExpectedTime.ofEachFork(options, selection), one -> ExpectedTime.forks(options, one));
+        new ForkPace(
+            ExpectedTime.ofEachFork(options, selection), one -> ExpectedTime.forks(options, one));
     int period = replacesLog ? 1 : PERIOD_S;
     if (!options.isSilent()) {
       var unused = timer.scheduleAtFixedRate(this::showTime, period, period, TimeUnit.SECONDS);
@@ -80,7 +81,10 @@ final class JmhProgress implements AutoCloseable {
   synchronized void forkBegan(BenchmarkParams fork) {
     combinations.stream()
         .filter(one -> one.benchmark().equals(fork.getBenchmark()))
-        .filter(one -> one.params().entrySet().stream().allMatch(param -> param.getValue().equals(fork.getParam(param.getKey()))))
+        .filter(
+            one ->
+                one.params().entrySet().stream()
+                    .allMatch(param -> param.getValue().equals(fork.getParam(param.getKey()))))
         .findFirst()
         .ifPresent(one -> pace.began(one, elapsed()));
     if (replacesLog) {

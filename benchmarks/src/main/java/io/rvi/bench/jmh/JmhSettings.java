@@ -86,7 +86,8 @@ final class JmhSettings {
               .filter(one -> settings.equals(one.params().get(SettingsParameter.NAME)))
               .flatMap(one -> one.cells().stream())
               .toList();
-      thresholdPercents().forEach(percent -> read(cells, percent, refusals).ifPresent(configs::add));
+      thresholdPercents()
+          .forEach(percent -> read(cells, percent, refusals).ifPresent(configs::add));
     }
     if (configs.isEmpty()) {
       throw refusals.get(0);
@@ -242,8 +243,7 @@ final class JmhSettings {
     first.assignments().stream()
         .filter(
             one ->
-                one.key().equals("backendPath")
-                    || (hasOneSetting && isBackends(one.key(), first)))
+                one.key().equals("backendPath") || (hasOneSetting && isBackends(one.key(), first)))
         .forEach(assignments::add);
     return new RunConfig(
         first.preset(),

@@ -1,6 +1,5 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadScope;
@@ -10,6 +9,7 @@ import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.internal.trial.Slicing;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.ImpliedTestbed;
 import io.rvi.bench.lab.internal.Testbed;
@@ -98,7 +98,8 @@ public class LatencyByReplicas {
             loads.seconds,
             ThreadLocalRandom.current().nextInt());
     Findings findings =
-        new TrialRun(loads.testbed, Path.of(loads.dataDir).toAbsolutePath(), loads.rawDir).of(plan, JvmSpec.DEFAULT.withThresholdScaling(THRESHOLDS));
+        new TrialRun(loads.testbed, Path.of(loads.dataDir).toAbsolutePath(), loads.rawDir)
+            .of(plan, JvmSpec.DEFAULT.withThresholdScaling(THRESHOLDS));
     findings
         .cells()
         .forEach(found -> OpenLoopLatency.requireFigures(Objects.requireNonNull(found.load())));

@@ -1,6 +1,5 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
@@ -18,6 +17,7 @@ import io.rvi.bench.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.internal.trial.ProcessEnd;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.stats.Mark;

@@ -102,8 +102,7 @@ final class BenchmarkPlanTest {
         "-P backend=isr -P experiment=latency -P replicas=3 -P flush=none -P duration=60s";
 
     assertThat(plan(load)).contains("-P latencyBaseline=false");
-    assertThat(plan(load + " -P latencyBaseline=false"))
-        .doesNotContain("Without its baselines");
+    assertThat(plan(load + " -P latencyBaseline=false")).doesNotContain("Without its baselines");
   }
 
   @Test

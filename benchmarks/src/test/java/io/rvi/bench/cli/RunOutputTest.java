@@ -117,7 +117,8 @@ final class RunOutputTest {
         .containsOnlyOnce("rvi:");
     assertThat(rvi("show", "latest", "isr", "latency")).startsWith(id + " ");
     assertThat(rvi("cite", id)).contains("caution: the warm-up did not reach a steady state");
-    assertThat(rvi("compare", bundle.id(), bundle.id())).contains("ms*", "did not reach a steady state");
+    assertThat(rvi("compare", bundle.id(), bundle.id()))
+        .contains("ms*", "did not reach a steady state");
     assertThat(rvi("compare", bundle.id(), bundle.id(), "--all")).contains(marked);
     assertThat(bundle.read("derived/figures.csv")).contains(",ms,,NOT_STEADY");
     assertThat(bundle.read("derived/curves.csv")).containsPattern("response.p90,.*NOT_STEADY");

@@ -19,10 +19,12 @@ import java.util.stream.Stream;
  *
  * @param options the arguments after {@code run} or {@code jmh}, with absolute paths
  */
-public record Question(String name, int fastMinutes, int slowMinutes, boolean isJmh, List<String> options) {
+public record Question(
+    String name, int fastMinutes, int slowMinutes, boolean isJmh, List<String> options) {
   public static final Path SCRIPT = Checkout.RESULTS.resolve("reproduce");
 
-  private static final Pattern LINE = Pattern.compile("(?m)^([a-z-]+) +(\\d+)-(\\d+) +(run|jmh) (.+)$");
+  private static final Pattern LINE =
+      Pattern.compile("(?m)^([a-z-]+) +(\\d+)-(\\d+) +(run|jmh) (.+)$");
 
   /** Matches a row of the manual's table of runs. */
   private static final Pattern ROW =

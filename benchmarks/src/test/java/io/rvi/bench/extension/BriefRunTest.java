@@ -127,7 +127,7 @@ final class BriefRunTest {
     String key = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi.run(0, "cite " + key))
         .containsPattern("\\| Longest gap without a failure \\| 3 \\| [\\d.]+ ms\\S*† \\|")
-        .contains("| Protocol alone", "crashes simulated in one JVM", "† Not citable");
+        .contains("| Baseline", "crashes simulated in one JVM", "† Not citable");
     assertThat(rvi.run(0, "cite " + key + "#outage/" + CELL + "/leader-kill"))
         .contains("nodes halted in one JVM", "caution: a preview");
     assertThat(rvi.run(0, "cite " + key + "#tolerance/" + CELL + "/writes-resume.measured"))

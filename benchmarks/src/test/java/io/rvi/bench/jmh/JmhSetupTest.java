@@ -3,11 +3,11 @@ package io.rvi.bench.jmh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.Labels;
 import io.rvi.bench.internal.figures.Pairing;
@@ -321,7 +321,8 @@ final class JmhSetupTest {
     assertThat(settings.parity().differences()).isEmpty();
     assertThat(run.deviations().settings()).isEmpty();
     assertThat(run.config().assignments())
-        .anyMatch(one -> one.key().equals("compileThresholdPercent") && one.text().equals("25,100"));
+        .anyMatch(
+            one -> one.key().equals("compileThresholdPercent") && one.text().equals("25,100"));
   }
 
   @Test

@@ -2,8 +2,8 @@ package io.rvi.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.lab.Waits;
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.lab.Waits;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;

@@ -1,8 +1,5 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.OneJvm;
-import io.rvi.bench.experiment.internal.cell.BackendSupport;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.config.internal.DriverFile;
 import io.rvi.bench.config.internal.GivenValues;
@@ -11,6 +8,7 @@ import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.config.internal.MinInSyncSweep;
+import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.SharedKeys;
 import io.rvi.bench.config.internal.SharedKeys.Offer;
 import io.rvi.bench.config.internal.SharedKeys.Reach;
@@ -18,9 +16,11 @@ import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.Variables;
 import io.rvi.bench.config.internal.YamlNode;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.CommonSettings;

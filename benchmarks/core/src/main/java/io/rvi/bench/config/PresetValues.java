@@ -90,8 +90,7 @@ final class PresetValues {
             .filter(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isPresent())
             .map(LogBackend::name)
             .toList();
-    boolean affectsOthers =
-        !apart.isEmpty() && !apart.containsAll(layers.value(RunKeys.BACKEND));
+    boolean affectsOthers = !apart.isEmpty() && !apart.containsAll(layers.value(RunKeys.BACKEND));
     if (affectsOthers && !layers.isUsers(OneJvm.KEY) && !layers.isUsers(RunKeys.TOPOLOGY)) {
       String reason =
           String.join(" and ", apart)

@@ -57,11 +57,11 @@ final class PublishedTablesTest {
         new FirstScreen(List.of(), StoredReport.summary(SharedRuns.committed(JMH_LATENCY)));
 
     assertThat(first.quotation(""))
-        .containsSubsequence("Protocol alone: median", "| 0.410 ms (0.393 to 0.428) | 0.361 ms (")
+        .containsSubsequence("Baseline: median", "| 0.410 ms (0.393 to 0.428) | 0.361 ms (")
         .contains("modified by rvi, on gRPC")
         .doesNotContain("†");
     assertThat(String.join(" ", TextRenderer.render(first.terminal(), 80)).replaceAll(" +", " "))
-        .contains("Protocol alone", "0.410 ms", "0.361 ms", "on gRPC", "on bare sockets");
+        .contains("Baseline", "0.410 ms", "0.361 ms", "on gRPC", "on bare sockets");
   }
 
   @Test

@@ -17,8 +17,8 @@ import java.util.Optional;
  */
 public record Outage(long eventNs, long fromNs, long toNs, boolean ended) {
   /**
-   * Measures the outage after an event. Even a healthy log is between two acknowledgements when
-   * the observation ends, so an outage that has not {@link #ended} does not show that writes have
+   * Measures the outage after an event. Even a healthy log is between two acknowledgements when the
+   * observation ends, so an outage that has not {@link #ended} does not show that writes have
    * stopped. Use {@link #resumed} if they have not.
    *
    * @param eventNs the time of the event, since the start of the load

@@ -1,12 +1,10 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.lab.Topology;
-import io.rvi.bench.internal.figures.Pairing;
-import java.util.function.ToDoubleFunction;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.stored.Deviations;
@@ -15,6 +13,7 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.ServiceSpec;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.result.Json;
@@ -34,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 
 /**
  * A plan together with everything else that is needed to run it.
@@ -206,8 +206,8 @@ public record PlannedRun(
 
   /**
    * Returns the share of a trial's warm-ups that lower JIT thresholds leave. Compilation itself
-   * takes as long as before, so a quarter of the thresholds only halves a warm-up. The run's own JVM
-   * keeps the default ones, and its code is cold in the first repetition.
+   * takes as long as before, so a quarter of the thresholds only halves a warm-up. The run's own
+   * JVM keeps the default ones, and its code is cold in the first repetition.
    */
   private double warmUpShare(Trial trial) {
     return trial.fork() == 0 || Pairing.isInOneJvm(plan) || config.topology() == Topology.EMBEDDED
@@ -218,7 +218,9 @@ public record PlannedRun(
   private static Map<String, Duration> times(List<Trial> trials, ToDoubleFunction<Trial> share) {
     Map<String, Duration> times = new LinkedHashMap<>();
     trials.forEach(
-        trial -> times.merge(trial.kind(), trial.task().likely(share.applyAsDouble(trial)), Duration::plus));
+        trial ->
+            times.merge(
+                trial.kind(), trial.task().likely(share.applyAsDouble(trial)), Duration::plus));
     return times;
   }
 

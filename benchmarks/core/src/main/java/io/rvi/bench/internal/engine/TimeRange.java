@@ -54,8 +54,7 @@ public record TimeRange(Span all, Span warmUp) {
   /** The range of loads on these cells, which typically take this long with their warm-ups. */
   public static TimeRange ofLoads(double seconds, double warmUpSeconds, List<Cell> cells) {
     Estimates.WarmUpPace pace = Estimates.pace(cells);
-    Span warmUp =
-        new Span(pace.fastS(), pace.slowS()).times(warmUpSeconds / pace.typicalS());
+    Span warmUp = new Span(pace.fastS(), pace.slowS()).times(warmUpSeconds / pace.typicalS());
     double timed = seconds - warmUpSeconds;
     return new TimeRange(warmUp.plus(new Span(timed, timed)), warmUp);
   }

@@ -27,8 +27,7 @@ public record VoidAttempts(Map<String, VoidAttempt> byFile) {
   private static final int DEPTH = 3;
 
   private static final Pattern FILE =
-      Pattern.compile(
-          "(.*/" + VoidAttempt.PREFIX + "\\d+)" + Pattern.quote(VoidAttempt.EXTENSION));
+      Pattern.compile("(.*/" + VoidAttempt.PREFIX + "\\d+)" + Pattern.quote(VoidAttempt.EXTENSION));
 
   /** Reads the attempts from a run's raw files. */
   public static VoidAttempts of(RunData run) {

@@ -1,13 +1,12 @@
 package io.rvi.bench.internal.trial;
 
-import java.lang.management.ManagementFactory;
-import io.rvi.bench.lab.JvmSpec;
 import io.rvi.api.Consistency;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.CompilationWatch;
 import io.rvi.bench.lab.Heaps;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.load.LoadClock;
 import io.rvi.bench.load.Operation;
@@ -16,6 +15,7 @@ import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.NodeStatus;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -39,7 +39,8 @@ public final class ClusterWarmUp {
 
   /** The factor on this JVM's JIT thresholds, which decide how soon client code is compiled. */
   private static final double CLIENT_SCALING =
-      new JvmSpec(JvmSpec.DEFAULT.heapMiB(), ManagementFactory.getRuntimeMXBean().getInputArguments())
+      new JvmSpec(
+              JvmSpec.DEFAULT.heapMiB(), ManagementFactory.getRuntimeMXBean().getInputArguments())
           .thresholdScaling();
 
   /**

@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.api.Flush;
-import java.util.List;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
@@ -10,6 +9,7 @@ import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import java.time.Duration;
+import java.util.List;
 
 /** Typical durations on an idle two-core machine, in seconds. */
 public final class Estimates {

@@ -59,7 +59,7 @@ record Definitions(Summary summary, Medium medium) {
 
   private String latency() {
     if (summary.shows(Kind.BASELINE)) {
-      return "\"Protocol alone\" is a minimal program on bare sockets"
+      return "The baseline is the protocol alone: a minimal program on bare sockets"
           + (unlessInTerminal(" that waits for the same replicas") + ".");
     }
     return summary.shows(Kind.LATENCY, Kind.QUEUED_LATENCY)

@@ -40,7 +40,7 @@ public final class Metrics {
       "A stall is the longest gap between acknowledgements. Most stalls depend on the failure detection time, which is a setting.";
   private static final String PLANNED_STOPS =
       "A planned stop waits for no timer, so its stall mostly reflects the implementation.";
-  private static final String ALONE = "Protocol alone: ";
+  private static final String ALONE = "Baseline: ";
   private static final String RULES = ALONE + "waiting for all, relative to a majority";
   private static final String BASELINES =
       "A baseline runs only a backend's acknowledgement rule, on bare sockets and files.";

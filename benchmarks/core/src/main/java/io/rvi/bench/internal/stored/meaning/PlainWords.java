@@ -16,13 +16,20 @@ public final class PlainWords {
   /** No label matches more than one of these patterns. */
   private static final Map<Pattern, String> LABELS =
       Map.of(
-          Pattern.compile("^void trial$"), "a trial " + VOID + "is not counted",
-          Pattern.compile("^.* (trials|kills) are void$"), "some $1 " + VOID + "are not counted",
-          Pattern.compile("^\\S+ void$"), "a trial " + VOID + "is not counted",
-          Pattern.compile("^NOISE$"), "noisy repetitions",
-          Pattern.compile("^not paired$"), "the designs ran one after another, not in turns",
-          Pattern.compile("^PREVIEW, .*"), "a preview, with too few repetitions to cite a time",
-          Pattern.compile("^VIOLATED$"), of(Mark.PROMISE_BROKEN));
+          Pattern.compile("^void trial$"),
+          "a trial " + VOID + "is not counted",
+          Pattern.compile("^.* (trials|kills) are void$"),
+          "some $1 " + VOID + "are not counted",
+          Pattern.compile("^\\S+ void$"),
+          "a trial " + VOID + "is not counted",
+          Pattern.compile("^NOISE$"),
+          "noisy repetitions",
+          Pattern.compile("^not paired$"),
+          "the designs ran one after another, not in turns",
+          Pattern.compile("^PREVIEW, .*"),
+          "a preview, with too few repetitions to cite a time",
+          Pattern.compile("^VIOLATED$"),
+          of(Mark.PROMISE_BROKEN));
 
   private static final String ELSEWHERE = " in another cell";
 

@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.stored.plan;
 
-import java.util.Objects;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
@@ -12,6 +11,7 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -163,7 +163,15 @@ public final class LatencyExperiment implements Experiment {
   @Override
   public List<Setting<?>> keys() {
     return List.of(
-        SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, BASELINE, HIGH_RATE, OneJvm.KEY, ARRIVALS);
+        SATURATION,
+        LINK_DELAY,
+        REPLICAS,
+        REPETITIONS,
+        ROUNDS,
+        BASELINE,
+        HIGH_RATE,
+        OneJvm.KEY,
+        ARRIVALS);
   }
 
   private static String validateReplicas(List<String> values) {
@@ -301,7 +309,8 @@ public final class LatencyExperiment implements Experiment {
           Boolean skipsBaselines = config.value(BASELINE) ? null : true;
           return isUsual && oneJvm == null && highRate == null && skipsBaselines == null
               ? Optional.empty()
-              : Optional.of(new LoadScope(names, forks, oneJvm, highRate, halts, skipsBaselines, null));
+              : Optional.of(
+                  new LoadScope(names, forks, oneJvm, highRate, halts, skipsBaselines, null));
         });
   }
 

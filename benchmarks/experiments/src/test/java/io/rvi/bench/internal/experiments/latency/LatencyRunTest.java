@@ -3,7 +3,6 @@ package io.rvi.bench.internal.experiments.latency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.jspecify.annotations.Nullable;
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.TopicDescription;
@@ -54,6 +53,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -199,7 +199,8 @@ final class LatencyRunTest {
     LoadScope scope =
         new LoadScope(List.of(cell.name()), 1, null, null, null, skipsBaselines, onlyLatency);
     Plan plan =
-        Plan.ofAll("test", 1, 1, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, scope));
+        Plan.ofAll(
+            "test", 1, 1, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, scope));
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       TrialRunner runner = new TrialRunner(lab, directory, ClusterSpec::startingOften, this::raw);
 
@@ -217,12 +218,28 @@ final class LatencyRunTest {
     Cell cell = Repetitions.withCrashes(cell("isr", 2, Map.of()), false);
     // At this rate, a load is light unless an append takes 100 ms.
     Shape shape =
-        new Shape(1, Duration.ofSeconds(2), SHORT, Duration.ZERO, Duration.ofSeconds(5), 0, linkDelay, null, null, 3);
+        new Shape(
+            1,
+            Duration.ofSeconds(2),
+            SHORT,
+            Duration.ZERO,
+            Duration.ofSeconds(5),
+            0,
+            linkDelay,
+            null,
+            null,
+            3);
     Plan plan = Plan.of("test", 1, 1, shape, List.of(cell), null);
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       TrialContext context =
           new TrialContext(
-              lab, directory, UnaryOperator.identity(), this::raw, 1, new FindingsLog(), phase -> {});
+              lab,
+              directory,
+              UnaryOperator.identity(),
+              this::raw,
+              1,
+              new FindingsLog(),
+              phase -> {});
       ClusterTarget target = new ClusterTarget(context, plan, List.of(cell), 0);
       try {
         target.start(0);

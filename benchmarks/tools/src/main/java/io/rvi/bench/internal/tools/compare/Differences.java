@@ -108,6 +108,8 @@ final class Differences {
     // Start with the defaults, because a bundle that predates these keys was run with their default
     // values.
     conditions.putAll(Layouts.DEFAULTS);
+    conditions.put("compileThresholdPercent", "100");
+    conditions.put("latencyBaseline", "true");
     RunReport.parse(bundle, Conditions.CONFIG_PATH, Json::parse)
         .properties()
         .forEach(

@@ -78,7 +78,7 @@ record ReplicaTable(Library library) {
               .toList();
       if (Family.isOwn(first) && !baselines.isEmpty()) {
         String rule = Family.RAFT.includes(first) ? "majority, " : "all replicas, ";
-        columns.add(new Column("Protocol alone", rule + flush, baselines));
+        columns.add(new Column("Baseline", rule + flush, baselines));
       }
     }
     return columns;

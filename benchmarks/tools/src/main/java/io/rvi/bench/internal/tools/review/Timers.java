@@ -160,8 +160,8 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen, boo
   }
 
   /**
-   * Returns the sentence that suggests a timer. It does so without reservation only if no
-   * observed stall exceeded the limit.
+   * Returns the sentence that suggests a timer. It does so without reservation only if no observed
+   * stall exceeded the limit.
    */
   private String suggestion(String setting, int timerMs, double limitMs) {
     if (allStalls().allMatch(one -> meets(one, limitMs))) {
