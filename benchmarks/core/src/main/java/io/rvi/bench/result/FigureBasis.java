@@ -1,21 +1,19 @@
 package io.rvi.bench.result;
 
 import io.rvi.bench.internal.stored.Corrections;
-import io.rvi.bench.internal.stored.LossConditions;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RecordedConditions;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.legacy.LegacyBases;
 import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.legacy.LegacyRoles;
-import io.rvi.bench.internal.stored.legacy.LegacyWording;
+import io.rvi.bench.internal.stored.legacy.LossConditions;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.FigureConditions;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.MeasuredDesign;
 import io.rvi.bench.internal.stored.meaning.Sample;
-import io.rvi.bench.internal.stored.meaning.SettingWords;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.spi.ParityItem;
@@ -186,20 +184,7 @@ public final class FigureBasis {
 
   /** The load, topology and settings that the figure depends on, the most important first. */
   public List<String> conditions(CitedFigure figure) {
-    List<List<String>> settings =
-        run.cells().stream()
-            .filter(cell -> cell.name().equals(figure.id().cell()))
-            .map(SettingWords::of)
-            .distinct()
-            .toList();
-    // Variants of a cell share its name, and the stored count does not say which one it describes.
-    return meanings.basis(figure).conditions().stream()
-        .flatMap(
-            one ->
-                settings.size() == 1 && LegacyWording.countsSettings(one)
-                    ? settings.get(0).stream()
-                    : Stream.of(one))
-        .toList();
+    return run.withSettings(figure.id(), meanings.basis(figure).conditions());
   }
 
   /**

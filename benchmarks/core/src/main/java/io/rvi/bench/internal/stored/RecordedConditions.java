@@ -8,6 +8,7 @@ import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.FigureConditions;
 import io.rvi.bench.internal.stored.meaning.MeasuredDesign;
 import io.rvi.bench.internal.stored.meaning.MeasuredSystem;
+import io.rvi.bench.internal.stored.meaning.SettingWords;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.Bundle;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -76,6 +78,26 @@ public record RecordedConditions(
         stated.isEmpty()
             ? LegacyWording.byTransport(parity.apply(ParityItem.TRANSPORT, backend))
             : stated);
+  }
+
+  /**
+   * Returns a figure's stored conditions, with the settings named where they were only counted.
+   * Variants of a cell share its name, so the count stays if the variants differ.
+   */
+  public List<String> withSettings(FigureId id, List<String> stored) {
+    List<List<String>> settings =
+        cells.stream()
+            .filter(cell -> cell.name().equals(id.cell()))
+            .map(SettingWords::of)
+            .distinct()
+            .toList();
+    return stored.stream()
+        .flatMap(
+            one ->
+                settings.size() == 1 && LegacyWording.countsSettings(one)
+                    ? settings.get(0).stream()
+                    : Stream.of(one))
+        .toList();
   }
 
   private Optional<Cell> cell(String name) {

@@ -42,8 +42,8 @@ final class LatencyOverTime {
             + (hasFailures ? " A failed append is drawn at its deadline." : "");
     String warning =
         data.timelines().stream().anyMatch(one -> missedRate(data, one))
-            ? "Caution: a load whose title says \"rate missed\" fell behind in at least one"
-                + " repetition. The times of such a repetition are those of a growing queue."
+            ? "Caution: a load whose title says \"rate missed\" did not reach its rate in at least"
+                + " one repetition, so its times may be those of a growing queue."
             : "";
     return Optional.of(
         new Block.Answer(

@@ -10,6 +10,7 @@ import io.rvi.bench.load.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Explains, below a run's table, each load that has no latency because it missed its rate. */
 public final class MissedLoads {
@@ -55,8 +56,9 @@ public final class MissedLoads {
 
   private static String cause(LoadFinding load) {
     long acknowledged = load.counts().of(Outcome.COMMITTED);
-    if (load.openLoopRefusal().isPresent()) {
-      return "The backend refused appends after acknowledging " + acknowledged + ".";
+    Optional<String> error = load.openLoopRefusal().map(LoadFinding.Refusal::message);
+    if (error.isPresent()) {
+      return "After " + acknowledged + " appends, the backend refused further ones: " + error.get();
     }
     String cause = MissedRate.of(load).words();
     long due = load.counts().total();

@@ -53,10 +53,10 @@ final class MissedLoadsTest {
 
   @Test
   void shouldNotBlameTheSpeedOfABackendThatRefusedAppends() {
-    LoadFinding.Refusal full = new LoadFinding.Refusal(ErrorCode.values()[0], "disk full", false);
+    LoadFinding.Refusal full = new LoadFinding.Refusal(ErrorCode.STORAGE, "disk full", false);
 
     assertThat(note(SampleLoads.with(missed(300), Map.of("refusal", full))))
-        .endsWith("The backend refused appends after acknowledging 3000.")
+        .endsWith("After 3000 appends, the backend refused further ones: disk full")
         .doesNotContain("keep up");
   }
 

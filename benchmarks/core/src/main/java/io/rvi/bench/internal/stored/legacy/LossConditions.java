@@ -1,23 +1,29 @@
-package io.rvi.bench.internal.stored;
+package io.rvi.bench.internal.stored.legacy;
 
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.plan.Scenarios;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The conditions of a run's power losses, which the basis of their figures does not store. */
+/** Infers the conditions of a power loss, which {@code basis.json} does not store. */
 public final class LossConditions {
   private final @Nullable WriteBack writeBack;
 
   /** Reads the conditions from a plan of any version. */
   public LossConditions(JsonNode plan) {
     JsonNode stored = plan.at("/durability/writeBack");
-    writeBack = stored.isObject() ? RunFiles.read(stored.toString(), WriteBack.class) : null;
+    writeBack =
+        stored.isObject()
+            ? new WriteBack(
+                Duration.parse(stored.path("period").asString()),
+                stored.path("simulated").asBoolean(false))
+            : null;
   }
 
   /** Returns the phrases for a figure of a power loss, or an empty list for any other figure. */
