@@ -7,9 +7,11 @@ import io.rvi.bench.internal.tools.compare.Difference;
 import io.rvi.bench.internal.tools.compare.Judgement;
 import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.report.TextTable;
+import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Comparison;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -139,8 +141,7 @@ final class ComparisonText {
 
   private List<String> heading(int conditionsMax) {
     List<String> lines =
-        new ArrayList<>(
-            List.of("A: " + BundleText.line(compared.a()), "B: " + BundleText.line(compared.b())));
+        new ArrayList<>(List.of("A: " + name(compared.a()), "B: " + name(compared.b())));
     int count = compared.differences().size();
     if (count > 0) {
       String part =
@@ -159,6 +160,15 @@ final class ComparisonText {
     return lines;
   }
 
+  /**
+   * Names a bundle. Its figures carry their own marks, so only an invalid run's validity is shown.
+   */
+  private static String name(Bundle bundle) {
+    return bundle.validity() == Validity.INVALID
+        ? BundleText.line(bundle)
+        : bundle.id() + "  " + BundleText.key(bundle);
+  }
+
   /** Explains the daggers and the missing verdicts of some rows. */
   private List<String> footnotes(List<Row> rows) {
     String uncitable =
@@ -174,6 +184,13 @@ final class ComparisonText {
     List<String> notes = new ArrayList<>();
     if (!uncitable.isEmpty()) {
       notes.add("† Not citable: " + uncitable + ".");
+    }
+    if (judgements.stream()
+        .anyMatch(
+            one ->
+                one instanceof Judgement.Found found
+                    && found.verdict() == Comparison.Verdict.INCONCLUSIVE)) {
+      notes.add("Inconclusive: the 95% interval neither shows nor rules out a change of over 10%.");
     }
     if (judgements.contains(Judgement.Missing.FEW_FORKS)) {
       notes.add("A verdict needs " + FORKS + " on each side.");

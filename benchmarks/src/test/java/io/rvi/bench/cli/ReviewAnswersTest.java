@@ -115,7 +115,7 @@ final class ReviewAnswersTest {
           --survive zone --stall 1400ms | Raft on framed TCP with failure detection 600ms missed the stall limit (1435 ms
           --survive zone --stall 15s    | 30 to 45 s when a zone falls silent
           --survive zone --stall 1s     | kafka.producer.request.timeout.ms=416
-          --survive zone+1              | 9 (5 in five zones)
+          --survive zone+1              | 9 (5 with five zones)
           --survive disks=2             | Writing after 2 disk losses needs 5 controllers.
           --p99 3ms --fsync 5ms         | Only ISR without fsync remains, but it is not confirmed
           --round-trip 70ms --stall 400ms | Neither protocol
@@ -137,7 +137,7 @@ final class ReviewAnswersTest {
           --stall 2s                    | The stall limit calls for an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1026 ms
           --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft on framed TCP with failure detection 600ms missed
           --survive zone --stall 1s     | which no run confirms. After a crash, Raft on framed TCP with failure detection 600ms missed
-          --survive zone --stall 2s     | After a zone loss, rvi's ISR with failure detection 600ms missed the stall limit (2220 ms
+          --survive zone --stall 2s     | After a zone loss, Kafka with failure detection 600ms met
           --survive zone --fsync 2ms    | Raft: A write takes at least 2 ms. There is no latency figure
           --zones 2 --survive crashes=1 --round-trip 50ms | Raft: A leader in the larger zone needs no round trip.
           --zones 2 --survive crashes=1 --round-trip 70ms --stall 900ms | Raft: A leader in the larger zone needs no round trip. There is no latency figure for a similar system. The stall limit calls for an election timeout of 210 ms

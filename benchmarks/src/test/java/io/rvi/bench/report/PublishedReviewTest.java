@@ -122,7 +122,7 @@ final class PublishedReviewTest {
 
     assertThat(report)
         .containsSubsequence(
-            "Highest rate that every cluster completed | 48000 records/s",
+            "Highest offered rate that every cluster completed | 48000 records/s",
             "| 24000 records/s",
             "12000 records/s | 1000 records/s | none |",
             "Clusters within the p99 limit (1000 appends/s) | 5 of 5 | 5 of 5 | 3 of 5",

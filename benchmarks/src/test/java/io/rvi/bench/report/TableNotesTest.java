@@ -163,7 +163,8 @@ final class TableNotesTest {
   @Test
   void shouldStateASettingOnceForAllBackendsThatShareIt() {
     assertThat(TABLES.get("other-systems 20270104T054304Z-2ecd843e"))
-        .contains("inFlight 1 (isr and raft: 5)", "600ms (mysql: 5500ms; zookeeper: 600ms for");
+        .contains(
+            "requests in flight 1 (isr and raft: 5)", "600ms (mysql: 5500ms; zookeeper: 600ms for");
   }
 
   @Test
@@ -177,7 +178,7 @@ final class TableNotesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "sweep, Highest rate that every cluster completed",
+    "sweep, Highest offered rate that every cluster completed",
     "sites, Median latency with 2 ms added",
     "round-trip, Median latency",
     "LatencyByReplicas, Median latency",

@@ -196,6 +196,17 @@ final class SummaryTest {
   }
 
   @Test
+  void shouldListAMissedRateThatNoOtherNoteExplains() {
+    List<String> reasons = List.of("rate, raft-n3-none-1024: SATURATED");
+    Standing standing = new Standing("id", "0123456789abcdef", Validity.DEGRADED, reasons);
+    ReportData data =
+        Samples.data(data().table(), data().book().all(), new Conditions(standing, List.of(), ""));
+
+    assertThat(new FirstScreen(List.of(), data).quotation(""))
+        .contains("the offered rate was not reached");
+  }
+
+  @Test
   void shouldCarryTheMarksOfACellAndOfTheRunIntoFindingsAndCharts() {
     ReportData embedded = data(Samples.row("isr", 3, 2, 2, "ONE JVM: NOT CITABLE"));
     ReportData invalid = Samples.data(embedded.table());

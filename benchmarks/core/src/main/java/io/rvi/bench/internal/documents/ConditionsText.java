@@ -64,7 +64,8 @@ public record ConditionsText(ReportData data) {
 
   /** The run's simulated disk; empty if it measured the real one. */
   public String simulatedDisk() {
-    return Figures.simulatedDisk(data.conditions().value(FsyncDelay.KEY.key()).orElse(""));
+    return Figures.simulatedDisk(data.conditions().value(FsyncDelay.KEY.key()).orElse(""))
+        .replaceAll(" \\+ (\\S+) at ([\\d.]+%)", ", and $2 of them by a further $1");
   }
 
   /**

@@ -54,7 +54,7 @@ record Definitions(Summary summary, Medium medium) {
                 .map(one -> one.design().backend()));
     return backends.isEmpty()
         ? ""
-        : "For " + backends + ", which ran once for each min ISR, the first run's times are shown.";
+        : "Min ISR does not affect " + backends + ", whose first run alone is shown.";
   }
 
   private String latency() {

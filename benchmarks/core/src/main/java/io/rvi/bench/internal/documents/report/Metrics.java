@@ -35,7 +35,7 @@ public final class Metrics {
   private static final String STOPPED = "In at least one trial, writes did not resume";
   private static final String OFFLINE = "In at least one trial, the log stayed unavailable";
   private static final String POWER_LOSSES =
-      "Power losses were simulated, and their sizes do not rank the designs.";
+      "Power losses were simulated; their sizes rank no design, and a zero proves none safe.";
   private static final String STALLS =
       "A stall is the longest gap between acknowledgements. Most stalls depend on the failure detection time, which is a setting.";
   private static final String PLANNED_STOPS =
@@ -45,7 +45,7 @@ public final class Metrics {
   private static final String BASELINES =
       "A baseline runs only a backend's acknowledgement rule, on bare sockets and files.";
   private static final String JITTER =
-      "The cost of waiting for all follows from the jitter chosen for the simulated round trips.";
+      "The simulated round trips have lognormal jitter, which sets the cost of waiting for all.";
   private static final String RAISED = ", raised limits on requests in flight";
 
   /** A shorter link delay adds less than the proxy that injects it, and that counts the bytes. */
@@ -146,7 +146,7 @@ public final class Metrics {
         .everySize()
         .absentIf(row -> row.faults().permanentLoss().undecided(), CrashCounts.UNDECIDED)
         .definition(
-            "Surviving a disk loss means losing no record; in the worst case, the fewest replicas allowed hold it.");
+            "Surviving a disk loss means losing no record, although writes may stop; in the worst case, the fewest replicas allowed hold it.");
     survived(
         "Disk losses survived, all in sync",
         "permanent-loss-full",
@@ -174,11 +174,17 @@ public final class Metrics {
     row("Records were duplicated", "tolerance/acked.duplicated", "jmh/*.duplicated")
         .count()
         .warnIf(one -> one.value() > 0);
-    diskLoss("tolerance/permanent-loss", " after the worst case's disk losses");
-    diskLoss("tolerance/permanent-loss-full", " after all disks but one were replaced");
+    diskLoss(
+        "tolerance/permanent-loss",
+        " after the worst case's disk losses",
+        "stayed offline after all nodes crashed");
+    diskLoss(
+        "tolerance/permanent-loss-full",
+        " after all disks but one were replaced",
+        "stayed offline");
   }
 
-  private void diskLoss(String id, String after) {
+  private void diskLoss(String id, String after, String remark) {
     row(LOST + after, id + ".lost").lostRecords();
     row(OFFLINE + after, id + ".served")
         .beside(" of ", id + ".restarts")
@@ -188,7 +194,7 @@ public final class Metrics {
             one ->
                 one.differsFromCompanion()
                     && one.sibling(id + ".lost").map(Figures::value).orElse(0.0) == 0)
-        .remark("stayed offline", id + ".measured", one -> one.value() == 0)
+        .remark(remark, id + ".measured", one -> one.value() == 0)
         .withoutValues();
   }
 
@@ -456,7 +462,7 @@ public final class Metrics {
   }
 
   private void rates() {
-    row("Highest rate that every cluster completed", "rate/#.achieved")
+    row("Highest offered rate that every cluster completed", "rate/#.achieved")
         .unit("records/s")
         .summary()
         .onlyIf(one -> one.run().hasLongRateSteps() && isHighestCompleted(one));
@@ -464,6 +470,7 @@ public final class Metrics {
         .unit("records/s")
         .underLoad()
         .summary()
+        .definition("A sustained rate met the p99 limit in every repetition.")
         .absentIfMeasured("rate/sustained.next", "none");
     row("Clusters within the p99 limit", "rate/#.held")
         .underLoad()

@@ -31,6 +31,11 @@ public final class MissedLoads {
 
   /** Adds an item if any of these repetitions of one load missed its rate. */
   public void add(Cell cell, List<LoadFinding> loads) {
+    add(cell, "", loads);
+  }
+
+  /** Takes the words that tell this load from the cell's others, such as its round trip. */
+  public void add(Cell cell, String which, List<LoadFinding> loads) {
     List<LoadFinding> missed =
         loads.stream()
             .filter(LoadFinding::saturated)
@@ -49,6 +54,7 @@ public final class MissedLoads {
                 + ".";
     items.add(
         Design.of(cell).fullName(designs)
+            + (which.isEmpty() ? "" : ", " + which + ",")
             + (" missed the rate of " + Measurement.rate(slowest.targetPerSecond()))
             + (isOne ? "" : " in " + missed.size() + " of " + loads.size() + " repetitions")
             + (", and so has no latency." + reached + " " + cause(slowest)));
@@ -63,9 +69,11 @@ public final class MissedLoads {
     String cause = MissedRate.of(load).words();
     long due = load.counts().total();
     long unsent = load.counts().of(Outcome.OVERFLOWED);
+    long failed = due - acknowledged - unsent;
     return (Character.toUpperCase(cause.charAt(0)) + cause.substring(1) + ". In the end, ")
         + (acknowledged == due ? "all " : acknowledged + " of the ")
         + (due + " appends were acknowledged")
+        + (failed == 0 ? "" : (unsent == 0 ? ", and " : ", ") + failed + " failed or timed out")
         + (unsent == 0 ? "." : ", and " + unsent + " were never sent.");
   }
 

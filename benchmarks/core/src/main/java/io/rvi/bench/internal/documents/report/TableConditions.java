@@ -44,7 +44,7 @@ record TableConditions(ReportData data, Summary summary) {
             isInOneJvm() ? "" : collector(),
             text.simulatedCrashes(),
             isOnOneHost() && summary.shows(Topic.DEPLOYMENT_LATENCY) ? "simulated zones" : "",
-            hasFailures() || summary.shows(Topic.SLOW_FOLLOWER) ? text.detection() : "",
+            statesDetection() ? text.detection() : "",
             summary.shows(Topic.DETECTION) ? "except where stated" : "",
             failureLoad(),
             hasLoads() && !text.workload().isEmpty() ? "load with " + text.workload() : "",
@@ -58,6 +58,13 @@ record TableConditions(ReportData data, Summary summary) {
                     ("Set for " + Sentence.names(alike.stream()) + ": ")
                         + (String.join(", ", phrases.of(alike.get(0))) + "."));
     return sentences(Stream.concat(Stream.of("Conditions: " + shared + "."), own));
+  }
+
+  /** Kafka's own timers are listed as they were set, and a time derived from them would confuse. */
+  private boolean statesDetection() {
+    return (hasFailures() || summary.shows(Topic.SLOW_FOLLOWER))
+        && (data.cells().isEmpty()
+            || !data.cells().stream().allMatch(SettingWords::hasKafkasTimers));
   }
 
   private boolean hasJmhSettings() {
@@ -205,7 +212,7 @@ record TableConditions(ReportData data, Summary summary) {
     String unmatched =
         limits.stream()
             .filter(isPlacement.negate())
-            .map(row -> row.key() + " " + row.withExceptions())
+            .map(row -> name(row) + " " + row.withExceptions())
             .collect(Collectors.joining(", "));
     return sentences(
         Stream.of(
@@ -214,7 +221,8 @@ record TableConditions(ReportData data, Summary summary) {
                     + ConditionsText.join(
                         stated(ParityItem.LINGER, "kafka").map(time -> "linger " + time).orElse(""),
                         stated(ParityItem.IN_FLIGHT, "kafka")
-                            .map(limit -> limit + " in flight")
+                            .filter(any -> !isSet(ParityItem.IN_FLIGHT))
+                            .map(limit -> limit + " requests in flight")
                             .orElse(""),
                         stated("collector", "kafka").orElse("").contains("SerialGC")
                             ? "the serial collector"
@@ -233,17 +241,29 @@ record TableConditions(ReportData data, Summary summary) {
                 "The stalls of %s follow from a fixed timer.")));
   }
 
+  private static String name(ParityRow row) {
+    return row.key().equals(ParityItem.IN_FLIGHT.key()) ? "requests in flight" : row.key();
+  }
+
+  /** Whether the run's conditions state this setting, because the run itself set it. */
+  private boolean isSet(ParityItem item) {
+    return data.conditions().facts().stream()
+        .anyMatch(fact -> fact.name().equals(item.key()) && (fact.fromUser() || fact.fromPreset()));
+  }
+
   private String timeouts(List<String> products) {
     List<String> restored =
         data.cells().stream().filter(SettingWords::hasKafkasTimers).map(Cell::backend).toList();
     return sentences(
         Stream.of(
-            about(restored.stream(), "The timeouts and backoffs set for %s are Kafka's defaults."),
+            about(
+                restored.stream(),
+                "The broker, replica and producer timers of %s are Kafka's defaults."),
             about(
                 products.stream()
                     .filter(name -> !data.has(name, Cell.Trait.FIXED_DETECTION))
                     .filter(name -> !restored.contains(name)),
-                "Unlisted timeouts of %s are rvi's, not the defaults.")));
+                "Unlisted timeouts of %s are set for the failure detection below.")));
   }
 
   /**
@@ -275,6 +295,7 @@ record TableConditions(ReportData data, Summary summary) {
     return data.services().isEmpty()
         ? ""
         : "Replicas exclude "
+            + (data.backends().contains("zookeeper") ? "isr's own " : "")
             + data.services()
             + (hasFailures() ? ", which stayed up" + kept : "")
             + ".";
@@ -289,7 +310,7 @@ record TableConditions(ReportData data, Summary summary) {
     return "A zone loss pauses rvi's ZooKeeper there, but no other coordinator."
         + (data.rules().separatesDeploymentFailures()
                 && data.cells().stream().noneMatch(cell -> cell.topology() == Topology.EMBEDDED)
-            ? " Failures hit JVMs without the optimizing compiler."
+            ? " Failure trials ran without the optimizing JIT compiler."
             : "")
         + (lostOneNode
             ? " Each node had a zone of its own, so a zone loss took only one replica."

@@ -93,6 +93,7 @@ public final class PlainWords {
   public static String ofWarning(String warning) {
     return SKIP.matcher(warning)
         .replaceFirst("$1 was not run with $2")
+        .replaceFirst("with flush=group:", "with fsync (flush=group):")
         .replaceFirst(": min.insync.replicas: (\\d+) exceeds .*, so", " at min ISR $1, because");
   }
 }

@@ -36,6 +36,15 @@ final class MissedLoadsTest {
   }
 
   @Test
+  void shouldSayWhichOfACellsLoadsMissedItsRate() {
+    MissedLoads missed = new MissedLoads(List.of(RAFT), true);
+
+    missed.add(RAFT, "20 ms added to a round trip", List.of(missed(412)));
+
+    assertThat(text(missed)).contains("fsync), 20 ms added to a round trip, missed the rate");
+  }
+
+  @Test
   void shouldGiveTheLowestRateWhichAMedianHides() {
     assertThat(note(REACHED, missed(412), REACHED, missed(300), REACHED))
         .contains("in 2 of 5 repetitions", "The slowest reached 300 appends/s.");
@@ -48,7 +57,8 @@ final class MissedLoadsTest {
             Map.of(Outcome.COMMITTED, 2_000L, Outcome.OVERFLOWED, 900L, Outcome.TIMED_OUT, 100L));
 
     assertThat(note(SampleLoads.with(missed(300), Map.of("counts", counts))))
-        .endsWith("2000 of the 3000 appends were acknowledged, and 900 were never sent.");
+        .endsWith(
+            "2000 of the 3000 appends were acknowledged, 100 failed or timed out, and 900 were never sent.");
   }
 
   @Test
@@ -67,6 +77,10 @@ final class MissedLoadsTest {
   private static String note(LoadFinding... repetitions) {
     MissedLoads missed = new MissedLoads(List.of(RAFT), true);
     missed.add(RAFT, List.of(repetitions));
+    return text(missed);
+  }
+
+  private static String text(MissedLoads missed) {
     return String.join(
         "\n",
         TextRenderer.render(

@@ -267,7 +267,7 @@ public final class DistanceReporter implements ExperimentReport {
     }
     List<DistanceFigures> rows = DistanceFigures.of(run);
     MissedLoads missed = new MissedLoads(rows.stream().map(DistanceFigures::cell).toList(), false);
-    rows.forEach(row -> missed.add(row.cell(), List.copyOf(row.byFork().values())));
+    rows.forEach(row -> missed.add(row.cell(), words(row), List.copyOf(row.byFork().values())));
     List<Section> sections = new ArrayList<>(missed.sections("Missed rates at a distance"));
     sections.add(
         backends().section("Network distance", "Append latency", rows, notes(found, rows)));

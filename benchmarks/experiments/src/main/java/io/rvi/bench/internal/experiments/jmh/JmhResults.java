@@ -297,7 +297,7 @@ public final class JmhResults {
               : "");
       words.removeIf(String::isEmpty);
       String subject =
-          ConditionsText.join(isOneBenchmark ? "Load under JMH" : one.name(), variantInTable(one));
+          ConditionsText.join(isOneBenchmark ? "Load" : one.name(), variantInTable(one));
       notes.add(subject + ": " + String.join(", ", words) + ".");
     }
     for (JmhEntry entry : entries) {

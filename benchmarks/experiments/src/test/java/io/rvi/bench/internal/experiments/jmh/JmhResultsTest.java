@@ -93,7 +93,7 @@ final class JmhResultsTest {
         .contains(
             "OpenLoopLatency: median latency|1 ms†",
             "OpenLoopLatency: p50 time to a consumer|3 ms*†",
-            "Load under JMH: 250 appends/s, 2 consumers, measured for 1 s, linger=1ms.",
+            "Load: 250 appends/s, 2 consumers, measured for 1 s, linger=1ms.",
             "There were too few operations for a p99.");
     assertThat(table(load, Map.of("floor.p50", List.of(1.0))))
         .contains("There were too few operations for a median or a p99.");
@@ -141,7 +141,7 @@ final class JmhResultsTest {
             "Crashes survived|1",
             "Disk losses survived, worst case|1 or 2",
             "Stall: leader crash|100 ms†")
-        .anyMatch(line -> line.contains("raft, which ran once for each min ISR"))
+        .anyMatch(line -> line.contains("Min ISR does not affect raft"))
         .noneMatch(line -> line.contains("min.insync.replicas") || line.contains("200 ms"));
   }
 
@@ -199,7 +199,7 @@ final class JmhResultsTest {
     assertThat(
             TextRenderer.render(
                 new JmhReporter().tables(store(plan(APPENDS), entry)).get(0).blocks(), 200))
-        .contains("Load under JMH: closed loop" + ending);
+        .contains("Load: closed loop" + ending);
   }
 
   @Test

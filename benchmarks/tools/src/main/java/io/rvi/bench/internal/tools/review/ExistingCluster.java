@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -119,12 +120,21 @@ record ExistingCluster(List<Source> sources, String name) {
                 opening
                     .append(one.words(" Its median was "))
                     .say(" at " + one.source().data().meanings().basis(one.figure()).load() + "."));
-    p99.ifPresent(one -> opening.append(one.sentence("p99", one.isQuotable())));
-    // A problem of the run, such as a cluster that never recovered, does not undo a stall.
+    String p99Name =
+        median.filter(Found::isQuotable).isPresent()
+            ? "p99"
+            : p99.map(one -> "p99 at " + one.source().data().meanings().basis(one.figure()).load())
+                .orElse("p99");
+    p99.ifPresent(one -> opening.append(one.sentence(p99Name, one.isQuotable())));
+    // That a cluster never recovered is a problem of its run, but does not undo its stall.
+    Predicate<Found> isSure =
+        one ->
+            unrecovered.isEmpty()
+                ? one.source().doubts(one.figure()).isEmpty()
+                : one.figure().marks().isEmpty();
     stalls.stream()
         .findFirst()
-        .ifPresent(
-            one -> opening.append(one.sentence("longest stall", one.figure().marks().isEmpty())));
+        .ifPresent(one -> opening.append(one.sentence("longest stall", isSure.test(one))));
     unrecovered.forEach(
         one -> opening.say(" It was not seen to recover in run " + one.source().key() + "."));
     return new Times(

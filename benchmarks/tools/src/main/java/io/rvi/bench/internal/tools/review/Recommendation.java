@@ -120,7 +120,7 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
                 other ->
                     wanted.zoneLoss() == ZoneLoss.ZONE_AND_CRASH
                         && other.machines() < sizing.machines())
-            .map(other -> " (" + other.machines() + " in five zones)")
+            .map(other -> " (" + other.machines() + " with five zones)")
             .orElse("")
         + (family() == Family.RAFT
             ? ""

@@ -52,7 +52,7 @@ record RoundTrips(Library library, List<Sizing> designs, Requirements wanted) {
             ("With sites " + Words.ms(Words.rough(network.roundTripMs())) + " apart, ")
                 + (Figures.count(medians.get(0).cell().replicas(), "replica", "replicas") + " and ")
                 + (medians.get(0).load() + ", the median write took "),
-            queues ? ", whose requests queue by default." : ".");
+            queues ? ", whose broker queues requests by default." : ".");
   }
 
   private static Sentence count(Reading median, Network network) {

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * @param writeMs a lower bound on the latency of a write that waits for the network round trip
  * @param stalls the stalls that the review's reader measured, limited to those that would be at
  *     least as long on the hardware that the reader's requirements describe
- * @param seen the longest stall of the most similar run
+ * @param seen the longest stall of the most similar run, which makes the advice cautious even if it
+ *     cannot be quoted
  * @param isSeenApart whether the review quotes the other protocol's stall from another run
  */
 record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen, boolean isSeenApart) {
@@ -155,7 +156,7 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen, boo
                 + ms / 5
                 + " and matching controller.quorum.fetch.timeout.ms, lag and request timers";
     Sentence text = Sentence.of(suggestion(setting, ms, limitMs));
-    seen.ifPresent(one -> text.append(evidence(one, sizing, limitMs)));
+    seen.filter(Reading::isQuotable).ifPresent(one -> text.append(evidence(one, sizing, limitMs)));
     return new Verdict(Status.OPEN, text);
   }
 
@@ -168,7 +169,8 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen, boo
       return "The stall limit calls for " + setting + ".";
     }
     boolean isRefuted =
-        seen.filter(one -> !meets(one.figure(), limitMs) && one.detectionMs() <= timerMs)
+        seen.filter(Reading::isQuotable)
+            .filter(one -> !meets(one.figure(), limitMs) && one.detectionMs() <= timerMs)
             .isPresent();
     return isRefuted
         ? "Stalls may be too long even with " + setting + "."

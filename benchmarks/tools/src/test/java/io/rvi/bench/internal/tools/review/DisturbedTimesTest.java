@@ -8,6 +8,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
@@ -155,6 +156,23 @@ final class DisturbedTimesTest {
             .published();
 
     assertThat(text(run)).contains("median latency of Raft with fsync was 20 ms");
+  }
+
+  @Test
+  void shouldStayCautiousBecauseOfAStallThatItDoesNotQuote() {
+    Source run =
+        new MadeUpRun('a')
+            .setting("failureDetection", "100ms")
+            .time(RAFT, "outage", "leader-kill.p50", 9_000, Mark.CPU_STARVED)
+            .published();
+    Sizing raft = Sizing.smallest(Family.RAFT.protocol, Survival.USUAL).orElseThrow();
+    Timers timers = new Timing(new Library(List.of(run)), raft, Requirements.USUAL).timers();
+
+    Limit theory = Limit.of(timers.verdicts(raft, false), List.of());
+
+    assertThat(theory.at(2_000).orElseThrow().reason().text())
+        .contains("which no run confirms")
+        .doesNotContain("9000");
   }
 
   private static String text(Source... sources) {
