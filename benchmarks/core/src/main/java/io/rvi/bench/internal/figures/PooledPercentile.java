@@ -86,15 +86,7 @@ public final class PooledPercentile {
     Ranking services = new Ranking(quantile, times, SlowestTimes::serviceNs);
     long valueNs = responses.at(once);
     String remark = remark(operations);
-    // Two marks (warnings on the figure) are derived from the pooled times below: SENDER_LATE and
-    // FEW_SLICES. To keep individual loads from adding them, pass each load a placeholder
-    // percentile. It has no service time, which rules out the first mark, and it counts as having
-    // too few samples, which rules out the second.
-    Percentile punctual = new Percentile(quantile, valueNs, false, false, operations);
-    List<Mark> marks =
-        Mark.union(
-            marks(loads.stream().map(load -> load.marks(punctual)).toList()),
-            SliceMarks.ofTrend(loads));
+    List<Mark> marks = Mark.union(marks(marksOfEach(quantile, loads)), SliceMarks.ofTrend(loads));
     if (SliceMarks.isFromFewSlices(SliceMarks.of(loads), quantile, valueNs)) {
       marks = Mark.union(marks, List.of(Mark.FEW_SLICES));
     }
@@ -108,6 +100,17 @@ public final class PooledPercentile {
         responses.isExact && services.isExact
             ? figure.withMarks(marks).withMarks(isLate ? List.of(Mark.SENDER_LATE) : List.of())
             : tooSlow());
+  }
+
+  /**
+   * Returns each load's own marks for a pooled percentile. They exclude {@code SENDER_LATE} and
+   * {@code FEW_SLICES}, which are derived from the pooled times.
+   */
+  public static List<List<Mark>> marksOfEach(double quantile, List<LoadFinding> loads) {
+    // This placeholder has no service time, which rules out the first mark, and it counts as having
+    // too few samples, which rules out the second.
+    Percentile punctual = new Percentile(quantile, 0, false, false, 0);
+    return loads.stream().map(load -> load.marks(punctual)).toList();
   }
 
   /**

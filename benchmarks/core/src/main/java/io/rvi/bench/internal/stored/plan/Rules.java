@@ -290,8 +290,9 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether a JMH median carries only the marks that half of its forks have. In earlier versions,
-   * one fork was enough, and a ratio's marks counted against the cell of its numerator.
+   * Whether a JMH figure counts its marked forks, and a mean over forks drops the marks of a
+   * minority that did not move it. In earlier versions, one fork was always enough, and a ratio's
+   * marks counted against the cell of its numerator.
    */
   public boolean countsMarkedForks() {
     return version >= 19;

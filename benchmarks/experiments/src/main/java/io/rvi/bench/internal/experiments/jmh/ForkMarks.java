@@ -3,7 +3,9 @@ package io.rvi.bench.internal.experiments.jmh;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,6 +15,9 @@ import java.util.stream.Stream;
  * @param forks each fork's marks, which are those of any of its iterations
  */
 record ForkMarks(List<List<Mark>> forks) {
+  /** How far marked forks may move a mean, as a share of the other forks' mean. */
+  private static final double SHIFT_MAX = 0.1;
+
   static ForkMarks of(JmhEntry entry, String figure) {
     List<List<Mark>> forks = new ArrayList<>();
     for (int fork = 0; fork < entry.forks(); fork++) {
@@ -27,15 +32,34 @@ record ForkMarks(List<List<Mark>> forks) {
     return new ForkMarks(forks);
   }
 
-  /** Returns the marks that the figure over all forks carries. */
-  List<Mark> carried(MainFigure.Kind kind) {
-    // One disturbed fork can decide a tail. A fork that missed its rate reports no latency, so the
-    // other forks alone would flatter the figure.
+  /**
+   * Returns the marks that the figure over all forks carries.
+   *
+   * @param values the iteration values of each fork; empty unless the figure is their mean
+   */
+  List<Mark> carried(MainFigure.Kind kind, List<List<Double>> values) {
     List<Mark> ofHalf = Mark.ofMedian(forks);
-    return any()
-        .filter(
-            mark -> kind == MainFigure.Kind.TAIL || mark == Mark.SATURATED || ofHalf.contains(mark))
-        .toList();
+    // One disturbed fork can decide a tail. It can also move a mean, unlike a median.
+    return kind == MainFigure.Kind.TAIL || isMoved(values, ofHalf) ? any().toList() : ofHalf;
+  }
+
+  /**
+   * Whether the forks with further marks take the mean out of the range of the other forks, and
+   * materially away from their mean. Without other forks, this cannot be ruled out.
+   */
+  private boolean isMoved(List<List<Double>> values, List<Mark> ofHalf) {
+    DoubleSummaryStatistics all = new DoubleSummaryStatistics();
+    DoubleSummaryStatistics others = new DoubleSummaryStatistics();
+    for (int fork = 0; fork < Math.min(forks.size(), values.size()); fork++) {
+      OptionalDouble own = values.get(fork).stream().mapToDouble(one -> one).average();
+      own.ifPresent(ofHalf.containsAll(forks.get(fork)) ? all.andThen(others) : all);
+    }
+    if (others.getCount() == 0) {
+      return all.getCount() > 0;
+    }
+    double mean = all.getAverage();
+    return (mean < others.getMin() || mean > others.getMax())
+        && Math.abs(mean - others.getAverage()) > SHIFT_MAX * others.getAverage();
   }
 
   /** Counts the forks of each mark, carried or not, as in {@code CPU STARVED in 2 of 5 forks}. */

@@ -179,7 +179,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
       return Optional.of(new Score(this, cell, main, none, List.of(), "fewest in any trial"));
     }
     JsonNode metric = secondary(label(cell, main));
-    return score(cell, main, unit(metric), values(metric));
+    return score(cell, main, metric);
   }
 
   private List<Score> fromPrimary() {
@@ -191,8 +191,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
       scores.add(pooled(cell, MainFigure.P50, "50.0"));
       scores.add(pooled(cell, MainFigure.P99, "99.0"));
     }
-    score(cell, isRate ? MainFigure.THROUGHPUT : MainFigure.MEAN, unit(primary), values(primary))
-        .ifPresent(scores::add);
+    score(cell, isRate ? MainFigure.THROUGHPUT : MainFigure.MEAN, primary).ifPresent(scores::add);
     if (isRate) {
       fromSecondary(cell, MainFigure.RECORDS).ifPresent(scores::add);
     }
@@ -206,7 +205,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
         this,
         cell,
         main,
-        marked(Figure.of(value, unit(primary), forks()), cell, main),
+        marked(Figure.of(value, unit(primary), forks()), cell, main, List.of()),
         List.of(List.of(value)),
         "one operation at a time per thread, all forks pooled");
   }
@@ -216,6 +215,11 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
   }
 
   private static List<List<Double>> values(JsonNode metric) {
+    return valuesByFork(metric).stream().filter(fork -> !fork.isEmpty()).toList();
+  }
+
+  /** Keeps the forks without a value, so that the positions match those of the marks. */
+  private static List<List<Double>> valuesByFork(JsonNode metric) {
     Stream<List<Double>> forks =
         metric.has("rawDataHistogram")
             ? metric
@@ -226,10 +230,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
                 .path("rawData")
                 .valueStream()
                 .map(fork -> fork.valueStream().map(one -> one.asDouble(Double.NaN)).toList());
-    return forks
-        .map(fork -> fork.stream().filter(Double::isFinite).toList())
-        .filter(fork -> !fork.isEmpty())
-        .toList();
+    return forks.map(fork -> fork.stream().filter(Double::isFinite).toList()).toList();
   }
 
   /**
@@ -242,8 +243,9 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
         / pairs.stream().mapToDouble(one -> one.path(1).asDouble()).sum();
   }
 
-  private Optional<Score> score(
-      Cell cell, MainFigure main, String unit, List<List<Double>> values) {
+  private Optional<Score> score(Cell cell, MainFigure main, JsonNode metric) {
+    String unit = unit(metric);
+    List<List<Double>> values = values(metric);
     if (values.isEmpty()) {
       return Optional.empty();
     }
@@ -258,7 +260,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
           case LATENCY, TAIL, RATE ->
               Map.entry(mean(values, unit, values.size()), "averaged over forks");
         };
-    Figure marked = marked(found.getKey(), cell, main);
+    Figure marked = marked(found.getKey(), cell, main, valuesByFork(metric));
     return Optional.of(new Score(this, cell, main, marked, values, found.getValue()));
   }
 
@@ -286,10 +288,10 @@ record JmhEntry(Combination combination, JsonNode json, String variant, Rules ru
         "");
   }
 
-  private Figure marked(Figure figure, Cell cell, MainFigure main) {
+  private Figure marked(Figure figure, Cell cell, MainFigure main, List<List<Double>> values) {
     if (rules.countsMarkedForks()) {
       ForkMarks marks = marks(cell, main);
-      return figure.withMarks(marks.carried(main.kind())).withRemark(marks.remark());
+      return figure.withMarks(marks.carried(main.kind(), values)).withRemark(marks.remark());
     }
     return figure.withMarks(
         Stream.of(Mark.values())

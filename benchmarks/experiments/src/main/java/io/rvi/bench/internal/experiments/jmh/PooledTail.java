@@ -93,9 +93,15 @@ record PooledTail(Score score, long operations) {
     List<LoadFinding> loads =
         forks.stream().flatMap(fork -> Loads.found(fork.findings, cell.name()).stream()).toList();
     return PooledPercentile.p99(loads, rules)
+        .map(p99 -> entry.rules().countsMarkedForks() ? withMarkedForks(p99, loads) : p99)
         .flatMap(
             p99 ->
                 of(entry, cell, MainFigure.P99, p99, PooledPercentile.operations(QUANTILE, loads)));
+  }
+
+  private static Figure withMarkedForks(Figure p99, List<LoadFinding> loads) {
+    String counts = new ForkMarks(PooledPercentile.marksOfEach(QUANTILE, loads)).remark();
+    return counts.isEmpty() ? p99 : p99.withRemark(p99.remark() + "; " + counts);
   }
 
   private static Optional<PooledTail> ofBaseline(

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Topology;
@@ -11,11 +15,14 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
+import io.rvi.bench.testing.Checkout;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ArrayNode;
@@ -60,8 +67,15 @@ final class ForkMarksTest {
     }
   }
 
+  /** Reports Raft's median in each fork; NaN stands for a fork without one. */
+  private void raftMedians(String values) {
+    ArrayNode forks = secondary.putObject(RAFT_P50).put("scoreUnit", "ms").putArray("rawData");
+    Stream.of(values.split(" ", -1)).map(Double::valueOf).forEach(one -> forks.addArray().add(one));
+  }
+
   private JmhResults results() {
     Stream.of(ISR_P50, RAFT_P50, RAFT_P99, RATIO)
+        .filter(figure -> !secondary.has(figure))
         .forEach(figure -> report(secondary.putObject(figure), 0, FORKS));
     ObjectNode entry = Json.object().put("benchmark", PAIRED.benchmark()).put("mode", "ss");
     PAIRED.params().forEach(entry.putObject("params")::put);
@@ -95,6 +109,67 @@ final class ForkMarksTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "2 2 2 20 20, 9.2, true",
+    "2 2 2 1 1, 1.6, true",
+    "NaN 2 2 20 2, 6.5, true",
+    "2 2 2 2.6 2.6, 2.24, true",
+    "2 2 2 2.4 2.4, 2.16, false",
+    "1 2 3 3.5 3.5, 2.6, false"
+  })
+  void shouldMarkAMeanThatAMinorityOfForksMoved(String values, double mean, boolean isMarked) {
+    raftMedians(values);
+    mark(Mark.CPU_STARVED, 3, FORKS, RAFT_P50);
+
+    assertThat(raft(MainFigure.P50).value()).isEqualTo(mean);
+    assertThat(raft(MainFigure.P50).marks().contains(Mark.CPU_STARVED)).isEqualTo(isMarked);
+    assertThat(verdict().validity()).isEqualTo(isMarked ? Validity.DEGRADED : Validity.VALID);
+  }
+
+  @Test
+  void shouldNotLetForksWithDifferentMarksVouchForEachOther() {
+    raftMedians("2 2 2 20 20");
+    mark(Mark.LINKS_DELAYED, 0, FORKS, RAFT_P50);
+    mark(Mark.NOT_STEADY, 3, 4, RAFT_P50);
+    mark(Mark.CPU_STARVED, 4, FORKS, RAFT_P50);
+
+    assertThat(raft(MainFigure.P50).marks()).contains(Mark.NOT_STEADY, Mark.CPU_STARVED);
+  }
+
+  /** Returns a published run with one or two starved forks, as if it had today's rules. */
+  private static RunData published() {
+    Shape shape =
+        new Shape(1, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, 0);
+    return new RunData(
+        Plan.of("test", 1, 1, shape, List.of(), null),
+        new Findings(List.of(), List.of(), List.of(), true),
+        Checkout.bundle("20270103T055124Z-71e485e1"));
+  }
+
+  @Test
+  void shouldNotMarkRealMediansThatStarvedForksHardlyMoved() {
+    assertThat(JmhResults.of(published()).scores())
+        .map(Score::figure)
+        .filteredOn(figure -> !figure.remark().isEmpty())
+        .hasSize(8)
+        .allMatch(figure -> figure.marks().isEmpty());
+  }
+
+  @Test
+  void shouldCountTheMarkedForksOfAPooledTail() {
+    assertThat(PooledTail.of(published()))
+        .map(tail -> tail.score().cited())
+        .filteredOn(p99 -> p99.id().toString().endsWith("raft-n5-group-1024/LatencyByReplicas.p99"))
+        .singleElement()
+        .satisfies(
+            p99 -> {
+              assertThat(p99.marks()).contains(Mark.CPU_STARVED);
+              assertThat(p99.note())
+                  .startsWith("pooled over 4000 operations; CPU STARVED in 2 of 5 forks");
+            });
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {3, FORKS})
   void shouldDegradeAStarvedRunAndBlameOnlyTheStarvedCell(int starved) {
     mark(Mark.CPU_STARVED, 0, starved, RAFT_P50, RATIO);
@@ -120,7 +195,7 @@ final class ForkMarksTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SATURATED", "REPLICA_DROPPED", "NOT_READ_BACK"})
+  @EnumSource(names = {"REPLICA_DROPPED", "NOT_READ_BACK"})
   void shouldNeedOnlyOneForkForAMarkThatOtherForksCannotOutweigh(Mark mark) {
     mark(mark, 4, FORKS, RAFT_P50);
 
