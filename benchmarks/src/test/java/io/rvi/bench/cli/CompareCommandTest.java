@@ -230,6 +230,20 @@ final class CompareCommandTest {
     assertThat(rvi.run(0, "compare", unset, same)).doesNotContain("batchBytes");
   }
 
+  @ParameterizedTest
+  @CsvSource({"''", "none"})
+  void shouldSeeNoDifferenceBetweenAnAbsentAndAnEmptySetting(String value) throws IOException {
+    ObjectNode keys = (ObjectNode) Json.parse(Bundle.open(OUTAGES).read("config/resolved.json"));
+    keys.putObject("newKey").put("value", value).put("origin", "default").put("meaning", "");
+    BundleWriter writer = start("1", Json.text(keys));
+    FigureFiles.write(List.of(CONSTANT), writer);
+    writer.close(Validity.VALID, List.of());
+    Path older = bundle("1", List.of(CONSTANT));
+
+    assertThat(rvi.run(0, "compare", older, writer.directory())).doesNotContain("newKey");
+    assertThat(rvi.run(0, "compare", writer.directory(), older, "--json")).doesNotContain("newKey");
+  }
+
   private Path withBatches(String inEffect, String set) throws IOException {
     ObjectNode keys = (ObjectNode) Json.parse(Bundle.open(OUTAGES).read("config/resolved.json"));
     if (!set.isEmpty()) {

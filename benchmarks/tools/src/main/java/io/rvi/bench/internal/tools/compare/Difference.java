@@ -14,6 +14,11 @@ public record Difference(String name, @Nullable String a, @Nullable String b, bo
     return a != null && b != null;
   }
 
+  /** Whether the values really differ. Absent, empty and {@code none} all mean the same. */
+  boolean isReal() {
+    return !orNone(a).equals(orNone(b));
+  }
+
   /** Describes the difference in one line. */
   public String text() {
     return name + ": " + orNone(a) + " against " + orNone(b);

@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -53,7 +52,7 @@ final class Differences {
                     first.getOrDefault(name, firstInherited.get(name)),
                     second.getOrDefault(name, secondInherited.get(name)),
                     chosen.contains(name)))
-        .filter(one -> !Objects.equals(one.a(), one.b()))
+        .filter(Difference::isReal)
         .toList();
   }
 
