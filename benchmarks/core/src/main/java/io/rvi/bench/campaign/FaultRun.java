@@ -41,18 +41,31 @@ public final class FaultRun {
   public FaultFinding run(FaultStep step, Path history, Predicate<String> replaces)
       throws InterruptedException {
     try {
-      FaultTrial trial = new FaultTrial(step.plan(), history);
-      FaultTrialFinding found;
-      do {
-        found = trial.run(lab);
-      } while (trial.isVoidBeforeFaults()
-          && replaces.test(found.faults().voidBecause().orElseThrow()));
+      FaultTrialFinding found = run(new FaultTrial(step.plan(), history), replaces);
       return new FaultFinding(
           FaultRecord.of(step, found.faults()),
           found.verdict(),
           Audits.ackedBeforeLast(history, found.faults().events()));
     } catch (StartException | IOException | LabException e) {
       return new FaultFinding(FaultRecord.failed(step, String.valueOf(e.getMessage())), null);
+    }
+  }
+
+  /** Returns the finding of the first attempt that is not replaced, or throws its failure. */
+  FaultTrialFinding run(FaultTrial trial, Predicate<String> replaces)
+      throws StartException, IOException, InterruptedException {
+    while (true) {
+      try {
+        FaultTrialFinding found = trial.run(lab);
+        if (!trial.isVoidBeforeFaults()
+            || !replaces.test(found.faults().voidBecause().orElseThrow())) {
+          return found;
+        }
+      } catch (LabException e) {
+        if (!trial.isVoidBeforeFaults() || !replaces.test(String.valueOf(e.getMessage()))) {
+          throw e;
+        }
+      }
     }
   }
 }

@@ -47,6 +47,7 @@ public final class FaultTrial {
   private final FaultTrialPlan plan;
   private final LogBackend backend;
   private final Path history;
+  private final Duration healthMax;
   private boolean isVoidBeforeFaults;
 
   /**
@@ -55,6 +56,11 @@ public final class FaultTrial {
    * @param history the file to write the history to
    */
   public FaultTrial(FaultTrialPlan plan, Path history) {
+    this(plan, history, PATIENCE);
+  }
+
+  FaultTrial(FaultTrialPlan plan, Path history, Duration healthMax) {
+    this.healthMax = healthMax;
     this.plan = plan;
     this.backend = Lab.backend(plan.cluster().backend());
     this.history = history;
@@ -67,9 +73,11 @@ public final class FaultTrial {
    * @throws IOException if the history cannot be written
    */
   public FaultTrialFinding run(Lab lab) throws StartException, IOException, InterruptedException {
+    isVoidBeforeFaults = false;
     FaultOutcome outcome;
+    boolean wasRunnerVoid;
     try (Cluster cluster = lab.start(plan.cluster())) {
-      FaultRunner runner = new FaultRunner(cluster, TOPIC, PATIENCE);
+      FaultRunner runner = new FaultRunner(cluster, TOPIC, healthMax);
       Optional<String> unavailable = runner.unavailable(plan.faults());
       if (unavailable.isPresent()) {
         throw new StartException(StartException.Kind.CONFIGURATION, unavailable.get(), null);
@@ -78,14 +86,16 @@ public final class FaultTrial {
       awaitWhole(cluster);
       try (CheckedLoad load = startLoad(cluster)) {
         outcome = injectFaults(cluster, runner, load);
-        isVoidBeforeFaults = runner.isVoidBeforeFaults();
+        wasRunnerVoid = runner.isVoidBeforeFaults();
         scan(cluster, load);
       }
     }
+    // Set this last, so that a failure to read the log back is never replaced.
+    isVoidBeforeFaults = wasRunnerVoid;
     return new FaultTrialFinding(outcome, Checker.check(history));
   }
 
-  /** Whether the last {@link #run} was void before it had injected a fault. */
+  /** Whether the last {@link #run} was void before its first fault, even if it threw. */
   boolean isVoidBeforeFaults() {
     return isVoidBeforeFaults;
   }
@@ -104,9 +114,10 @@ public final class FaultTrial {
    * Waits until the cluster is healthy, so that the load does not start while replicas are still
    * joining.
    */
-  private static void awaitWhole(Cluster cluster) {
-    Optional<String> sick = new Health(cluster, TOPIC).await(PATIENCE);
+  private void awaitWhole(Cluster cluster) {
+    Optional<String> sick = new Health(cluster, TOPIC).await(healthMax);
     if (sick.isPresent()) {
+      isVoidBeforeFaults = true;
       throw new LabException("the cluster is unhealthy before the load: " + sick.get());
     }
   }
