@@ -18,6 +18,7 @@ import io.rvi.spi.ClientSpec;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
+import io.rvi.spi.NodeStatus;
 import io.rvi.spi.OfflineLog;
 import io.rvi.spi.ParityItem;
 import io.rvi.spi.ReplicationProtocol;
@@ -35,6 +36,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -254,6 +257,70 @@ public final class FlawedBackends {
           ? super.append(payload)
           : CompletableFuture.failedFuture(
               new NotCommittedException(ErrorCode.STORAGE, FillsUp.ERROR));
+    }
+  }
+
+  /**
+   * Once a node has been shut down, its cluster rejects every append and its nodes answer slowly,
+   * as on an overloaded machine.
+   */
+  public static final class StallsAfterAStop extends Flawed {
+    public static final String NAME = "stalls-after-a-stop";
+
+    private final Set<String> stalled = ConcurrentHashMap.newKeySet();
+
+    public StallsAfterAStop() {
+      super(NAME, Flaw.NONE);
+    }
+
+    @Override
+    public LogNode startNode(NodeSpec spec) throws StartException {
+      return new StallingNode(super.startNode(spec), spec.cluster(), stalled);
+    }
+
+    @Override
+    public LogClient connect(ClientSpec spec) throws StartException {
+      return new ForwardingClient(super.connect(spec)) {
+        @Override
+        public ReplicatedLog open(String topic, int partition) {
+          return new ForwardingLog(super.open(topic, partition)) {
+            @Override
+            public CompletableFuture<Appended> append(byte[] payload) {
+              return stalled.contains(spec.cluster())
+                  ? CompletableFuture.failedFuture(
+                      new NotCommittedException(ErrorCode.OVERLOADED, "the cluster has stalled"))
+                  : super.append(payload);
+            }
+          };
+        }
+      };
+    }
+  }
+
+  private record StallingNode(LogNode node, String cluster, Set<String> stalled)
+      implements LogNode {
+    @Override
+    public NodeId id() {
+      return node.id();
+    }
+
+    @Override
+    public NodeStatus status() {
+      return new CompletableFuture<NodeStatus>()
+          .completeOnTimeout(
+              node.status(), stalled.contains(cluster) ? 300 : 0, TimeUnit.MILLISECONDS)
+          .join();
+    }
+
+    @Override
+    public void close() {
+      stalled.add(cluster);
+      node.close();
+    }
+
+    @Override
+    public void halt() {
+      node.halt();
     }
   }
 

@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.api.NodeId;
 import io.rvi.bench.check.AppendOutcome;
 import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
@@ -16,6 +17,7 @@ import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.judgements.VoidAttempts;
 import io.rvi.bench.internal.stored.VoidAttempt;
 import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.internal.trial.Replacements;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -26,6 +28,7 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultOutcome;
 import io.rvi.bench.lab.fault.FaultRunner;
 import io.rvi.bench.lab.fault.FaultSchedule;
+import io.rvi.spi.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +38,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +54,7 @@ final class VoidTrialsTest {
   private static final Shape SHAPE =
       new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1), 0);
   private static final Cell ISR = cell("isr", 3);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   @TempDir private Path directory;
 
@@ -70,6 +78,10 @@ final class VoidTrialsTest {
 
   /** Runs a trial whose first clusters refuse appends once the followers have been killed. */
   private DurabilityFinding durability(int refusing) throws Exception {
+    return durability(refusing, cluster -> {});
+  }
+
+  private DurabilityFinding durability(int refusing, Consumer<Cluster> onStart) throws Exception {
     AtomicInteger started = new AtomicInteger();
     UnaryOperator<ClusterSpec> tuning =
         spec -> {
@@ -81,6 +93,7 @@ final class VoidTrialsTest {
         };
     DurabilityEvent event = DurabilityEvent.UNCLEAN_ELECTION;
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
+      lab.onStart(onStart);
       return new DurabilityRun(
               context(lab, tuning),
               new Step.DurabilityStep(ISR, event, 0),
@@ -119,6 +132,47 @@ final class VoidTrialsTest {
   }
 
   @Test
+  void shouldNotReplaceADurabilityTrialWithAnUnreadableDisk() throws Exception {
+    CompletableFuture<Cluster> first = new CompletableFuture<>();
+    FutureTask<Path> removal = new FutureTask<>(() -> removeAStoppedDisk(first.get()));
+    new Thread(removal).start();
+
+    DurabilityFinding finding = durability(1, first::complete);
+
+    assertThat(removal.get()).exists();
+    assertThat(finding.failure()).contains("an append before unclean-election");
+    assertThat(VoidAttempts.of(run()).byFile().values())
+        .map(VoidAttempt::replaced)
+        .containsExactly(false);
+  }
+
+  private Path removeAStoppedDisk(Cluster cluster) throws Exception {
+    Predicate<NodeId> isDown = node -> cluster.status(node).state() == NodeStatus.State.STOPPED;
+    assertThat(BoundedWait.until(() -> cluster.nodes().stream().anyMatch(isDown), PATIENCE))
+        .isTrue();
+    NodeId node = cluster.nodes().stream().filter(isDown).findFirst().orElseThrow();
+    return Files.move(cluster.dataDir(node), directory.resolve("removed"));
+  }
+
+  @Test
+  void shouldNotReplaceAVoidAttemptWhoseRecordsWereNotReadBack() throws Exception {
+    Step step = new Step.CellStep(ISR, 0);
+    Path history = raw(step, "history");
+    try (HistoryWriter writer =
+        new HistoryWriter(history, new HistoryEvent.Begun("log", List.of("n1")))) {
+      writer.record(new HistoryEvent.Append(0, 0, 7, 1, 1, 2, AppendOutcome.COMMITTED, 0));
+    }
+
+    try (Lab lab = Lab.open(directory.resolve("lab"))) {
+      Replacements replacements =
+          new Replacements(context(lab, UnaryOperator.identity()), step, "faults", ISR, "");
+      assertThat(replacements.replace("the cluster is unhealthy", history)).isFalse();
+    }
+
+    assertThat(history).exists();
+  }
+
+  @Test
   void shouldNotReplaceAVoidAttemptThatLostARecord() throws Exception {
     Step step = new Step.CellStep(ISR, 0);
     Path history = raw(step, "history");
@@ -133,6 +187,7 @@ final class VoidTrialsTest {
       Replacements replacements =
           new Replacements(context(lab, UnaryOperator.identity()), step, "durability", ISR, "all");
       assertThat(replacements.replace("an append timed out", history)).isFalse();
+      assertThat(replacements.replaceAfterReadingDisks("an append timed out", history)).isFalse();
     }
 
     assertThat(RunVerdict.of(run(), "test", false).failure()).contains(Severity.UNSAFE);
@@ -171,6 +226,27 @@ final class VoidTrialsTest {
       assertThat(Objects.requireNonNull(stopped.gap()).ended()).isFalse();
     }
     assertThat(offered).isEmpty();
+  }
+
+  @Test
+  void shouldVoidARollingRestartWhoseNodesAreTooSlowToShowAStop() throws Exception {
+    Map<String, String> settings = Map.of("failureDetection", "100ms");
+    String backend = FlawedBackends.StallsAfterAStop.NAME;
+    Cell cell = new Cell(backend, 3, Flush.NONE, 128, Topology.EMBEDDED, settings, false);
+    try (Lab lab = Lab.open(directory.resolve("lab"));
+        OutageCluster session =
+            OutageCluster.load(
+                lab.start(CellCluster.spec(cell)),
+                cell,
+                100,
+                Duration.ZERO,
+                directory.resolve("log"),
+                5)) {
+      OutageFinding.Trial trial = session.trial(OutageEvent.ROLLING_RESTART);
+
+      assertThat(trial.voidBecause()).startsWith("undecided");
+      assertThat(trial.gap()).isNull();
+    }
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,11 +55,24 @@ public final class Replacements {
 
   /**
    * Stores a void attempt, and checks its history if it has written one. An attempt that broke a
-   * guarantee is never replaced. The history is moved aside only to make room for a replacement.
+   * guarantee or left a record unreadable is never replaced. The history is moved aside only to
+   * make room for a replacement.
    *
    * @return whether to try again
    */
   public boolean replace(String reason, @Nullable Path history) {
+    return replaceIf(reason, history, AckAudit::clean);
+  }
+
+  /**
+   * Like {@link #replace(String, Path)}, for a history in which every replica's disk was read to
+   * its end. The checker then counts a missing record as lost, so an unavailable one is on a disk.
+   */
+  public boolean replaceAfterReadingDisks(String reason, Path history) {
+    return replaceIf(reason, history, audit -> audit.violations().isEmpty());
+  }
+
+  private boolean replaceIf(String reason, @Nullable Path history, Predicate<AckAudit> isSafe) {
     // The run discards a trial whose nodes it has killed or lost.
     if (ProcessEnd.hasBegun() || context.lab().testbed().fleet().lost().isPresent()) {
       return false;
@@ -70,7 +84,7 @@ public final class Replacements {
         audit = AckAudit.of(Checker.check(history));
         Files.copy(history, context.raw().file(place, name + VoidAttempt.HISTORY_EXTENSION));
       }
-      boolean isReplaced = granted < MAX && (audit == null || audit.violations().isEmpty());
+      boolean isReplaced = granted < MAX && (audit == null || isSafe.test(audit));
       VoidAttempt attempt =
           new VoidAttempt(
               VoidAttempt.VERSION, experiment, cell, part, Fleet.redact(reason), isReplaced, audit);

@@ -30,6 +30,7 @@ public final class DurabilityRun {
   private final Duration resumeMax;
   private DurabilityFinding.@Nullable Trial trial;
   private boolean isVoidBeforeFault;
+  private boolean hasReadAllDisks;
 
   /** Prepares the step. */
   public DurabilityRun(
@@ -56,11 +57,18 @@ public final class DurabilityRun {
       try {
         trial = measure(Objects.requireNonNull(history.getParent()));
       } catch (StartException | TrialException | LabException e) {
-        if (!isVoidBeforeFault || !replacements.replace(String.valueOf(e.getMessage()), history)) {
+        if (!isVoidBeforeFault || !replace(replacements, String.valueOf(e.getMessage()), history)) {
           throw e;
         }
       }
     }
+  }
+
+  /** A void attempt has no live scan, so only the disks can show that it lost no record. */
+  private boolean replace(Replacements replacements, String reason, Path history) {
+    return hasReadAllDisks
+        ? replacements.replaceAfterReadingDisks(reason, history)
+        : replacements.replace(reason, history);
   }
 
   private DurabilityFinding.Trial measure(Path directory)
@@ -73,6 +81,7 @@ public final class DurabilityRun {
       spec = spec.withVolumes(Volumes.LOOP_MOUNTS);
     }
     isVoidBeforeFault = false;
+    hasReadAllDisks = false;
     try (Cluster cluster = start(spec)) {
       if (!cluster.backend().capabilities().contains(Capability.OFFLINE_READING)) {
         throw new TrialException(
@@ -84,6 +93,7 @@ public final class DurabilityRun {
         return attempt.run();
       } finally {
         isVoidBeforeFault = attempt.isVoidBeforeFault();
+        hasReadAllDisks = attempt.hasReadAllDisks();
       }
     }
   }

@@ -93,6 +93,7 @@ final class DurabilityTrial {
   private boolean isServed;
   private boolean isVoidBeforeFault;
   private boolean hasFaultBegun;
+  private int disksRead;
 
   /**
    * Prepares a trial.
@@ -176,11 +177,16 @@ final class DurabilityTrial {
   }
 
   /**
-   * Whether {@link #run} failed before the event's fault, and has read the disks. Killing the
-   * replicas that are not to acknowledge only prepares that fault.
+   * Whether {@link #run} failed before the event's fault. Killing the replicas that are not to
+   * acknowledge only prepares that fault.
    */
   boolean isVoidBeforeFault() {
     return isVoidBeforeFault;
+  }
+
+  /** Whether {@link #run} has read every replica's final log to its end. */
+  boolean hasReadAllDisks() {
+    return disksRead == cluster.nodes().size();
   }
 
   /** What the trial observed up to the point at which all replicas had restarted. */
@@ -458,7 +464,9 @@ final class DurabilityTrial {
     cluster.nodes().stream().filter(node -> !isDown(node)).forEach(cluster::kill);
     for (NodeId node : cluster.nodes()) {
       try (OfflineLog log = openOffline(node)) {
-        remark(scan.offline(node.toString(), log));
+        String complaint = scan.offline(node.toString(), log);
+        remark(complaint);
+        disksRead += complaint.isEmpty() ? 1 : 0;
       } catch (IOException | RequestFailedException e) {
         remark("the disk of " + node + " in the end: " + e.getMessage());
         continue;

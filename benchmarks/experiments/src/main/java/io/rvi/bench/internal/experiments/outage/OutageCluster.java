@@ -8,7 +8,6 @@ import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
-import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.recovery.Recovery;
@@ -67,6 +66,8 @@ public final class OutageCluster implements AutoCloseable {
 
   /** How long to observe after writes resume, enough to see that latency is back to normal. */
   private static final long AFTER_MS = 450;
+
+  private static final String UNDECIDED = "undecided: " + RecoveryWatch.TOO_SLOW;
 
   private static final Set<OutageEvent> KILL_ZOOKEEPER =
       Set.of(
@@ -193,7 +194,7 @@ public final class OutageCluster implements AutoCloseable {
       loaded.faultBegins();
     }
     if (event == OutageEvent.ROLLING_RESTART) {
-      return Optional.of(rollingRestart(setup));
+      return Optional.of(rollingRestart(settled.state().leader(), setup));
     }
     return single(event, settled.state(), setup, replaces);
   }
@@ -257,8 +258,7 @@ public final class OutageCluster implements AutoCloseable {
       OutageFinding.Times times =
           watched.times(injectedNs, effectiveNs, healedNs, loop.elapsedNs());
       if (recovery == Recovery.UNDECIDED) {
-        return Optional.of(
-            failed(event, injectedNs, setup, "undecided: " + RecoveryWatch.TOO_SLOW));
+        return Optional.of(failed(event, injectedNs, setup, UNDECIDED));
       }
       boolean victimControlled = event.takesTheLeader() && before.leaderControls();
       OutageFinding.Gap gap =
@@ -310,7 +310,7 @@ public final class OutageCluster implements AutoCloseable {
         event, what, proof.evidence(), reason, victimControlled, times, gap, setup);
   }
 
-  private OutageFinding.Trial rollingRestart(OutageFinding.Setup setup)
+  private OutageFinding.Trial rollingRestart(NodeId leader, OutageFinding.Setup setup)
       throws TrialException, StartException, InterruptedException {
     OpenLoop loop = loaded.loop();
     long injectedNs = loop.elapsedNs();
@@ -327,8 +327,11 @@ public final class OutageCluster implements AutoCloseable {
     long levelNs = loop.elapsedNs();
     Thread.sleep(AFTER_MS);
     long endNs = loop.elapsedNs();
-    boolean hasResumed =
-        BoundedWait.until(() -> loop.committedSince(endNs), LoadedCluster.SERVING_MAX);
+    Recovery recovery = awaitWrites(OutageEvent.ROLLING_RESTART, leader, endNs);
+    if (recovery == Recovery.UNDECIDED) {
+      return failed(OutageEvent.ROLLING_RESTART, injectedNs, setup, UNDECIDED);
+    }
+    boolean hasResumed = recovery == Recovery.RESUMED;
     long untilNs = hasResumed ? endNs : loop.elapsedNs();
     OutageFinding.Times times =
         new OutageFinding.Times(injectedNs, levelNs, untilNs, untilNs, null, null, null);
