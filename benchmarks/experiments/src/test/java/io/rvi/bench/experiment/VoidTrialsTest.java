@@ -154,14 +154,21 @@ final class VoidTrialsTest {
     return Files.move(cluster.dataDir(node), directory.resolve("removed"));
   }
 
-  @Test
-  void shouldNotReplaceAVoidAttemptWhoseRecordsWereNotReadBack() throws Exception {
-    Step step = new Step.CellStep(ISR, 0);
+  /** Writes the history of one acknowledged record, followed by these events. */
+  private Path oneRecord(Step step, HistoryEvent... scans) throws IOException {
     Path history = raw(step, "history");
     try (HistoryWriter writer =
         new HistoryWriter(history, new HistoryEvent.Begun("log", List.of("n1")))) {
       writer.record(new HistoryEvent.Append(0, 0, 7, 1, 1, 2, AppendOutcome.COMMITTED, 0));
+      List.of(scans).forEach(writer::record);
     }
+    return history;
+  }
+
+  @Test
+  void shouldNotReplaceAVoidAttemptWhoseRecordsWereNotReadBack() throws Exception {
+    Step step = new Step.CellStep(ISR, 0);
+    Path history = oneRecord(step);
 
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       Replacements replacements =
@@ -175,13 +182,11 @@ final class VoidTrialsTest {
   @Test
   void shouldNotReplaceAVoidAttemptThatLostARecord() throws Exception {
     Step step = new Step.CellStep(ISR, 0);
-    Path history = raw(step, "history");
-    try (HistoryWriter writer =
-        new HistoryWriter(history, new HistoryEvent.Begun("log", List.of("n1")))) {
-      writer.record(new HistoryEvent.Append(0, 0, 7, 1, 1, 2, AppendOutcome.COMMITTED, 0));
-      writer.record(new HistoryEvent.ScanBegun(0, HistoryEvent.ScanKind.OFFLINE, "n1", 0, 3));
-      writer.record(new HistoryEvent.ScanEnded(0, ""));
-    }
+    Path history =
+        oneRecord(
+            step,
+            new HistoryEvent.ScanBegun(0, HistoryEvent.ScanKind.OFFLINE, "n1", 0, 3),
+            new HistoryEvent.ScanEnded(0, ""));
 
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       Replacements replacements =
