@@ -1,7 +1,6 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.Assignment;
-import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
@@ -92,7 +91,7 @@ final class Citability {
     boolean hasSettings =
         run.config().assignments().stream()
             .anyMatch(one -> one.origin().isUsers() && !one.key().equals("preset"));
-    return hasSettings || !run.config().experiments().has(ExperimentKind.LATENCY)
+    return hasSettings || run.plan().shape().measured().isZero()
         ? Optional.empty()
         : Optional.of(ShellCommand.of(List.of("jmh", "LatencyByReplicas", "-p", "seconds=4")));
   }

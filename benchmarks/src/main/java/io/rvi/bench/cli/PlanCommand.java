@@ -13,7 +13,6 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.internal.fleet.Fleet;
@@ -129,8 +128,9 @@ final class PlanCommand implements Callable<Integer> {
 
   /** Says what leaving out the baselines would save, if that is a quarter of the run or more. */
   private void printBaselineHint(PlannedRun run) {
-    String key = LatencyExperiment.BASELINE.key();
-    if (run.config().origin(LatencyExperiment.BASELINE).isUsers()) {
+    String key = "latencyBaseline";
+    if (run.config().assignments().stream()
+        .anyMatch(one -> one.key().equals(key) && one.origin().isUsers())) {
       return;
     }
     TimeRange without =

@@ -24,8 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,10 +45,10 @@ final class CliTest {
   void shouldPlanThePresetStandardInTheDocumentedTime() throws IOException {
     assertThat(run("plan", "--preset", "standard", "-PdurabilityEvents=ack-set,all")).isZero();
 
-    Matcher minutes = Pattern.compile("about (\\d+) min").matcher(out.toString(UTF_8));
-    assertThat(minutes.find()).isTrue();
+    PlannedMinutes minutes = PlannedMinutes.of(out.toString(UTF_8));
     assertThat(Files.readString(Path.of("../docs/reference/cli.md")))
-        .contains("`standard` is planned at " + minutes.group(1) + " minutes");
+        .contains(
+            "`standard` is planned at " + minutes.fast() + " to " + minutes.slow() + " minutes");
   }
 
   @ParameterizedTest

@@ -10,7 +10,6 @@ import io.rvi.bench.result.ResultId;
 import io.rvi.bench.testing.Reports;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,9 +66,7 @@ final class DeploymentRunTest {
     assertThat(cells(plan))
         .containsExactlyInAnyOrder(
             "isr-n3-m2-none-1024", "isr-n3-m2-group-1024", "raft-n3-group-1024");
-    Matcher minutes = Pattern.compile("about (\\d+) min").matcher(plan);
-    assertThat(minutes.find()).isTrue();
-    assertThat(Integer.parseInt(minutes.group(1))).isLessThanOrEqualTo(60);
+    assertThat(PlannedMinutes.of(plan).slow()).isLessThanOrEqualTo(60);
   }
 
   @Test

@@ -16,7 +16,6 @@ import io.rvi.bench.result.Validity;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,14 +41,7 @@ final class DistanceRunTest {
         .hasSize(6)
         .allMatch(line -> line.contains("isr-n3-none-1024") && line.contains("raft-n3-none-1024"));
     assertThat(plan).doesNotContain("matched windows");
-    assertThat(minutes(plan)).isLessThanOrEqualTo(30);
-  }
-
-  private static int minutes(String plan) {
-    Matcher time = Pattern.compile("about (?:(\\d+) h )?(\\d+) min").matcher(plan);
-    assertThat(time.find()).as(plan).isTrue();
-    return 60 * Integer.parseInt(Objects.requireNonNullElse(time.group(1), "0"))
-        + Integer.parseInt(time.group(2));
+    assertThat(PlannedMinutes.of(plan).slow()).isLessThanOrEqualTo(30);
   }
 
   @ParameterizedTest
@@ -75,7 +67,7 @@ final class DistanceRunTest {
     assertThat(found("(\\S+)-1024 also with matched windows", plan))
         .containsOnly(matched.split(" "));
     assertThat(found("(under distance)", plan)).hasSize(6);
-    assertThat(minutes(plan)).isLessThan(100);
+    assertThat(PlannedMinutes.of(plan).slow()).isLessThan(100);
   }
 
   private static List<String> found(String pattern, String text) {

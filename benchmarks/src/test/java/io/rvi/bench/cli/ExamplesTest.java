@@ -72,7 +72,7 @@ final class ExamplesTest {
 
     assertThat(code).as(err.toString(UTF_8)).isEqualTo(ExitCode.FINE);
     double stated = minutes("About (\\d+) min", Files.readString(example));
-    double planned = minutes("about (\\d+) min", out.toString(UTF_8));
+    double planned = PlannedMinutes.of(out.toString(UTF_8)).middle();
     assertThat(planned / stated)
         .as("planned %s min", planned)
         .isBetween(1 / TIME_WITHIN, TIME_WITHIN);

@@ -67,11 +67,11 @@ final class PublishedTablesTest {
   @Test
   void shouldNameTheSettingsThatDecideALatencyOverLongLinks() throws IOException {
     assertThat(quotation(NETWORK))
-        .contains("isr 1, raft 8", "linger 0ms, 5 in flight")
+        .contains("isr 1, raft 8", "linger 0ms, 5 requests in flight")
         .contains(
             "queue a producer's requests at Kafka's broker",
             "20 ms added to each round trip | 25.6 ms",
-            "jitter chosen");
+            "lognormal jitter");
   }
 
   @Test

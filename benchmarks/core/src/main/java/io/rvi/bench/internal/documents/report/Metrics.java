@@ -27,6 +27,13 @@ public final class Metrics {
 
   private static final String ZONE_STALL =
       "A partition's stall is the longest wait of its appends.";
+
+  /**
+   * The experiments that explain a missed rate through {@link MissedLoads}. In any other, such a
+   * load has no figure that could carry a footnote.
+   */
+  static final Set<String> WITH_MISSED_LOADS = Set.of("latency", "distance", "deployment");
+
   private static final String MEDIAN = "latency/append.response.p50";
   private static final String HIGH_RATE = "latency/high-rate.append.response.p";
   private static final String JMH_FAILURES = "jmh/FailuresTolerated.";

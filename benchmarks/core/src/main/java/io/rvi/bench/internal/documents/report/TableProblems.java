@@ -7,19 +7,12 @@ import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Selects the problems of a run that are listed beside its table. Any other problem belongs to the
  * figures that it affects, and is a footnote if the table shows one of them.
  */
 record TableProblems(ReportData data, Summary summary) {
-  /**
-   * The experiments that explain a missed rate through {@link MissedLoads}. In any other, such a
-   * load has no figure that could carry a footnote.
-   */
-  private static final Set<String> WITH_MISSED_LOADS = Set.of("latency", "distance", "deployment");
-
   List<String> lines() {
     List<Problem> listed = data.meanings().problems().stream().filter(this::isListed).toList();
     return Problem.lines(listed, mark -> PlainWords.withName(mark.label())).stream()
@@ -35,7 +28,7 @@ record TableProblems(ReportData data, Summary summary) {
     if (problem.severity() != Severity.DEGRADED
         || problem.mark() == Mark.NOT_READ_BACK
         || (problem.mark() == Mark.SATURATED
-            && !WITH_MISSED_LOADS.contains(problem.scope().experiment()))
+            && !Metrics.WITH_MISSED_LOADS.contains(problem.scope().experiment()))
         || summary.readings().isEmpty()) {
       return true;
     }
