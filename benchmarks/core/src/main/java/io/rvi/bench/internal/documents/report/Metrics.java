@@ -30,9 +30,10 @@ public final class Metrics {
 
   /**
    * The experiments that explain a missed rate through {@link MissedLoads}. In any other, such a
-   * load has no figure that could carry a footnote.
+   * load has no figure that could carry a footnote. A problem of the latency experiment's base rate
+   * names no experiment.
    */
-  static final Set<String> WITH_MISSED_LOADS = Set.of("latency", "distance", "deployment");
+  static final Set<String> WITH_MISSED_LOADS = Set.of("", "latency", "distance", "deployment");
 
   private static final String MEDIAN = "latency/append.response.p50";
   private static final String HIGH_RATE = "latency/high-rate.append.response.p";

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.tools.compare;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param isChosen whether either run set it, as opposed to inheriting or deriving it
  */
 public record Difference(String name, @Nullable String a, @Nullable String b, boolean isChosen) {
+  private static final Map<String, String> WORDS =
+      Map.of("plan/rules", "version of rvi's method", "source/commit", "rvi's commit");
+
   /** Whether both bundles have a value. */
   public boolean isShared() {
     return a != null && b != null;
@@ -21,7 +25,7 @@ public record Difference(String name, @Nullable String a, @Nullable String b, bo
 
   /** Describes the difference in one line. */
   public String text() {
-    return name + ": " + orNone(a) + " against " + orNone(b);
+    return WORDS.getOrDefault(name, name) + ": " + orNone(a) + " against " + orNone(b);
   }
 
   private static String orNone(@Nullable String value) {
