@@ -72,12 +72,6 @@ final class BeforeAndAfter {
     if (!marks.isEmpty()) {
       text.add("* Use with caution: " + marks + ".");
     }
-    if (first.isUnsafe()) {
-      text.add("In A, a backend violated a safety guarantee; see rvi show.");
-    }
-    if (second.isUnsafe()) {
-      text.add("In B, a backend violated a safety guarantee; see rvi show.");
-    }
     return text;
   }
 

@@ -6,16 +6,21 @@ import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.internal.documents.report.SummaryEntry;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.meaning.PlainWords;
+import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What one bundle contributes to the text of a comparison. */
@@ -60,9 +65,34 @@ final class ComparedSide {
     return entries;
   }
 
-  /** Whether a backend broke a guarantee, which the main table's figures need not show. */
-  boolean isUnsafe() {
-    return data != null && new Caveats(data).isGrave();
+  /**
+   * Says what neither the marks nor the daggers of these figures show, and whether a backend broke
+   * a guarantee. {@code side} is the bundle's name in the comparison.
+   */
+  List<String> warnings(String side, List<CitedFigure> figures) {
+    ReportData known = data;
+    if (known == null) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    String caveats =
+        figures.stream()
+            .flatMap(
+                figure ->
+                    known
+                        .meanings()
+                        .caveats(figure, problem -> !Problem.onlyPreview(List.of(problem)))
+                        .stream())
+            .map(PlainWords::of)
+            .distinct()
+            .collect(Collectors.joining("; "));
+    if (!caveats.isEmpty()) {
+      lines.add("Caution in " + side + ": " + caveats + ".");
+    }
+    if (new Caveats(known).isGrave()) {
+      lines.add("In " + side + ", a backend violated a safety guarantee; see rvi show.");
+    }
+    return lines;
   }
 
   /** Returns a figure's value with its marks, and a dagger if it must not be cited. */

@@ -11,7 +11,6 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Comparison;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -160,16 +159,12 @@ final class ComparisonText {
     return lines;
   }
 
-  /**
-   * Names a bundle. Its figures carry their own marks, so only an invalid run's validity is shown.
-   */
+  /** The notes say what concerns the compared figures, so the bundle's validity is left out. */
   private static String name(Bundle bundle) {
-    return bundle.validity() == Validity.INVALID
-        ? BundleText.line(bundle)
-        : bundle.id() + "  " + BundleText.key(bundle);
+    return bundle.id() + "  " + BundleText.key(bundle);
   }
 
-  /** Explains the daggers and the missing verdicts of some rows. */
+  /** Gives the warnings, and explains the daggers and the missing verdicts, of some rows. */
   private List<String> footnotes(List<Row> rows) {
     String uncitable =
         rows.stream()
@@ -182,6 +177,10 @@ final class ComparisonText {
     Set<Judgement> judgements =
         rows.stream().map(compared.pair()::judge).collect(Collectors.toSet());
     List<String> notes = new ArrayList<>();
+    notes.addAll(
+        first.warnings("A", rows.stream().flatMap(row -> Stream.ofNullable(row.a())).toList()));
+    notes.addAll(
+        second.warnings("B", rows.stream().flatMap(row -> Stream.ofNullable(row.b())).toList()));
     if (!uncitable.isEmpty()) {
       notes.add("† Not citable: " + uncitable + ".");
     }

@@ -215,6 +215,14 @@ final class CompareCommandTest {
   }
 
   @Test
+  void shouldNameAProblemThatHasNoMark() {
+    String withVoidTrial = "rvi:384362187d25";
+
+    assertThat(inResults(0, "compare", withVoidTrial, withVoidTrial))
+        .contains("Caution in A: a trial did not go as planned", "Caution in B: ");
+  }
+
+  @Test
   void shouldKeepTheDaggers() {
     assertThat(rvi.run(0, "compare", STANDARD, STANDARD)).contains("ms†", "† Not citable");
     assertThat(rvi.run(0, "compare", STANDARD, STANDARD, "--all")).contains("ms†", "† Not citable");

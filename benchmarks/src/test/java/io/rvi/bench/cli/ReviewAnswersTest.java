@@ -141,7 +141,7 @@ final class ReviewAnswersTest {
           --survive zone --fsync 2ms    | Raft: A write takes at least 2 ms. There is no latency figure
           --zones 2 --survive crashes=1 --round-trip 50ms | Raft: A leader in the larger zone needs no round trip.
           --zones 2 --survive crashes=1 --round-trip 70ms --stall 900ms | Raft: A leader in the larger zone needs no round trip. There is no latency figure for a similar system. The stall limit calls for an election timeout of 210 ms
-          --p99 10ms                    | Neither is confirmed to meet the limits; that takes a run on the target machines.
+          --p99 10ms                    | Neither is confirmed to meet the targets; that takes a run on the target machines.
           --rate 40000                  | To keep writing while any 1 machine is down
           --rate 40000                  | Load 40000 records/s of 1024 B the same Leaders send
           --rate 100000 --p99 50ms      | ratePerSecond=100000 -P recordBytes=1024B -P highRatePerSecond=0 -P duration=40s -P log.retention.bytes=512MiB
@@ -162,7 +162,7 @@ final class ReviewAnswersTest {
           --survive crashes=2           | 3 crashes can stop writes.
           --survive zone+1              | So can a zone plus 2 crashes.
           --survive zone+1 --stall 20s  | By theory, an election timeout of 3000 ms fits the stall limit.
-          --survive zone+1 --stall 20s  | ISR is not confirmed to meet the limits
+          --survive zone+1 --stall 20s  | ISR is not confirmed to meet the targets
           --survive crashes=0,disks=2   | 3, or 4 with separate controllers fsync
           --survive zone --round-trip 30ms | took 1.1 round trips for Raft on framed TCP with fsync and 6.9 round trips for Kafka
           --survive zone --round-trip 20ms --p99 15ms | If only one site is far, give --round-trip NEAR,FAR.

@@ -231,7 +231,7 @@ final class ReviewPropertiesTest {
         assertThat(page.answer()).as("%s", page).doesNotContain("avoid fsync", "without fsync");
       }
       if (page.wanted.p99Ms() > 0 && !left.isEmpty()) {
-        assertThat(page.answer()).as("%s", page).contains("confirmed to meet the limits");
+        assertThat(page.answer()).as("%s", page).contains("confirmed to meet the targets");
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.rvi.bench.result;
 
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
@@ -110,14 +111,18 @@ final class CitationText {
 
   /**
    * Removes phrases from the end of the first list, then from the end of the next, until the text
-   * fits.
+   * fits. The condition that forbids citing a time stays.
    */
   private static String fit(Supplier<String> text, List<List<String>> optional, int lengthMax) {
     String suffix = "";
     for (List<String> phrases : optional) {
-      while (!phrases.isEmpty() && text.get().length() + suffix.length() > lengthMax) {
-        phrases.remove(phrases.size() - 1);
-        suffix = OMITTED;
+      for (int i = phrases.size() - 1;
+          i >= 0 && text.get().length() + suffix.length() > lengthMax;
+          i--) {
+        if (!phrases.get(i).equals(Basis.ONE_JVM)) {
+          phrases.remove(i);
+          suffix = OMITTED;
+        }
       }
     }
     return text.get() + suffix;

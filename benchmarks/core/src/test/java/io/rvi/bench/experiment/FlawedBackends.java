@@ -260,22 +260,37 @@ public final class FlawedBackends {
     }
   }
 
-  /**
-   * Once a node has been shut down, its cluster rejects every append and its nodes answer slowly,
-   * as on an overloaded machine.
-   */
-  public static final class StallsAfterAStop extends Flawed {
+  /** Its nodes also answer slowly after the stop, as on an overloaded machine. */
+  public static final class StallsAfterAStop extends FailsAfterAStop {
     public static final String NAME = "stalls-after-a-stop";
 
-    private final Set<String> stalled = ConcurrentHashMap.newKeySet();
-
     public StallsAfterAStop() {
-      super(NAME, Flaw.NONE);
+      super(NAME, true);
+    }
+  }
+
+  /** Its nodes go on answering at once, which is evidence that writes have really stopped. */
+  public static final class RejectsAfterAStop extends FailsAfterAStop {
+    public static final String NAME = "rejects-after-a-stop";
+
+    public RejectsAfterAStop() {
+      super(NAME, false);
+    }
+  }
+
+  /** Once a node has been shut down, its cluster rejects every append. */
+  private abstract static class FailsAfterAStop extends Flawed {
+    private final Set<String> stalled = ConcurrentHashMap.newKeySet();
+    private final boolean isSlow;
+
+    FailsAfterAStop(String name, boolean isSlow) {
+      super(name, Flaw.NONE);
+      this.isSlow = isSlow;
     }
 
     @Override
     public LogNode startNode(NodeSpec spec) throws StartException {
-      return new StallingNode(super.startNode(spec), spec.cluster(), stalled);
+      return new StallingNode(super.startNode(spec), spec.cluster(), stalled, isSlow);
     }
 
     @Override
@@ -297,7 +312,7 @@ public final class FlawedBackends {
     }
   }
 
-  private record StallingNode(LogNode node, String cluster, Set<String> stalled)
+  private record StallingNode(LogNode node, String cluster, Set<String> stalled, boolean isSlow)
       implements LogNode {
     @Override
     public NodeId id() {
@@ -306,10 +321,11 @@ public final class FlawedBackends {
 
     @Override
     public NodeStatus status() {
-      return new CompletableFuture<NodeStatus>()
-          .completeOnTimeout(
-              node.status(), stalled.contains(cluster) ? 300 : 0, TimeUnit.MILLISECONDS)
-          .join();
+      return isSlow && stalled.contains(cluster)
+          ? new CompletableFuture<NodeStatus>()
+              .completeOnTimeout(node.status(), 300, TimeUnit.MILLISECONDS)
+              .join()
+          : node.status();
     }
 
     @Override

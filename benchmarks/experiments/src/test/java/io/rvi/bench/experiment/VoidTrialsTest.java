@@ -235,8 +235,22 @@ final class VoidTrialsTest {
 
   @Test
   void shouldVoidARollingRestartWhoseNodesAreTooSlowToShowAStop() throws Exception {
+    OutageFinding.Trial trial = rollingRestart(FlawedBackends.StallsAfterAStop.NAME);
+
+    assertThat(trial.voidBecause()).startsWith("undecided");
+    assertThat(trial.gap()).isNull();
+  }
+
+  @Test
+  void shouldReportWritesThatStopInARollingRestart() throws Exception {
+    OutageFinding.Trial trial = rollingRestart(FlawedBackends.RejectsAfterAStop.NAME);
+
+    assertThat(trial.voidBecause()).isNull();
+    assertThat(Objects.requireNonNull(trial.gap()).ended()).isFalse();
+  }
+
+  private OutageFinding.Trial rollingRestart(String backend) throws Exception {
     Map<String, String> settings = Map.of("failureDetection", "100ms");
-    String backend = FlawedBackends.StallsAfterAStop.NAME;
     Cell cell = new Cell(backend, 3, Flush.NONE, 128, Topology.EMBEDDED, settings, false);
     try (Lab lab = Lab.open(directory.resolve("lab"));
         OutageCluster session =
@@ -247,10 +261,7 @@ final class VoidTrialsTest {
                 Duration.ZERO,
                 directory.resolve("log"),
                 5)) {
-      OutageFinding.Trial trial = session.trial(OutageEvent.ROLLING_RESTART);
-
-      assertThat(trial.voidBecause()).startsWith("undecided");
-      assertThat(trial.gap()).isNull();
+      return session.trial(OutageEvent.ROLLING_RESTART);
     }
   }
 

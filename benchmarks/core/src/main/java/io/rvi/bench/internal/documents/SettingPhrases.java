@@ -36,6 +36,7 @@ public final class SettingPhrases {
           "repetitions",
           "latencyReplicas",
           "latencyRepetitions",
+          "latencyRounds",
           "highRatePerSecond",
           "crashes",
           "minInSync",

@@ -19,7 +19,6 @@ public final class ExperimentPhrases implements Phrasebook {
     add("duration", When.ALWAYS, "loads measured for #", "", "latency", "deployment", "distance");
     add("warmup", When.SET_BY_USER, "# of unmeasured load", "", LOADS);
     add("warmupMax", When.SET_BY_USER, "a warm-up of at most #", "0ms", LOADS);
-    add("latencyRounds", When.SET_BY_USER, "# turns for each load", "", LOADS);
     add("latencyBaseline", When.SET, "no baselines", "true", "latency");
     add("compileThresholdPercent", When.SET_BY_USER, "JIT thresholds at #% of the defaults", "100");
     add("saturation", When.SET_BY_USER, "bursts of #", "0ms", "latency");

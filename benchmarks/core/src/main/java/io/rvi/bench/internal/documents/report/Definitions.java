@@ -54,7 +54,7 @@ record Definitions(Summary summary, Medium medium) {
                 .map(one -> one.design().backend()));
     return backends.isEmpty()
         ? ""
-        : "Min ISR does not affect " + backends + ", whose first run alone is shown.";
+        : "Min ISR does not affect " + backends + ", whose times are from its first run.";
   }
 
   private String latency() {

@@ -55,6 +55,8 @@ public final class Metrics {
   private static final String JITTER =
       "The simulated round trips have lognormal jitter, which sets the cost of waiting for all.";
   private static final String RAISED = ", raised limits on requests in flight";
+  private static final String RAISED_LIMITS =
+      "Raised limits allow 8 messages in flight per follower, and up to 1,024 from the client.";
 
   /** A shorter link delay adds less than the proxy that injects it, and that counts the bytes. */
   private static final double COUNTING_DELAY_MS = 0.1;
@@ -415,13 +417,14 @@ public final class Metrics {
   private void distance(String windows, String words) {
     String caveat =
         windows.isEmpty() ? "" : "All backends then allow equally many requests in flight.";
+    String raised = windows.isEmpty() ? "" : RAISED_LIMITS;
     String all = " with # ms added to each round trip" + words;
     String one = " with # ms added to one follower's round trip" + words;
     String delayed = " with one follower delayed by # ms each way" + words;
     row("Median latency" + all, "distance/#ms" + windows + ".p50")
         .underLoad()
         .summary(Kind.QUEUED_LATENCY)
-        .definition(JITTER)
+        .definition(windows.isEmpty() ? JITTER : raised)
         .chart(Topic.DISTANCE)
         .caveat(caveat);
     row(ALONE + "median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
@@ -433,6 +436,7 @@ public final class Metrics {
     row("Median latency" + one, "distance/follower-#ms" + windows + ".p50")
         .underLoad()
         .summary(Kind.QUEUED_LATENCY)
+        .definition(raised)
         .ofFollowerIf(true)
         .chart(Topic.DISTANCE_FOLLOWER)
         .caveat(caveat);
@@ -441,6 +445,7 @@ public final class Metrics {
     row("Median latency" + delayed, "slow/delay-#ms" + windows + ".p50.settled")
         .underLoad()
         .summary(Kind.QUEUED_LATENCY)
+        .definition(raised)
         .ofFollowerIf(true)
         .chart(Topic.SLOW_FOLLOWER)
         .caveat(caveat);

@@ -57,7 +57,7 @@ public final class MissedLoads {
             + (which.isEmpty() ? "" : ", " + which + ",")
             + (" missed the rate of " + Measurement.rate(slowest.targetPerSecond()))
             + (isOne ? "" : " in " + missed.size() + " of " + loads.size() + " repetitions")
-            + (", and so has no latency." + reached + " " + cause(slowest)));
+            + (", so that load has no latency." + reached + " " + cause(slowest)));
   }
 
   private static String cause(LoadFinding load) {

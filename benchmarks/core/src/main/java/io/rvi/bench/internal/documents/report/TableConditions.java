@@ -237,8 +237,7 @@ record TableConditions(ReportData data, Summary summary) {
             unmatched.isEmpty() ? "" : "Settings differ: " + unmatched + ".",
             about(having(Cell.Trait.NOTICES_KILLS), "%s can notice a kill at once."),
             about(
-                having(Cell.Trait.FIXED_DETECTION),
-                "The stalls of %s follow from a fixed timer.")));
+                having(Cell.Trait.FIXED_DETECTION), "Failure detection has a fixed timer in %s.")));
   }
 
   private static String name(ParityRow row) {
@@ -258,12 +257,12 @@ record TableConditions(ReportData data, Summary summary) {
         Stream.of(
             about(
                 restored.stream(),
-                "The broker, replica and producer timers of %s are Kafka's defaults."),
+                "The session, heartbeat, lag and request timeouts of %s are Kafka's defaults."),
             about(
                 products.stream()
                     .filter(name -> !data.has(name, Cell.Trait.FIXED_DETECTION))
                     .filter(name -> !restored.contains(name)),
-                "Unlisted timeouts of %s are set for the failure detection below.")));
+                "Unlisted timeouts of %s are not the defaults, but set for the stated failure detection.")));
   }
 
   /**
@@ -290,12 +289,16 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   private String services() {
+    boolean isColocated =
+        data.conditions().value("colocatedReplicas").filter(one -> !one.equals("none")).isPresent();
     String kept =
-        summary.shows(Topic.DEPENDENCY, Topic.DEPLOYMENT_ZONE_LOSS) ? " unless stated" : "";
+        isColocated || summary.shows(Topic.DEPENDENCY, Topic.DEPLOYMENT_ZONE_LOSS)
+            ? " unless stated"
+            : "";
     return data.services().isEmpty()
         ? ""
         : "Replicas exclude "
-            + (data.backends().contains("zookeeper") ? "isr's own " : "")
+            + (data.backends().contains("zookeeper") ? "the separate " : "")
             + data.services()
             + (hasFailures() ? ", which stayed up" + kept : "")
             + ".";

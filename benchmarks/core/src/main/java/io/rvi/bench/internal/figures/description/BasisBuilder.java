@@ -185,7 +185,7 @@ public final class BasisBuilder {
           switch (how.conditions.contains(Condition.GRID_LOAD) && Pairing.isInOneJvm(run.plan())
               ? Topology.EMBEDDED
               : cell.topology()) {
-            case EMBEDDED -> "one JVM (not citable)";
+            case EMBEDDED -> Basis.ONE_JVM;
             case HOSTS -> sharesKernel ? "hosts that share a kernel" : "one host per node";
             case KUBERNETES -> sharesKernel ? "pods that share a node" : "one pod per machine";
             case PROCESSES -> isHalted(how) ? "nodes halted in one JVM" : "one host";

@@ -220,7 +220,7 @@ public final class LegacyBases {
     conditions.add(isCold ? "C2 off" : "");
     conditions.add(
         switch (cell.path("topology").asString("")) {
-          case "EMBEDDED" -> "one JVM (not citable)";
+          case "EMBEDDED" -> Basis.ONE_JVM;
           case "HOSTS" -> sharesKernel ? "hosts that share a kernel" : "one host per node";
           default -> "one host";
         });

@@ -24,6 +24,9 @@ public record Basis(
     List<String> conditions,
     List<String> caveats,
     Subject subject) {
+  /** The stored condition of nodes that shared the client's JVM. */
+  public static final String ONE_JVM = "one JVM (not citable)";
+
   /** Properties that determine which problems and caveats apply to a figure. */
   public enum Trait {
     /** The figure comes from trials, whether or not they gave a value. */

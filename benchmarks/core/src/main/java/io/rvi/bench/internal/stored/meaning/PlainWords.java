@@ -22,6 +22,8 @@ public final class PlainWords {
           "some $1 " + VOID + "are not counted",
           Pattern.compile("^\\S+ void$"),
           "a trial " + VOID + "is not counted",
+          Pattern.compile("^consumers fell behind or missed records$"),
+          "consumers did not receive every record in time",
           Pattern.compile("^NOISE$"),
           "noisy repetitions",
           Pattern.compile("^not paired$"),
@@ -93,7 +95,7 @@ public final class PlainWords {
   public static String ofWarning(String warning) {
     return SKIP.matcher(warning)
         .replaceFirst("$1 was not run with $2")
-        .replaceFirst("with flush=group:", "with fsync (flush=group):")
+        .replaceFirst("with flush=group: (Kafka has no group commit)", "with fsync, because $1")
         .replaceFirst(": min.insync.replicas: (\\d+) exceeds .*, so", " at min ISR $1, because");
   }
 }

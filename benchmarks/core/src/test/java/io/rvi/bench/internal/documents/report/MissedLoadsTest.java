@@ -30,7 +30,7 @@ final class MissedLoadsTest {
   void shouldSayThatLateAppendsWereAcknowledgedAndLeaveTheRateToTheTable() {
     assertThat(note(missed(412)))
         .isEqualTo(
-            "- raft (3 replicas, without fsync) missed the rate of 500 appends/s, and so has no"
+            "- raft (3 replicas, without fsync) missed the rate of 500 appends/s, so that load has no"
                 + " latency. The client sent on schedule, but the cluster did not keep up. In the"
                 + " end, all 3000 appends were acknowledged.");
   }

@@ -44,8 +44,8 @@ record ForkMarks(List<List<Mark>> forks) {
   }
 
   /**
-   * Whether the forks with further marks take the mean out of the range of the other forks, and
-   * materially away from their mean. Without other forks, this cannot be ruled out.
+   * Whether the forks with further marks take the mean materially away from that of the other
+   * forks. Without other forks, this cannot be ruled out.
    */
   private boolean isMoved(List<List<Double>> values, List<Mark> ofHalf) {
     DoubleSummaryStatistics all = new DoubleSummaryStatistics();
@@ -57,9 +57,7 @@ record ForkMarks(List<List<Mark>> forks) {
     if (others.getCount() == 0) {
       return all.getCount() > 0;
     }
-    double mean = all.getAverage();
-    return (mean < others.getMin() || mean > others.getMax())
-        && Math.abs(mean - others.getAverage()) > SHIFT_MAX * others.getAverage();
+    return Math.abs(all.getAverage() - others.getAverage()) > SHIFT_MAX * others.getAverage();
   }
 
   /** Counts the forks of each mark, carried or not, as in {@code CPU STARVED in 2 of 5 forks}. */

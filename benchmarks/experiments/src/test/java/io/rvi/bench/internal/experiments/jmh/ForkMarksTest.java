@@ -115,7 +115,7 @@ final class ForkMarksTest {
     "NaN 2 2 20 2, 6.5, true",
     "2 2 2 2.6 2.6, 2.24, true",
     "2 2 2 2.4 2.4, 2.16, false",
-    "1 2 3 3.5 3.5, 2.6, false"
+    "1 2 3 3.5 3.5, 2.6, true"
   })
   void shouldMarkAMeanThatAMinorityOfForksMoved(String values, double mean, boolean isMarked) {
     raftMedians(values);

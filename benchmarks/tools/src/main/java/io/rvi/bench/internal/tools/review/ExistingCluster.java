@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -126,15 +125,11 @@ record ExistingCluster(List<Source> sources, String name) {
             : p99.map(one -> "p99 at " + one.source().data().meanings().basis(one.figure()).load())
                 .orElse("p99");
     p99.ifPresent(one -> opening.append(one.sentence(p99Name, one.isQuotable())));
-    // That a cluster never recovered is a problem of its run, but does not undo its stall.
-    Predicate<Found> isSure =
-        one ->
-            unrecovered.isEmpty()
-                ? one.source().doubts(one.figure()).isEmpty()
-                : one.figure().marks().isEmpty();
+    // A problem of the run, such as a cluster that never recovered, does not undo a stall.
     stalls.stream()
         .findFirst()
-        .ifPresent(one -> opening.append(one.sentence("longest stall", isSure.test(one))));
+        .ifPresent(
+            one -> opening.append(one.sentence("longest stall", one.figure().marks().isEmpty())));
     unrecovered.forEach(
         one -> opening.say(" It was not seen to recover in run " + one.source().key() + "."));
     return new Times(

@@ -8,6 +8,7 @@ import io.rvi.bench.model.internal.Sizing;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -206,6 +207,15 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
    * unless the reader's writes are slow.
    */
   Optional<Reading> stall() {
+    return stall(Reading::isQuotable);
+  }
+
+  /** Like {@link #stall()}, but settles for a disturbed stall, which must then not be quoted. */
+  Optional<Reading> anyStall() {
+    return stall().or(() -> stall(any -> true));
+  }
+
+  private Optional<Reading> stall(Predicate<Reading> isWanted) {
     return library.sources.stream()
         .filter(
             source ->
@@ -220,7 +230,7 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
                         .filter(Reading::lostWholeZone)
                         .toList()
                     : source.read(Subject.STALLS, "leader-kill.max"))
-        .flatMap(stalls -> ofDesign(stalls).filter(Reading::isQuotable).min(byDesign()).stream())
+        .flatMap(stalls -> ofDesign(stalls).filter(isWanted).min(byDesign()).stream())
         .findFirst();
   }
 

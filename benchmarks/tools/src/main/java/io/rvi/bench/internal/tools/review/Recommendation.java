@@ -30,7 +30,7 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
 
   static final String RULED_OUT = " (ruled out)";
   private static final String UNCONFIRMED =
-      " confirmed to meet the limits; that takes a run on the target machines.";
+      " confirmed to meet the targets; that takes a run on the target machines.";
 
   /**
    * Returns the recommendations for Raft and ISR, in that order. The list is empty if the failures

@@ -50,7 +50,7 @@ record Risk(Sizing sizing, Survival wanted) {
         + " can lose records."
         + (sizing.fsync() || sizing.copies() == 1
             ? ""
-            : " If all nodes fail, Kafka can lose them in 1 power loss.");
+            : " So can 1 power loss under Kafka, if all nodes are down.");
   }
 
   /** A quorum that has lost its disks does not recover by itself. */

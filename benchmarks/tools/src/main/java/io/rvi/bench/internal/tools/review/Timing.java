@@ -50,7 +50,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     return new Timers(
         wanted.remoteWriteMs(sizing),
         stallNetworks().flatMap(this::ownStalls).filter(Measured::canReject).toList(),
-        nearest().stall().map(this::longest),
+        nearest().anyStall().map(this::longest),
         nearest().isStallApart());
   }
 

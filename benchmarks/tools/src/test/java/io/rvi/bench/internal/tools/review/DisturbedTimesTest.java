@@ -163,7 +163,7 @@ final class DisturbedTimesTest {
     Source run =
         new MadeUpRun('a')
             .setting("failureDetection", "100ms")
-            .time(RAFT, "outage", "leader-kill.p50", 9_000, Mark.CPU_STARVED)
+            .time(RAFT, "outage", "leader-kill.max", 9_000, Mark.CPU_STARVED)
             .published();
     Sizing raft = Sizing.smallest(Family.RAFT.protocol, Survival.USUAL).orElseThrow();
     Timers timers = new Timing(new Library(List.of(run)), raft, Requirements.USUAL).timers();
