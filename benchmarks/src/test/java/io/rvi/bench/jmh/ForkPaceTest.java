@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests the correction of an estimate from finished forks. */
 final class ForkPaceTest {
   private static final Combination SHORT = new Combination("short", Map.of(), List.of(), 3);
   private static final Combination LONG = new Combination("long", Map.of(), List.of(), 2);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Runs one trial of the benchmark without JMH, and looks at its processes. */
 @Tag("slow")
 final class LatencyByReplicasTest {
   @Test

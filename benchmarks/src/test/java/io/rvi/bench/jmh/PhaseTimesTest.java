@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/** Tests the line that says where the time of a fork went. */
 final class PhaseTimesTest {
   private static final long SECOND_NS = 1_000_000_000;
 

@@ -42,6 +42,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -284,6 +285,12 @@ final class ConfigLayers implements HostKeys.Values {
 
   /** Changes the topology if a selected backend can only run embedded. */
   void embedIfNeeded(Collection<LogBackend> selected) {
+    // The preset brief starts no process, unless the user adds trials to it.
+    if (value(RunKeys.PRESET) == Preset.BRIEF
+        && value(OneJvm.KEY)
+        && Stream.of("experiment", "lossRecords").noneMatch(one -> origin(one).isUsers())) {
+      return;
+    }
     String key = RunKeys.TOPOLOGY.key();
     Origin origin = origin(key);
     Optional<String> why =

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests which parts of an estimate follow the speed of the cores. */
 final class TimeRangeTest {
   private static final List<Cell> RAFT =
       List.of(new Cell("raft", 3, Flush.NONE, 1024, Topology.PROCESSES, Map.of(), false));

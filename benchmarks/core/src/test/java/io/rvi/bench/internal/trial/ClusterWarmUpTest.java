@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests what a warm-up concludes from priming. */
 final class ClusterWarmUpTest {
   @ParameterizedTest
   @CsvSource({"500000, 150, true", "500000, 201, false", "2000000, 150, false", "0, 1, false"})

@@ -20,7 +20,11 @@ public final class ExperimentPhrases implements Phrasebook {
     add("warmup", When.SET_BY_USER, "# of unmeasured load", "", LOADS);
     add("warmupMax", When.SET_BY_USER, "a warm-up of at most #", "0ms", LOADS);
     add("latencyBaseline", When.SET, "no baselines", "true", "latency");
-    add("compileThresholdPercent", When.SET_BY_USER, "JIT thresholds at #% of the defaults", "100");
+    add(
+        "compileThresholdPercent",
+        When.SET_BY_USER,
+        "compiler thresholds at #% of the defaults",
+        "100");
     add("saturation", When.SET_BY_USER, "bursts of #", "0ms", "latency");
     add("optimizingCompiler", When.SET, "no optimizing compiler", "true");
     add("nodeHeap", When.SET, "a heap of # per node", "");

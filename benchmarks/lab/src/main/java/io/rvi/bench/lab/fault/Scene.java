@@ -30,7 +30,7 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
   /**
    * Returns the leader, waiting for an election if necessary.
    *
-   * @throws LabException if none appears within seconds
+   * @throws io.rvi.bench.lab.LabException if none appears within seconds
    */
   NodeId leader() {
     return waitFor("leader of " + topic + "-" + partition, () -> cluster.leader(topic, partition));
@@ -39,7 +39,8 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
   /**
    * Returns the controller, waiting for an election if necessary.
    *
-   * @throws LabException if none appears within seconds, or the backend has no controller
+   * @throws io.rvi.bench.lab.LabException if none appears within seconds, or the backend has no
+   *     controller
    */
   NodeId controller() {
     return waitFor(
@@ -59,7 +60,7 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
   /**
    * Picks nodes at random.
    *
-   * @throws LabException if there are too few candidates
+   * @throws io.rvi.bench.lab.LabException if there are too few candidates
    */
   List<NodeId> pick(List<NodeId> candidates, int count) {
     if (candidates.size() < count) {

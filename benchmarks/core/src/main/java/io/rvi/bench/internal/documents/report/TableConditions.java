@@ -313,7 +313,7 @@ record TableConditions(ReportData data, Summary summary) {
     return "A zone loss pauses rvi's ZooKeeper there, but no other coordinator."
         + (data.rules().separatesDeploymentFailures()
                 && data.cells().stream().noneMatch(cell -> cell.topology() == Topology.EMBEDDED)
-            ? " Failure trials ran without the optimizing JIT compiler."
+            ? " Failure trials ran without the optimizing compiler."
             : "")
         + (lostOneNode
             ? " Each node had a zone of its own, so a zone loss took only one replica."
