@@ -80,7 +80,9 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   /** Returns how long the log takes to reach a limit, which is infinite if it has none. */
   double limitSeconds(double ratePerSecond) {
     long bytes = policy().map(RetentionPolicy::bytes).orElse(0L);
-    return bytes > 0 ? Math.min(ageSeconds(), filling(bytes, ratePerSecond)) : ageSeconds();
+    return bytes > 0
+        ? Math.min(ageSeconds(), filling((double) bytes, ratePerSecond))
+        : ageSeconds();
   }
 
   private double ageSeconds() {
@@ -99,11 +101,11 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
       long checkMs = given(CHECK_KEY).orElse(KAFKA_CHECK_MS);
       long bytes = given(SEGMENT_KEY).orElse(KAFKA_SEGMENT_BYTES);
       double rolling = givenMs("log.roll").map(ms -> ms / 1e3).orElse(Double.POSITIVE_INFINITY);
-      double closing = Math.min(rolling, filling(bytes, ratePerSecond));
+      double closing = Math.min(rolling, filling((double) bytes, ratePerSecond));
       double firstCheck = given(FIRST_CHECK_KEY).orElse(KAFKA_FIRST_CHECK_MS) / 1e3;
       double untilDue = limitSeconds(ratePerSecond) + closing + checkMs / 1e3;
       return List.of(
-          new Delay(closing, SEGMENT_KEY, wholeSegments(bytes)),
+          new Delay(closing, SEGMENT_KEY, wholeSegments((double) bytes)),
           new Delay(
               checkMs / 1e3,
               load.backend() + "." + CHECK_KEY,
