@@ -104,7 +104,8 @@ final class CitationTest {
     String kafka = "deployment/kafka-n3-m2-none-1024/";
 
     assertThat(cite(ZONES, kafka + "zone-loss.led")).doesNotContain("caution", "DEGRADED");
-    assertThat(cite(ZONES, kafka + "append.p50")).contains("not reached", "consumers fell behind");
+    assertThat(cite(ZONES, kafka + "append.p50"))
+        .contains("not reached", "consumers did not receive");
   }
 
   @Test

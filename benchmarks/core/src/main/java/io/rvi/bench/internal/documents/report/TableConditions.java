@@ -236,8 +236,7 @@ record TableConditions(ReportData data, Summary summary) {
                 : "",
             unmatched.isEmpty() ? "" : "Settings differ: " + unmatched + ".",
             about(having(Cell.Trait.NOTICES_KILLS), "%s can notice a kill at once."),
-            about(
-                having(Cell.Trait.FIXED_DETECTION), "Failure detection has a fixed timer in %s.")));
+            about(having(Cell.Trait.FIXED_DETECTION), "Timers are fixed in %s.")));
   }
 
   private static String name(ParityRow row) {
@@ -262,7 +261,7 @@ record TableConditions(ReportData data, Summary summary) {
                 products.stream()
                     .filter(name -> !data.has(name, Cell.Trait.FIXED_DETECTION))
                     .filter(name -> !restored.contains(name)),
-                "Unlisted timeouts of %s are not the defaults, but set for the stated failure detection.")));
+                "Unlisted timeouts of %s match the failure detection, not the defaults.")));
   }
 
   /**
@@ -298,7 +297,7 @@ record TableConditions(ReportData data, Summary summary) {
     return data.services().isEmpty()
         ? ""
         : "Replicas exclude "
-            + (data.backends().contains("zookeeper") ? "the separate " : "")
+            + (data.backends().contains("zookeeper") ? "separate " : "")
             + data.services()
             + (hasFailures() ? ", which stayed up" + kept : "")
             + ".";

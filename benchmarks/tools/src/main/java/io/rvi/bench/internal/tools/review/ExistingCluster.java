@@ -112,19 +112,7 @@ record ExistingCluster(List<Source> sources, String name) {
             .findFirst();
     List<Found> stalls = worstFirst("stall.max");
     List<Found> unrecovered = worstFirst("unrecovered");
-    median
-        .filter(Found::isQuotable)
-        .ifPresent(
-            one ->
-                opening
-                    .append(one.words(" Its median was "))
-                    .say(" at " + one.source().data().meanings().basis(one.figure()).load() + "."));
-    String p99Name =
-        median.filter(Found::isQuotable).isPresent()
-            ? "p99"
-            : p99.map(one -> "p99 at " + one.source().data().meanings().basis(one.figure()).load())
-                .orElse("p99");
-    p99.ifPresent(one -> opening.append(one.sentence(p99Name, one.isQuotable())));
+    describeLatency(opening, median, p99);
     // A problem of the run, such as a cluster that never recovered, does not undo a stall.
     stalls.stream()
         .findFirst()
@@ -143,6 +131,20 @@ record ExistingCluster(List<Source> sources, String name) {
                 Map.of(
                     0.0, new Verdict(Limit.Status.MISSED, Sentence.of("It meets no stall limit."))),
                 List.of()));
+  }
+
+  /** Names the load once, with the median or else with the p99. */
+  private static void describeLatency(Sentence text, Optional<Found> median, Optional<Found> p99) {
+    Optional<Found> quoted = median.filter(Found::isQuotable);
+    quoted.ifPresent(one -> text.append(one.words(" Its median was ")).say(atLoad(one) + "."));
+    p99.ifPresent(
+        one ->
+            text.append(
+                one.sentence("p99" + (quoted.isPresent() ? "" : atLoad(one)), one.isQuotable())));
+  }
+
+  private static String atLoad(Found found) {
+    return " at " + found.source().data().meanings().basis(found.figure()).load();
   }
 
   private List<Found> worstFirst(String metric) {
