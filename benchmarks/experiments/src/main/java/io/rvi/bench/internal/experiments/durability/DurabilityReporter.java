@@ -11,6 +11,7 @@ import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.FigureIndex;
@@ -102,6 +103,11 @@ public final class DurabilityReporter implements ExperimentReport {
               + Scenarios.describe(plan.writeBack())
               + ").");
     }
+    if (CellFilter.cells(run.plan()).anyMatch(DurabilityReporter::hasOfflinePolicy)) {
+      notes.add(
+          "To accept a loss after which rvi's ISR stays offline, restart it with"
+              + " unclean.leader.election.enable=true.");
+    }
     return rows.isEmpty()
         ? List.of()
         : List.of(
@@ -122,6 +128,12 @@ public final class DurabilityReporter implements ExperimentReport {
         : List.of();
   }
 
+  private static boolean hasOfflinePolicy(Cell cell) {
+    return Replication.of(cell) == Replication.IN_SYNC_SET
+        && !cell.has(Cell.Trait.ELECTS_LAST_LEADER)
+        && cell.flush() == Flush.NONE;
+  }
+
   /**
    * Whether an ISR cell stayed offline because every in-sync replica lost acknowledged records.
    * Only the three events below can cause that.
@@ -130,9 +142,7 @@ public final class DurabilityReporter implements ExperimentReport {
     Function<String, Double> count =
         metric ->
             book.measured("durability", cell.name(), metric).map(Figures::value).orElse(Double.NaN);
-    return Replication.of(cell) == Replication.IN_SYNC_SET
-        && !cell.has(Cell.Trait.ELECTS_LAST_LEADER)
-        && cell.flush() == Flush.NONE
+    return hasOfflinePolicy(cell)
         && Stream.of(DurabilityEvent.ACK_SET, DurabilityEvent.ALL, DurabilityEvent.LAST_STANDING)
             .map(DurabilityEvent::label)
             .anyMatch(id -> count.apply(id + ".served") < count.apply(id + ".trials"));
