@@ -8,7 +8,8 @@ colocatedReplicas: 3
 outageEvents: none, leader-kill, follower-kill
 # Five trials each. Kafka's run with default timers has this event too.
 outageMinorEvents: leader-paused
-outageTrials: 12
+# A third of these run without a fault, and the claim about a follower's crash needs ten of those.
+outageTrials: 26
 durabilityEvents: acker-with-laggards, acker-last, ack-set, all
 durabilityTrials: 3
 # The period decides how many records are lost, but not whether any are.
