@@ -88,7 +88,9 @@ public final class LinePlot extends Plot {
             .flatMap(curve -> curve.points().stream())
             .flatMap(point -> Plot.extent(point.figure()))
             .toList();
-    return axis.isLog() ? Scale.log(values) : Scale.linear(Collections.max(values), true, 6);
+    return axis.isLog()
+        ? Scale.log(values)
+        : Scale.linear(Collections.max(values), axis.title().isEmpty(), 6);
   }
 
   private List<List<Curve>> panels() {

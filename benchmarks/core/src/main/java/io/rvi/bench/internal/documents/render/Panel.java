@@ -42,7 +42,8 @@ final class Panel {
     {0.5, 0, 6},
     {-0.5, 0, -6},
     {0.5, 10, 6},
-    {-0.5, -10, -6}
+    {-0.5, -10, -6},
+    {0, 22, 0}
   };
 
   private final Canvas canvas;

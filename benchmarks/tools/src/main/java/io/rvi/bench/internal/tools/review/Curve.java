@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.tools.review;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.internal.documents.render.LinePlot;
 import io.rvi.bench.internal.documents.render.Plot;
 import java.util.List;
@@ -19,6 +20,19 @@ record Curve(
     String name,
     int line,
     List<Map.Entry<Integer, Reading>> readings) {
+  static final int SOLID = 0;
+  static final int DASHED = 1;
+  static final int DOTTED = 2;
+
+  /** Returns the line style of a flush class, which is the same in every chart. */
+  static int line(Flush flush) {
+    return switch (flush) {
+      case GROUP -> SOLID;
+      case NONE -> DASHED;
+      case EACH -> DOTTED;
+    };
+  }
+
   static Stream<Reading> readings(List<Curve> curves) {
     return curves.stream().flatMap(curve -> curve.readings.stream()).map(Map.Entry::getValue);
   }

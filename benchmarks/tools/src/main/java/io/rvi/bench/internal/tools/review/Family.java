@@ -2,7 +2,6 @@ package io.rvi.bench.internal.tools.review;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.internal.Sizing;
 
@@ -34,11 +33,6 @@ enum Family {
 
   static boolean syncs(Cell cell) {
     return cell.flush() != Flush.NONE;
-  }
-
-  /** Whether a cell has its protocol's usual flush class: Raft needs fsync, and ISR skips it. */
-  static boolean isAsDeployed(Cell cell) {
-    return syncs(cell) == (Replication.of(cell) == Replication.MAJORITY);
   }
 
   /** Whether a cell ran one of rvi's own backends. */

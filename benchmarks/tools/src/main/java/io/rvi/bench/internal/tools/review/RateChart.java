@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 record RateChart(Source run, List<Curve> curves) {
   private static final String TITLE = "How latency grows with the rate";
 
+  /** The number of designs: two protocols, each with and without fsync, and Kafka. */
+  private static final int DESIGNS = 5;
+
   /**
    * Returns the chart, or empty if no rate sweep qualifies. A sweep qualifies if its steps are long
    * enough and some design sustained at least two of its rates.
@@ -55,9 +58,18 @@ record RateChart(Source run, List<Curve> curves) {
                             new Curve(
                                 panel,
                                 cell.backend(),
-                                own.size() == 1 ? Words.design(cell) : fullName(cell),
-                                own.indexOf(cell),
+                                differInFlush(own) ? Words.design(cell) : fullName(cell),
+                                differInFlush(own) ? Curve.line(cell.flush()) : own.indexOf(cell),
                                 points(source, cell, rates, percentile))));
+  }
+
+  private static boolean differInFlush(List<Cell> cells) {
+    return cells.stream().map(Cell::flush).distinct().count() == cells.size()
+        && cells.stream()
+                .map(one -> List.of(one.replicas(), one.minInSync(), one.recordBytes()))
+                .distinct()
+                .count()
+            == 1;
   }
 
   private static String fullName(Cell cell) {
@@ -92,6 +104,7 @@ record RateChart(Source run, List<Curve> curves) {
 
   Conclusion chart() {
     LinePlot plot = Curve.plot(curves, new LinePlot.Axis("appends a second (log scale)", true));
+    plot.allowCurves(DESIGNS);
     String steps = "steps of " + Figures.plain(run.millis("rateTime") / 1e3) + " s";
     Chart chart =
         new ConditionsText(run.data())

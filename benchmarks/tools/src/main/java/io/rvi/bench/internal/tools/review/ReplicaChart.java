@@ -25,22 +25,15 @@ final class ReplicaChart {
   private static final String CRASHES = "Crashes survived";
   private static final String MEDIANS = "Median latency";
 
-  /** The number of designs: two protocols, each with and without fsync, and Kafka. */
-  private static final int DESIGNS = 5;
-
-  private static final int SOLID = 0;
-  private static final int DASHED = 1;
-  private static final int DOTTED = 2;
-
   private final Network timed;
   private final List<Curve> counts = new ArrayList<>();
   private final List<Curve> times = new ArrayList<>();
 
   private ReplicaChart(Library library, Network timed) {
     this.timed = timed;
-    addCrashes(library, Family.RAFT, 0, SOLID);
-    addCrashes(library, Family.ISR, 2, SOLID);
-    addCrashes(library, Family.ISR, 1, DOTTED);
+    addCrashes(library, Family.RAFT, 0, Curve.SOLID);
+    addCrashes(library, Family.ISR, 2, Curve.SOLID);
+    addCrashes(library, Family.ISR, 1, Curve.DOTTED);
     addMedians();
   }
 
@@ -70,8 +63,29 @@ final class ReplicaChart {
             .map(ReplicaChart::oneOfEachCount)
             .max(Comparator.comparingInt(List::size))
             .orElse(List.of());
-    String name = family == Family.RAFT ? family.title : "ISR at min ISR " + minInSync;
+    String systems = agreesWithKafka(library, points) ? "rvi's ISR and Kafka" : "rvi's ISR";
+    String name =
+        family == Family.RAFT ? family.title : systems + ", min.insync.replicas=" + minInSync;
     counts.add(new Curve(CRASHES, family.key, name, line, points));
+  }
+
+  /** Whether the run of these counts measured the same ones on Kafka. */
+  private static boolean agreesWithKafka(
+      Library library, List<Map.Entry<Integer, Reading>> points) {
+    return points.stream()
+        .map(Map.Entry::getValue)
+        .allMatch(
+            own ->
+                library
+                    .crashes()
+                    .filter(one -> one.hasValue() && one.source().equals(own.source()))
+                    .filter(one -> Family.ISR.isProduct(one.cell()))
+                    .filter(one -> one.cell().replicas() == own.cell().replicas())
+                    .filter(one -> one.cell().minInSync() == own.cell().minInSync())
+                    .map(Reading::count)
+                    .distinct()
+                    .toList()
+                    .equals(List.of(own.count())));
   }
 
   private static List<Map.Entry<Integer, Reading>> oneOfEachCount(List<Reading> readings) {
@@ -81,18 +95,35 @@ final class ReplicaChart {
         .toList();
   }
 
-  private void addMedians() {
+  /**
+   * Returns the medians of one flush class, because the gap between two classes would be read as
+   * one between the protocols. It is the class with the most figures of rvi's own backends. A tie
+   * goes to fsync, without which Raft is unsafe.
+   */
+  private static List<Reading> ofOneFlush(Network timed) {
     List<Reading> medians =
         timed.read("p50").stream()
-            .filter(one -> one.isQuotable() && Library.isCompared(one.cell()))
+            .filter(one -> one.hasValue() && Library.isCompared(one.cell()))
+            .toList();
+    return Groups.by(medians, one -> one.cell().flush()).stream()
+        .max(
+            Comparator.comparingLong(
+                    (List<Reading> same) ->
+                        same.stream().filter(one -> Family.isOwn(one.cell())).count())
+                .thenComparing(same -> Family.syncs(same.get(0).cell())))
+        .orElse(List.of());
+  }
+
+  private void addMedians() {
+    List<Reading> medians =
+        ofOneFlush(timed).stream()
+            .filter(Reading::isQuotable)
             .sorted(
                 Comparator.comparing((Reading one) -> !Family.RAFT.includes(one.cell()))
                     .thenComparing(one -> !Family.isOwn(one.cell()))
-                    .thenComparing(one -> !Family.syncs(one.cell()))
                     .thenComparingInt(one -> one.cell().replicas()))
             .toList();
-    for (List<Reading> design :
-        Groups.by(medians, one -> List.of(one.cell().backend(), one.cell().flush()))) {
+    for (List<Reading> design : Groups.by(medians, one -> one.cell().backend())) {
       Cell widest =
           Collections.max(design, Comparator.comparingInt(one -> one.cell().replicas())).cell();
       // A run may vary min ISR or the record size, but each line shows one design.
@@ -102,13 +133,9 @@ final class ReplicaChart {
               .filter(one -> one.cell().minInSync() == widest.minInSync())
               .map(one -> Map.entry(one.cell().replicas(), one))
               .toList();
-      int line =
-          switch (widest.flush()) {
-            case GROUP -> SOLID;
-            case NONE -> DASHED;
-            case EACH -> DOTTED;
-          };
-      times.add(new Curve(MEDIANS, widest.backend(), Words.design(widest), line, points));
+      times.add(
+          new Curve(
+              MEDIANS, widest.backend(), Words.design(widest), Curve.line(widest.flush()), points));
     }
   }
 
@@ -119,8 +146,6 @@ final class ReplicaChart {
   Conclusion chart() {
     Source run = timed.source();
     LinePlot.Axis across = new LinePlot.Axis("replicas", false);
-    // State the conditions and sample size of the latency measurements only, because the number of
-    // crashes survived does not depend on the machine.
     Chart ofTimes =
         new ConditionsText(run.data())
             .chart(
@@ -129,24 +154,29 @@ final class ReplicaChart {
                 TITLE,
                 Curve.plot(times, across),
                 "cluster",
-                ConditionsText.join(
-                    Curve.readings(times).findFirst().orElseThrow().load(),
-                    Words.transport(Curve.readings(times))));
+                Curve.readings(times).findFirst().orElseThrow().load());
     LinePlot plot = Curve.plot(Stream.concat(counts.stream(), times.stream()).toList(), across);
     plot.axis(CRASHES, new LinePlot.Axis("", false));
-    plot.allowCurves(DESIGNS);
+    plot.axis(MEDIANS, new LinePlot.Axis("ms", false));
     plot.colourAs(List.of(Family.ISR.key, Family.RAFT.key, Family.ISR.product));
     List<String> counted =
         Curve.readings(counts).map(one -> one.source().key()).distinct().toList();
-    List<String> footer = new ArrayList<>(ofTimes.footer());
-    if (timed.read("p50").stream().anyMatch(one -> one.hasValue() && !one.isQuotable())) {
-      footer.add("A missing point has no reliable figure.");
-    }
+    // The panels come from different runs, so each has its own paragraph.
+    List<String> footer = new ArrayList<>();
     if (!counted.isEmpty()) {
       footer.add(
-          "The crashes survived do not depend on fsync, but ISR's need ZooKeeper to stay up. Counts: "
+          CRASHES
+              + ": the number after which writes resumed, while ISR's controllers kept a majority."
+              + " It does not depend on fsync. "
               + String.join(", ", counted));
     }
+    boolean hasGap = !ofOneFlush(timed).stream().allMatch(Reading::isQuotable);
+    footer.add(
+        MEDIANS
+            + ": "
+            + ofTimes.footer().get(0)
+            + (hasGap ? " A missing point has no reliable figure. " : " ")
+            + run.key());
     return new Conclusion(
         Stream.concat(Stream.of(run.key()), counted.stream()).distinct().toList(),
         new Chart(ID, ofTimes.finding(), TITLE, ofTimes.warning(), footer, plot));

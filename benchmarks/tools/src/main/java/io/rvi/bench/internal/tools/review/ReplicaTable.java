@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.tools.review;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Block.Matrix;
@@ -34,61 +35,47 @@ record ReplicaTable(Library library) {
     }
   }
 
-  /**
-   * Returns a backend's median latencies from the preferred run that measured several replica
-   * counts. Uses the flush class that was measured at the most replica counts. A tie goes to the
-   * class with which the protocol is usually deployed.
-   */
-  private List<Reading> medians(String backend) {
-    List<Reading> own =
-        library.byReplicas().stream()
-            .flatMap(network -> network.read("p50").stream())
-            .filter(one -> one.cell().backend().equals(backend))
-            .toList();
-    return Groups.by(own, one -> one.cell().flush()).stream()
-        .max(
-            Comparator.comparingLong(
-                    (List<Reading> same) ->
-                        same.stream().map(one -> one.cell().replicas()).distinct().count())
-                .thenComparing(same -> Family.isAsDeployed(same.get(0).cell())))
-        .orElse(List.of());
-  }
-
-  /** Returns the medians of each backend that has measurements. */
-  private List<List<Reading>> medians() {
-    return Stream.of(Family.RAFT.key, Family.ISR.key, Family.ISR.product)
-        .map(this::medians)
-        .filter(own -> !own.isEmpty())
+  /** Returns the medians of the preferred run that measured several replica counts. */
+  private List<Reading> medians() {
+    return library.byReplicas().stream()
+        .flatMap(network -> network.read("p50").stream())
+        .filter(one -> Library.isCompared(one.cell()))
         .toList();
   }
 
   /**
-   * Returns a column for each backend. Each of rvi's own is followed by its baseline, if measured.
+   * Returns a column for each backend of one flush class, and then one for each baseline that was
+   * measured.
    */
-  private List<Column> columns() {
-    List<Column> columns = new ArrayList<>();
-    for (List<Reading> own : medians()) {
+  private List<Column> columns(List<Reading> medians) {
+    List<Column> backends = new ArrayList<>();
+    List<Column> baselines = new ArrayList<>();
+    for (String backend : List.of(Family.RAFT.key, Family.ISR.key, Family.ISR.product)) {
+      List<Reading> own =
+          medians.stream().filter(one -> one.cell().backend().equals(backend)).toList();
+      if (own.isEmpty()) {
+        continue;
+      }
       Cell first = own.get(0).cell();
       String flush = Family.syncs(first) ? "fsync" : "no fsync";
-      columns.add(new Column(Words.backend(first), "median, " + flush, own));
-      List<Reading> baselines =
+      backends.add(new Column(Words.backend(first), "median, " + flush, own));
+      List<Reading> bare =
           library.byReplicas().stream()
               .flatMap(network -> network.baselineMedians().stream())
               .filter(one -> own.stream().anyMatch(median -> median.cell().equals(one.cell())))
               .toList();
-      if (Family.isOwn(first) && !baselines.isEmpty()) {
+      if (Family.isOwn(first) && !bare.isEmpty()) {
         String rule = Family.RAFT.includes(first) ? "majority, " : "all replicas, ";
-        columns.add(new Column("Baseline", rule + flush, baselines));
+        baselines.add(new Column("Baseline", rule + flush, bare));
       }
     }
-    return columns;
+    return Stream.concat(backends.stream(), baselines.stream()).toList();
   }
 
   String note() {
     return "ISR reaches these counts only while its coordinators keep a majority. At min ISR 1, a"
         + " record may have a single copy."
         + medians().stream()
-            .map(own -> own.get(0))
             .findFirst()
             .map(
                 one ->
@@ -96,18 +83,21 @@ record ReplicaTable(Library library) {
                         + (one.load().isEmpty() ? "" : "at " + one.load() + ", ")
                         + "from run "
                         + ConditionsText.join(
-                            one.source().name(),
-                            Words.transport(medians().stream().flatMap(List::stream)))
+                            one.source().name(), Words.transport(medians().stream()))
                         + ".")
             .orElse("");
   }
 
   /**
-   * Returns the table of crashes and that of medians, if any. Together they would not fit a phone.
+   * Returns the table of crashes, and one of medians for each flush class. In a single table, the
+   * cost of fsync would be read as a difference between the protocols.
    */
   List<Matrix> tables() {
-    List<Column> columns = columns();
-    return columns.isEmpty() ? List.of(crashes()) : List.of(crashes(), times(columns));
+    Stream<Matrix> times =
+        Groups.by(medians(), one -> one.cell().flush()).stream()
+            .sorted(Comparator.comparing(same -> !Family.syncs(same.get(0).cell())))
+            .map(same -> times(same.get(0).cell().flush(), columns(same)));
+    return Stream.concat(Stream.of(crashes()), times).toList();
   }
 
   private Matrix crashes() {
@@ -123,9 +113,9 @@ record ReplicaTable(Library library) {
                 crashes(Family.ISR, replicas, 1)));
   }
 
-  private static Matrix times(List<Column> columns) {
+  private static Matrix times(Flush flush, List<Column> columns) {
     return matrix(
-        "Median latency by replica count",
+        "Median latency by replica count, " + Figures.flush(flush),
         columns.stream().map(one -> Sentence.of(one.title).label(one.label, one.label)),
         replicas -> columns.stream().anyMatch(one -> one.find(replicas).isPresent()),
         replicas -> columns.stream().map(one -> one.at(replicas)));

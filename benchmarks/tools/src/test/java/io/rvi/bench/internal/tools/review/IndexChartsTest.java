@@ -50,7 +50,7 @@ final class IndexChartsTest {
   }
 
   @Test
-  void shouldDashExactlyTheMediansWithoutFsync() {
+  void shouldDrawOnlyTheMediansWithFsyncIfBothSettingsWereMeasured() {
     MadeUpRun run = new MadeUpRun('a');
     for (int replicas : List.of(3, 5)) {
       for (Flush flush : List.of(Flush.NONE, Flush.GROUP)) {
@@ -62,10 +62,42 @@ final class IndexChartsTest {
 
     Element svg = Jsoup.parse(charts(run).getOrDefault("reports/replicas.svg", ""));
 
-    assertThat(svg.select(".key:has([stroke-dasharray~=\\d])").eachText())
-        .containsExactly("Raft without fsync", "rvi's ISR without fsync", "Kafka without fsync");
-    assertThat(svg.select(".key:not(:has([stroke-dasharray~=\\d]))").eachText())
+    assertThat(svg.select(".key").eachText())
         .containsExactly("Raft with fsync", "rvi's ISR with fsync");
+  }
+
+  @Test
+  void shouldDashExactlyTheRatesWithoutFsync() {
+    MadeUpRun run = sweep("30s");
+    for (Flush flush : List.of(Flush.NONE, Flush.GROUP)) {
+      run.time(MadeUpRun.cell("isr", 3, 2, flush), "rate", "1000.p50", 1);
+    }
+    run.time(MadeUpRun.cell("kafka", 3, 2, Flush.NONE), "rate", "1000.p50", 1);
+
+    Element svg = Jsoup.parse(charts(run).getOrDefault("reports/rates.svg", ""));
+
+    assertThat(svg.select(".key:has([stroke-dasharray~=\\d])").eachText())
+        .containsExactlyInAnyOrder("rvi's ISR without fsync", "Kafka without fsync");
+    assertThat(svg.select(".key:not(:has([stroke-dasharray~=\\d]))").eachText())
+        .containsOnly("Raft with fsync", "rvi's ISR with fsync");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {"3 | rvi's ISR and Kafka", "2 | rvi's ISR"})
+  void shouldNameKafkaBesideIsrOnlyIfItSurvivedAsManyCrashes(int ofKafka, String systems) {
+    String metric = "writes-resume.measured";
+    MadeUpRun run =
+        byReplicas('a', 3, 5)
+            .total(MadeUpRun.cell("isr", 5, 2, Flush.NONE), "tolerance", metric, 3, "crashes")
+            .total(
+                MadeUpRun.cell("kafka", 5, 2, Flush.NONE), "tolerance", metric, ofKafka, "crashes");
+
+    Element svg = Jsoup.parse(charts(run).getOrDefault("reports/replicas.svg", ""));
+
+    assertThat(svg.select(".key").eachText()).contains(systems + ", min.insync.replicas=2");
   }
 
   @Test
@@ -92,7 +124,7 @@ final class IndexChartsTest {
   }
 
   @Test
-  void shouldPutEachBaselineBesideTheBackendWithItsFsyncSetting() {
+  void shouldGiveEachFsyncSettingItsOwnTable() {
     MadeUpRun run = new MadeUpRun('a');
     for (int replicas : List.of(3, 5)) {
       Cell synced = MadeUpRun.cell("raft", replicas, 0, Flush.GROUP);
@@ -102,15 +134,26 @@ final class IndexChartsTest {
       run.latency(MadeUpRun.cell("kafka", replicas, 2, Flush.NONE), 10);
     }
 
-    Block.Matrix table = new ReplicaTable(new Library(List.of(run.published()))).tables().get(1);
+    List<Block.Matrix> tables = new ReplicaTable(new Library(List.of(run.published()))).tables();
 
-    assertThat(table.rows()).as("one row for each measured count").hasSize(2);
-    assertThat(table.rows().get(0).stream().flatMap(Sentence::resultIds))
-        .map(id -> ResultId.parse(id).figure().toString())
+    assertThat(tables).hasSize(3);
+    assertThat(tables.get(1).rows()).as("one row for each measured count").hasSize(2);
+    assertThat(firstRow(tables.get(1)))
         .containsExactly(
             "latency/raft-n3-group-1024/append.response.p50",
-            "floor/raft-n3-group-1024/floor.response.p50",
-            "latency/kafka-n3-m2-none-1024/append.response.p50");
+            "floor/raft-n3-group-1024/floor.response.p50");
+    assertThat(firstRow(tables.get(2)))
+        .containsExactly(
+            "latency/raft-n3-none-1024/append.response.p50",
+            "latency/kafka-n3-m2-none-1024/append.response.p50",
+            "floor/raft-n3-none-1024/floor.response.p50");
+  }
+
+  private static List<String> firstRow(Block.Matrix table) {
+    return table.rows().get(0).stream()
+        .flatMap(Sentence::resultIds)
+        .map(id -> ResultId.parse(id).figure().toString())
+        .toList();
   }
 
   @Test
