@@ -34,18 +34,17 @@
         <include>superseded/**</include>
         <include>reports/**</include>
         <include>20270101T003230Z-1d65b61e/**</include>
-        <include>20270103T053615Z-3a9ae349/**</include>
-        <include>20270103T055124Z-71e485e1/**</include>
-        <include>20270103T071451Z-96032e63/**</include>
         <include>20270103T093156Z-d551d7ca/**</include>
         <include>20270103T131855Z-278e7827/**</include>
         <include>20270103T142217Z-a742cb66/**</include>
         <include>20270103T150346Z-7c4105a0/**</include>
         <include>20270104T005208Z-ef518b12/**</include>
-        <include>20270104T015655Z-8ee3c6eb/**</include>
         <include>20270104T024002Z-ec60d2ef/**</include>
         <include>20270104T054304Z-2ecd843e/**</include>
         <include>20270104T062716Z-7f1ba198/**</include>
+        <include>20270105T025610Z-39af2df4/**</include>
+        <include>20270105T030906Z-b1f405a8/**</include>
+        <include>20270105T033658Z-3e9a6f3a/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

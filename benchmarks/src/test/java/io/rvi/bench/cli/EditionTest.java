@@ -10,6 +10,7 @@ import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.PublishedReview;
 import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.testing.Checkout;
@@ -40,14 +41,20 @@ import tools.jackson.databind.node.ObjectNode;
 final class EditionTest {
   private static final Pattern KEY = Pattern.compile("rvi:\\p{XDigit}{12}");
 
+  /** The script still asks this question, although its bundle is superseded. */
+  private static final String IN_MEMORY = "sweep-in-memory";
+
   static Stream<Question> runs() throws IOException {
-    return Question.all().stream().filter(question -> !question.isJmh());
+    return Question.published().stream().filter(question -> !question.isJmh());
   }
 
   @Test
   void shouldKeepOneCurrentBundleForEachLineOfTheScriptAndNoOther() throws Exception {
     assertThat(PublishedReview.entries().stream().map(entry -> key(entry.bundle())))
         .containsExactlyInAnyOrderElementsOf(edition());
+    assertThat(Question.all())
+        .filteredOn(question -> !question.name().equals(IN_MEMORY))
+        .isEqualTo(Question.published());
   }
 
   @Test
@@ -69,7 +76,7 @@ final class EditionTest {
 
   private static List<String> edition() throws Exception {
     List<String> keys = new ArrayList<>();
-    for (Question question : Question.all()) {
+    for (Question question : Question.published()) {
       keys.add(key(question.bundle()));
     }
     return keys;
@@ -101,7 +108,7 @@ final class EditionTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.rvi.bench.docs.Question#all")
+  @MethodSource("io.rvi.bench.docs.Question#published")
   void shouldComeFromACleanCommitAndNameNoLocalPath(Question question) throws Exception {
     Bundle bundle = question.bundle();
 
@@ -119,8 +126,18 @@ final class EditionTest {
 
   @ParameterizedTest
   @MethodSource("runs")
-  void shouldSayIfTheDataWasInMemoryHereOrOnAnyHost(Question question) throws Exception {
-    Bundle bundle = question.bundle();
+  void shouldSayThatTheDataWasOnADisk(Question question) throws Exception {
+    assertThat(isInMemoryHereAndOnAHost(question.bundle())).containsOnly(false);
+  }
+
+  @Test
+  void shouldSayIfTheDataWasInMemoryHereOrOnAnyHost() throws Exception {
+    Bundle bundle = new BundleShelf(Checkout.RESULTS).find("rvi:f13c35283bbe");
+
+    assertThat(isInMemoryHereAndOnAHost(bundle)).containsOnly(true);
+  }
+
+  private static Stream<Boolean> isInMemoryHereAndOnAHost(Bundle bundle) throws Exception {
     Conditions local = StoredReport.summary(bundle).conditions();
     ObjectNode fleet = Json.object();
     ArrayNode hosts = fleet.putObject("hosts").putArray("machines");
@@ -129,8 +146,7 @@ final class EditionTest {
     Conditions remote =
         Conditions.of(local.standing(), bundle.read(Conditions.CONFIG_PATH), fleet.toString());
 
-    assertThat(Stream.of(local, remote).map(one -> one.value(Conditions.IN_MEMORY).isPresent()))
-        .containsOnly(question.name().equals("sweep-in-memory"));
+    return Stream.of(local, remote).map(one -> one.value(Conditions.IN_MEMORY).isPresent());
   }
 
   @Test

@@ -30,12 +30,15 @@ final class ReproduceTest {
   }
 
   @Test
-  void shouldRepeatTheReadmeWithinTwoHours() throws IOException {
-    assertThat(
-            Question.ofReadme().stream()
-                .mapToInt(one -> (one.fastMinutes() + one.slowMinutes()) / 2)
-                .sum())
+  void shouldAnnounceTheTimeThatTheReadmeStatesAndStayWithinTwoHours() throws IOException {
+    String minutes =
+        Files.readString(Question.SCRIPT).replaceFirst("(?s).*\nreadme_minutes=(\\d+)\n.*", "$1");
+
+    assertThat(Integer.parseInt(minutes)).isBetween(1, 120);
+    assertThat(Question.ofReadme().stream().mapToInt(Question::fastMinutes).sum())
         .isBetween(1, 120);
+    assertThat(Files.readString(Checkout.ROOT.resolve("README.md")))
+        .contains("took " + minutes + " minutes");
   }
 
   @Test

@@ -94,17 +94,17 @@ final class ReviewAnswersTest {
           --survive zone,crashes=1      | one of 3 zones or any 1 machine is down
           --survive zone+1              | 2+2+2 (broker.rack), controllers 3+3+3
           --zones 2                     | A third site must vote
-          --survive crashes=2           | measured: 2 crashes, 2 disk losses measured on rvi's ISR: 2 crashes
-          --survive crashes=3           | Evidence by theory measured on rvi's ISR: 3 crashes
+          --survive crashes=2           | measured: 2 crashes, 2 disk losses measured on Kafka: 2 crashes
+          --survive crashes=3           | Evidence by theory measured on Kafka: 3 crashes
           --survive crashes=2           | 5, or 9 with separate controllers, as Kafka advises
           --survive crashes=2,disks=0   | 1 disk or power loss can lose records
           --survive zone                | measured on Kafka: a zone (controllers stayed up)
-          --survive power=one           | Kafka without fsync lost 329 of 1030 records
+          --survive power=one           | Kafka without fsync lost 1236 of 2404 records
           --survive power=one           | when all replicas were down and the last to fail lost power
           --survive power=one           | log.flush.interval.messages=1
           --survive power=one           | Kafka 4.4.0 with KRaft, unmodified.
           --survive zone                | Kafka without fsync was 4.64 ms at 100 appends/s (3 replicas, same run). That run has no reliable p99
-          --stall 2s                    | Kafka with failure detection 600ms met the stall limit (931 ms
+          --stall 2s                    | Kafka with failure detection 600ms met the stall limit (791 ms
           --survive disks=2             | Writing after 2 disk losses needs 5 replicas.
           --survive crashes=2,power=one | durabilityEvents=acker-last
           --fsync 2ms                   | simulated fsync
@@ -123,8 +123,8 @@ final class ReviewAnswersTest {
           --survive power=all --round-trip 20ms | ISR: A write takes at least 20 ms. There is no latency figure
           --stall 15s                   | request.timeout.ms
           --stall 100ms                 | leader's crash can stall writes for 400 ms
-          --p99 10ms                    | The median latency of Raft on framed TCP with fsync was 1.77 ms at 200 appends/s
-          --p99 10ms                    | fsync 0.17 ms
+          --p99 10ms                    | The p99 of Raft on framed TCP with fsync was 3.07 ms at 150 appends/s
+          --p99 10ms                    | fsync 0.12 ms
           --p99 100ms --round-trip 20ms | max.in.flight.requests.per.connection=1 gave 61.5 ms
           --survive zone+1,power=all --stall 3s | Raft needs 9 replicas with fsync. ISR needs 6 replicas with fsync and 9 controllers.
           --zones 3 --survive crashes=2 | A zone loss or 2 disk or power losses can lose records
@@ -132,9 +132,9 @@ final class ReviewAnswersTest {
           --zones 2 --survive crashes=1 | So can a zone loss.
           --survive zone,crashes=2 --round-trip 50ms | Raft: A write takes at least 50 ms, assuming equal distances. There is no latency figure
           --survive power=one --fsync 2ms | with injected stalls: 2ms + 30ms at 0.5%
-          --survive crashes=2           | Kafka without fsync was 4.64 ms at 100 appends/s (3 replicas, same run)
+          --survive crashes=2           | Kafka without fsync was 4.59 ms at 150 appends/s (4 replicas, same run)
           --survive zone                | 3, or 6 with separate controllers, as Kafka advises
-          --stall 2s                    | The stall limit calls for an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1026 ms
+          --stall 2s                    | The stall limit calls for an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1004 ms
           --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft on framed TCP with failure detection 600ms missed
           --survive zone --stall 1s     | which no run confirms. After a crash, Raft on framed TCP with failure detection 600ms missed
           --survive zone --stall 2s     | After a zone loss, Kafka with failure detection 600ms met

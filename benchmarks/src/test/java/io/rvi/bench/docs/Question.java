@@ -47,6 +47,12 @@ public record Question(
         .toList();
   }
 
+  /** Returns the questions that have a current bundle, according to the manual. */
+  public static List<Question> published() throws IOException {
+    Map<String, String> bundles = bundles();
+    return all().stream().filter(question -> bundles.containsKey(question.name)).toList();
+  }
+
   /** Returns the questions that the script asks if it is given none. */
   public static List<Question> ofReadme() throws IOException {
     String names = Files.readString(SCRIPT).replaceFirst("(?s).*''\\) set -- (.*?) ;;.*", "$1");

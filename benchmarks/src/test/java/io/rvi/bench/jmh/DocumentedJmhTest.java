@@ -38,7 +38,7 @@ final class DocumentedJmhTest {
   }
 
   static Stream<Question> published() throws IOException {
-    return Question.all().stream().filter(Question::isJmh);
+    return Question.published().stream().filter(Question::isJmh);
   }
 
   @ParameterizedTest

@@ -109,7 +109,7 @@ final class PublishedReviewTest {
   void shouldNotOpenAReportWithEqualBars() throws IOException {
     String report =
         Files.readString(
-            PublishedReview.RESULTS.resolve("reports/20270103T071451Z-96032e63/report.md"));
+            PublishedReview.RESULTS.resolve("reports/20270105T033658Z-3e9a6f3a/report.md"));
 
     assertThat(report).containsSubsequence("figures/outage.svg", "figures/tolerance.svg");
   }
@@ -175,10 +175,19 @@ final class PublishedReviewTest {
         .contains(
             "raft-n4-group-1024/LatencyByReplicas.p50",
             "isr-n4-m2-none-1024/FailuresTolerated.writesResumeAfter")
-        .contains("min.insync.replicas=2");
+        .contains("rvi's ISR and Kafka, min.insync.replicas=2")
+        .doesNotContain("none-1024/LatencyByReplicas");
+    assertThat(
+            Jsoup.parse(PublishedReview.get().indexCharts().getOrDefault(chart, ""))
+                .select("[data-id*=LatencyByReplicas]"))
+        .as("medians, each of which needs its label")
+        .hasSize(8)
+        .allMatch(point -> point.is(":has(text)"));
     assertThat(Jsoup.parse(PublishedReview.PAGE).select(".finding [data-bundle] svg")).isNotEmpty();
     for (String page : List.of("../README.md", "../docs/results.md")) {
-      assertThat(Files.readString(Path.of(page)).split("\n## ", 2)[0]).contains(chart);
+      assertThat(Files.readString(Path.of(page)).split("\n\\| ", 2)[0])
+          .as("%s above its first table", page)
+          .contains(chart);
     }
   }
 
@@ -249,8 +258,8 @@ final class PublishedReviewTest {
         .doesNotContain("/kafka-", ".p99");
     assertThat(files.get(Review.APPENDIX))
         .contains("(figures/append-latency.svg)", "(figures/stalls.svg)", "Raft without fsync lost")
-        .contains("rvi's ISR without fsync lost 2061 of 3212 records and stayed offline")
-        .containsPattern("Longest stall if the leader crashes .failure detection 600ms.* 1026 ms")
+        .contains("rvi's ISR without fsync lost 6241 of 7296 records and stayed offline")
+        .containsPattern("Longest stall if the leader crashes .failure detection 600ms.* 1004 ms")
         .containsPattern("Longest stall if the leader crashes .Kafka's default timers.* 10761 ms")
         .doesNotContain("8563ms", "ratis-settings");
     assertThat(files).containsKey("figures/stalls.svg");

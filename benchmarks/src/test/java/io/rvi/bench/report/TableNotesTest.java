@@ -118,8 +118,8 @@ final class TableNotesTest {
   }
 
   @Test
-  void shouldPutWhatHappenedToALogInItsCell() {
-    assertThat(table("failures"))
+  void shouldPutWhatHappenedToALogInItsCell() throws IOException {
+    assertThat(superseded("20270103T071451Z-96032e63"))
         .contains(
             "| 2061 of 3212 (stayed offline) |",
             "| 329 of 1030\\* (waited for a crashed replica) |",
@@ -136,8 +136,9 @@ final class TableNotesTest {
   }
 
   @Test
-  void shouldKeepARoundedRateInsideItsInterval() {
-    assertThat(table("sweep-in-memory")).contains("| 12000 records/s (12000 to 12100) |");
+  void shouldKeepARoundedRateInsideItsInterval() throws IOException {
+    assertThat(superseded("20270104T015655Z-8ee3c6eb"))
+        .contains("| 12000 records/s (12000 to 12100) |");
   }
 
   @Test
@@ -150,6 +151,11 @@ final class TableNotesTest {
         .filter(line -> line.startsWith("|"))
         .map(line -> List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))
         .toList();
+  }
+
+  private static String superseded(String id) throws IOException {
+    Bundle bundle = Bundle.open(Checkout.bundle(id));
+    return new FirstScreen(RunReport.reports(), StoredReport.summary(bundle)).quotation("");
   }
 
   private static String table(String name) {
@@ -169,9 +175,7 @@ final class TableNotesTest {
 
   @Test
   void shouldShowNoLatencyRowForARateThatEveryDesignMissed() throws IOException {
-    Bundle bundle = Bundle.open(Checkout.bundle("20270101T201247Z-337b879f"));
-
-    assertThat(new FirstScreen(RunReport.reports(), StoredReport.summary(bundle)).quotation(""))
+    assertThat(superseded("20270101T201247Z-337b879f"))
         .contains("latency at 36000")
         .doesNotContain("latency at 100000");
   }

@@ -66,7 +66,7 @@ final class CitedResultsTest {
   @Test
   void shouldKeepTheEditionSmall() throws Exception {
     long bytes = 0;
-    for (Question question : Question.all()) {
+    for (Question question : Question.published()) {
       Path directory = question.bundle().directory();
       for (String path : BundleFile.list(directory)) {
         bytes += Files.size(directory.resolve(path));

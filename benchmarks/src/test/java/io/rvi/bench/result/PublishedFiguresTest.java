@@ -4,6 +4,7 @@ import static io.rvi.bench.docs.Page.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.docs.Question;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.meaning.Problem;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,10 @@ final class PublishedFiguresTest {
   void shouldTieEveryNumberOfTheReadmesFindingsToItsId() throws Exception {
     assertThat(check(findings)).isGreaterThan(30);
     String rest =
-        TITLED_LINK.matcher(findings).replaceAll("").replaceAll("(?m)^\\|.*|`.*?`|]\\(.*?\\)", "");
+        TITLED_LINK
+            .matcher(findings)
+            .replaceAll("")
+            .replaceAll("(?m)^\\|.*|<.*?>|`.*?`|]\\(.*?\\)", "");
     assertThat(rest.replace(KAFKA, ""))
         .as("text without ids")
         .doesNotContainPattern("(?<![a-z\\d])\\d");
@@ -72,10 +75,10 @@ final class PublishedFiguresTest {
 
   @Test
   void shouldNameTheKafkaVersionThatWasMeasured() throws Exception {
-    Path report = shelf.find("rvi:384362187d25").directory().resolve("report/report.md");
-
     assertThat(findings).contains(KAFKA);
-    assertThat(Files.readString(report)).contains(KAFKA);
+    for (Question question : Question.ofReadme()) {
+      assertThat(question.bundle().read("report/report.md")).as(question.name()).contains(KAFKA);
+    }
   }
 
   @Test
@@ -86,14 +89,12 @@ final class PublishedFiguresTest {
         .isGreaterThan(100);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"README.md", "docs/results.md"})
-  void shouldCiteOnlyCurrentBundlesAndNameTheirProblems(String page) throws Exception {
-    String text = Files.readString(ROOT.resolve(page));
-    List<String> digests =
-        DIGEST.matcher(text).results().map(MatchResult::group).distinct().toList();
+  @Test
+  void shouldCiteOnlyCurrentBundlesAndNameTheirProblems() throws Exception {
+    String text = Files.readString(ROOT.resolve("docs/results.md"));
+    List<String> digests = digests(text);
 
-    assertThat(digests).isNotEmpty();
+    assertThat(digests(findings)).isNotEmpty().isSubsetOf(digests);
     for (String digest : digests) {
       Bundle bundle = shelf.find(digest);
       assertThat(bundle.validity()).as(digest).isIn(Validity.VALID, Validity.DEGRADED);
@@ -102,6 +103,10 @@ final class PublishedFiguresTest {
         assertThat(text).as(digest).contains("DEGRADED").contains(problemsOfCells(bundle));
       }
     }
+  }
+
+  private static List<String> digests(String text) {
+    return DIGEST.matcher(text).results().map(MatchResult::group).distinct().toList();
   }
 
   /**
@@ -114,6 +119,33 @@ final class PublishedFiguresTest {
         .isNotEmpty()
         .allMatch(one -> one.severity() == Severity.DEGRADED && !one.scope().cell().isEmpty());
     return problems.stream().map(Problem::label).toList();
+  }
+
+  @Test
+  void shouldUseNoMarkOrTermOfRviInTheReadmesFindings() {
+    String words = findings.replaceAll("]\\(.*?\\)", "]");
+
+    assertThat(words)
+        .doesNotContain(Stream.of(Mark.values()).map(Mark::label).toList())
+        .doesNotContain(Stream.of(Validity.values()).map(Validity::name).toList())
+        .doesNotContainIgnoringCase("baseline", "void trial", "flush class", "bundle", "†");
+  }
+
+  /** The README gives both systems one row, which links to Kafka's counts. */
+  @Test
+  void shouldFindKafkasCrashCountsOnOurIsrToo() throws Exception {
+    List<String> ids =
+        TITLED_LINK
+            .matcher(findings)
+            .results()
+            .map(link -> link.group(2))
+            .filter(id -> id.contains("/kafka-") && id.contains("writesResumeAfter"))
+            .toList();
+
+    assertThat(ids).hasSize(8);
+    for (String id : ids) {
+      assertThat(figure(id.replace("/kafka-", "/isr-")).value()).isEqualTo(figure(id).value());
+    }
   }
 
   @Test
