@@ -131,7 +131,7 @@ public record ParitySheet(List<Row> rows) {
   }
 
   private static boolean runs(RunConfig config, BackendSupport support) {
-    return support.lacks(config.topology()).isEmpty()
+    return support.lacks(config.topology(), config.value(OneJvm.KEY)).isEmpty()
         && !support.among(config.grid().flushes()).isEmpty()
         && !EffectiveSettings.nodeCounts(config, support.backend()).isEmpty();
   }

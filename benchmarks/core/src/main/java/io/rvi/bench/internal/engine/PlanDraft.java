@@ -8,6 +8,7 @@ import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.MinInSyncSweep;
 import io.rvi.bench.config.internal.Misfit;
+import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadScope;
@@ -101,7 +102,10 @@ public final class PlanDraft {
   /** Whether a backend can run the experiment being planned; if not, the user is told why. */
   public boolean supports(String backend) {
     String topology = "topology=" + config.topology().name().toLowerCase(Locale.ROOT);
-    return !skips(backend, topology, support -> support.lacks(config.topology()))
+    return !skips(
+            backend,
+            topology,
+            support -> support.lacks(config.topology(), config.value(OneJvm.KEY)))
         && !skips(backend, experiment, support -> support.lacksExperiment(experiment));
   }
 

@@ -88,6 +88,14 @@ public record BackendSupport(LogBackend backend) {
   }
 
   /**
+   * Like {@link #lacks(Topology)}, for a run. One that keeps its local nodes in the client's JVM
+   * asks no backend for processes, although its topology names them.
+   */
+  public Optional<String> lacks(Topology topology, boolean isInOneJvm) {
+    return isInOneJvm && topology == Topology.PROCESSES ? Optional.empty() : lacks(topology);
+  }
+
+  /**
    * Returns why these backends must run embedded instead of as local processes, or empty if they
    * need not or cannot. All of them move, because times from different topologies cannot be
    * compared.
