@@ -68,11 +68,38 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
     Bundle bundle = options.findIntact(id.bundle());
     Optional<CitedFigure> figure = find(bundle, id.figure());
     if (figure.isEmpty()) {
+      Optional<Holder> namesake = inNamesakes(options.catalog(), id, bundle);
+      if (namesake.isPresent()) {
+        return heldBy(options, namesake.get());
+      }
       throw new NoSuchBundleException(
           ("bundle " + bundle.id() + " has no figure " + id.figure())
               + advice(id.figure(), bundle.figures()));
     }
     return new ResolvedId(bundle, StoredReport.figure(bundle, figure.get()));
+  }
+
+  /**
+   * Looks for a figure in the other published bundles of the name that selected a published one.
+   * Publishing a run moves its name, which must not break an id that worked. A published figure
+   * never stands in for one that the user's own run lacks.
+   */
+  private static Optional<Holder> inNamesakes(Catalog catalog, PastedId id, Bundle selected)
+      throws BundleException {
+    List<Catalog.Entry> namesakes =
+        Stream.concat(catalog.current().stream(), catalog.superseded().stream())
+            .filter(Catalog.Entry::isPublished)
+            .filter(one -> one.name().equals(id.bundle()) || one.title().equals(id.bundle()))
+            .toList();
+    if (namesakes.stream().anyMatch(one -> one.bundle().id().equals(selected.id()))) {
+      for (Catalog.Entry entry : namesakes) {
+        Optional<CitedFigure> figure = find(entry.bundle().checkingReads(), id.figure());
+        if (figure.isPresent()) {
+          return Optional.of(new Holder(entry, figure.get()));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<CitedFigure> find(Bundle bundle, String id) throws BundleException {
