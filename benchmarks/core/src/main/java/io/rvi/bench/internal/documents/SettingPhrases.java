@@ -36,7 +36,6 @@ public final class SettingPhrases {
           "repetitions",
           "latencyReplicas",
           "latencyRepetitions",
-          "latencyRounds",
           "highRatePerSecond",
           "crashes",
           "minInSync",

@@ -19,6 +19,7 @@ public final class ExperimentPhrases implements Phrasebook {
     add("duration", When.ALWAYS, "loads measured for #", "", "latency", "deployment", "distance");
     add("warmup", When.SET_BY_USER, "# of unmeasured load", "", LOADS);
     add("warmupMax", When.SET_BY_USER, "a warm-up of at most #", "0ms", LOADS);
+    add("latencyRounds", When.SET_BY_USER, "loads in # turns", "", LOADS);
     add("latencyBaseline", When.SET, "no baselines", "true", "latency");
     add(
         "compileThresholdPercent",

@@ -43,7 +43,7 @@ public final class PlainWords {
   /** Says what a mark means for the figure that has it. */
   public static String of(Mark mark) {
     return switch (mark) {
-      case NOT_STEADY -> "the warm-up did not reach a steady state, or latency drifted afterwards";
+      case NOT_STEADY -> "the warm-up did not reach a steady state, or latency drifted";
       case SENDER_LATE -> "the load generator sent late, so part of the latency is its own";
       case CPU_STARVED -> "the CPUs were overloaded";
       case SENDER_BUSY -> "the load generator used more than 15% of a core";
@@ -53,7 +53,7 @@ public final class PlainWords {
       case SATURATED -> "the offered rate was not reached, so no latency is reported";
       case LINKS_DELAYED -> "the links were delayed on request";
       case DEGRADED_PAIR -> "the backends ran with unequal settings";
-      case ONE_JVM -> "all nodes shared one JVM with the client, so do not cite the times";
+      case ONE_JVM -> "all nodes shared one JVM, so do not cite the times";
       case NOT_RUN -> "a planned trial did not run";
       case FAILED -> "a trial failed";
       case PROMISE_BROKEN -> "a safety guarantee was violated";
