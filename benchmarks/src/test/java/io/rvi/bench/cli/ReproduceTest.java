@@ -30,7 +30,7 @@ final class ReproduceTest {
   }
 
   @Test
-  void shouldAnnounceTheTimeThatTheReadmeStatesAndStayWithinTwoHours() throws IOException {
+  void shouldAnnounceTheReadmesTimeAndTakeUnderTwoHoursOnFastCores() throws IOException {
     String minutes =
         Files.readString(Question.SCRIPT).replaceFirst("(?s).*\nreadme_minutes=(\\d+)\n.*", "$1");
 

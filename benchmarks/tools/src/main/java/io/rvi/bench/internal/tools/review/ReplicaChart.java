@@ -97,8 +97,8 @@ final class ReplicaChart {
 
   /**
    * Returns the medians of one flush class, because the gap between two classes would be read as
-   * one between the protocols. It is the class with the most figures of rvi's own backends. A tie
-   * goes to fsync, without which Raft is unsafe.
+   * one between the protocols. It is the class with the most reliable figures of rvi's own
+   * backends. A tie goes to fsync, without which Raft is unsafe.
    */
   private static List<Reading> ofOneFlush(Network timed) {
     List<Reading> medians =
@@ -109,7 +109,9 @@ final class ReplicaChart {
         .max(
             Comparator.comparingLong(
                     (List<Reading> same) ->
-                        same.stream().filter(one -> Family.isOwn(one.cell())).count())
+                        same.stream()
+                            .filter(one -> Family.isOwn(one.cell()) && one.isQuotable())
+                            .count())
                 .thenComparing(same -> Family.syncs(same.get(0).cell())))
         .orElse(List.of());
   }
@@ -154,7 +156,9 @@ final class ReplicaChart {
                 TITLE,
                 Curve.plot(times, across),
                 "cluster",
-                Curve.readings(times).findFirst().orElseThrow().load());
+                ConditionsText.join(
+                    Curve.readings(times).findFirst().orElseThrow().load(),
+                    Words.transport(Curve.readings(times))));
     LinePlot plot = Curve.plot(Stream.concat(counts.stream(), times.stream()).toList(), across);
     plot.axis(CRASHES, new LinePlot.Axis("", false));
     plot.axis(MEDIANS, new LinePlot.Axis("ms", false));

@@ -33,6 +33,9 @@ import org.junit.jupiter.api.TestInstance;
 final class LatencyModelTest {
   private static final Design ISR = new Design("isr", 3, 1, Flush.NONE, 0);
 
+  /** This run is superseded, but only it shares a machine with the run over delayed links. */
+  private static final String FITTED = "20270103T055124Z-71e485e1";
+
   private final Bundle distance;
   private final LatencyModel model;
   private final LatencyModel jmh;
@@ -42,7 +45,7 @@ final class LatencyModelTest {
   LatencyModelTest() throws BundleException {
     distance = published("20270103T131855Z-278e7827");
     model = LatencyModel.fit(published("20261229T021101Z-02299a9a")).orElseThrow();
-    jmh = LatencyModel.fit(published("20270103T055124Z-71e485e1")).orElseThrow();
+    jmh = LatencyModel.fit(published(FITTED)).orElseThrow();
     extrapolation = new Extrapolation(model);
     errors = errors(jmh, distance, "2", "20");
   }
@@ -129,7 +132,7 @@ final class LatencyModelTest {
             .map(LatencyModelTest::row)
             .toList();
 
-    assertThat(page).contains(key(jmh.bundle()), key(distance));
+    assertThat(page).contains(FITTED, key(distance));
     assertThat(page.lines().filter(line -> line.matches("\\| [\\d.]+ ms \\|.*")))
         .containsExactlyElementsOf(rows);
   }

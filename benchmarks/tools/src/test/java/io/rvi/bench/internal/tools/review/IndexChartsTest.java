@@ -8,6 +8,7 @@ import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.ResultId;
+import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Map;
 import org.jsoup.Jsoup;
@@ -64,6 +65,23 @@ final class IndexChartsTest {
 
     assertThat(svg.select(".key").eachText())
         .containsExactly("Raft with fsync", "rvi's ISR with fsync");
+  }
+
+  @Test
+  void shouldDrawTheMediansWithoutFsyncIfThoseWithItAreUnreliable() {
+    MadeUpRun run = new MadeUpRun('a');
+    for (int replicas : List.of(3, 5)) {
+      Cell starved = MadeUpRun.cell("raft", replicas, 0, Flush.GROUP);
+      run.time(starved, "latency", "append.response.p50", 9, Mark.CPU_STARVED)
+          .latency(MadeUpRun.cell("isr", replicas, 2, Flush.GROUP), 7)
+          .latency(MadeUpRun.cell("raft", replicas, 0, Flush.NONE), 8)
+          .latency(MadeUpRun.cell("isr", replicas, 2, Flush.NONE), 6);
+    }
+
+    Element svg = Jsoup.parse(charts(run).getOrDefault("reports/replicas.svg", ""));
+
+    assertThat(svg.select(".key").eachText())
+        .containsExactly("Raft without fsync", "rvi's ISR without fsync");
   }
 
   @Test
