@@ -1,6 +1,6 @@
 # What does replication add at a round trip of 1 ms, and how many bytes does each replica count cost?
 preset: designs
-backend: isr, raft
+backend: isr, raft, kafka
 experiment: latency
 # One replica shows what an append costs without replication, and needs min ISR 1.
 # Three to five cover the designs that survive two crashes. Min ISR changes no bytes while all are in sync.

@@ -1,4 +1,4 @@
-# Which stalls of the sweep's first two rates remain without a disk? The script puts the nodes' data on tmpfs.
+# Which stalls of a sweep remain without a disk? The script puts the nodes' data on tmpfs.
 preset: designs
 experiment: rate
 # An fsync would cost nothing there, so Raft differs from the sweep's in this setting too.
