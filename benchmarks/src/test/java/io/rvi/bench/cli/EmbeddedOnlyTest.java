@@ -39,6 +39,15 @@ final class EmbeddedOnlyTest {
   }
 
   @Test
+  void shouldEmbedTheTrialsThatAUserAddsToBrief() {
+    String faults = "-Pfaults=[{fault: kill, at: 1s, for: 1s, aim: leader}]";
+
+    String plan = rvi.run(0, "plan", "--json", "--preset", "brief", "-Pbackend=memory", faults);
+
+    assertThat(Json.parse(plan).findValuesAsString("topology")).containsOnly("EMBEDDED");
+  }
+
+  @Test
   void shouldSkipItBesideABackendThatMustRunAsProcesses() {
     rvi.run(0, "plan", "-Pbackend=isr,memory", "-Ptopology=processes");
 

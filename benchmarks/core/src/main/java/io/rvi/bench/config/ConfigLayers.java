@@ -288,7 +288,8 @@ final class ConfigLayers implements HostKeys.Values {
     // The preset brief starts no process, unless the user adds trials to it.
     if (value(RunKeys.PRESET) == Preset.BRIEF
         && value(OneJvm.KEY)
-        && Stream.of("experiment", "lossRecords").noneMatch(one -> origin(one).isUsers())) {
+        && Stream.of("experiment", "lossRecords", "faults")
+            .noneMatch(one -> origin(one).isUsers())) {
       return;
     }
     String key = RunKeys.TOPOLOGY.key();
