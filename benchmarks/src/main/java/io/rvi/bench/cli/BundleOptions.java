@@ -90,7 +90,17 @@ final class BundleOptions {
 
   /** Finds a bundle without checking its files. */
   Bundle find(String name) throws BundleException, NoSuchBundleException {
-    return catalog().find(bundleName(name), standIns);
+    return find(name, standIns);
+  }
+
+  /** Like {@link #find(String)}, but lets the caller decide whether to give a warning. */
+  Bundle find(String name, Consumer<String> warnings)
+      throws BundleException, NoSuchBundleException {
+    return catalog().find(bundleName(name), warnings);
+  }
+
+  void warnOfStandIn(String warning) {
+    standIns.accept(warning);
   }
 
   /**

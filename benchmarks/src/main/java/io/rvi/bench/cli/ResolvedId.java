@@ -65,13 +65,19 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
       throw new NoSuchBundleException(
           "expected rvi:<hex digits>#experiment/cell/metric, not \"" + typed + "\"");
     }
-    Bundle bundle = options.findIntact(id.bundle());
+    List<String> warnings = new ArrayList<>();
+    Bundle bundle = options.intact(options.find(id.bundle(), warnings::add));
     Optional<CitedFigure> figure = find(bundle, id.figure());
+    Optional<Holder> namesake =
+        figure.isEmpty() ? inNamesakes(options.catalog(), id, bundle) : Optional.empty();
+    if (namesake.isPresent()) {
+      options.warnOfStandIn(
+          "This is the published bundle %s, not yours: no later run of %s has this figure."
+              .formatted(namesake.get().entry().bundle().id(), id.bundle()));
+      return heldBy(options, namesake.get());
+    }
+    warnings.forEach(options::warnOfStandIn);
     if (figure.isEmpty()) {
-      Optional<Holder> namesake = inNamesakes(options.catalog(), id, bundle);
-      if (namesake.isPresent()) {
-        return heldBy(options, namesake.get());
-      }
       throw new NoSuchBundleException(
           ("bundle " + bundle.id() + " has no figure " + id.figure())
               + advice(id.figure(), bundle.figures()));

@@ -17,7 +17,9 @@ final class MovedNameTest {
   @Test
   void shouldCiteTheEarlierBundleAndSayThatItIsSuperseded() {
     assertThat(rvi.run(0, "cite", "FailuresTolerated" + OLD_FIGURE, "-o", "../results"))
-        .contains("rvi:40609f2d6d84" + OLD_FIGURE, "superseded by");
+        .contains("rvi:40609f2d6d84" + OLD_FIGURE, "superseded by")
+        .contains("published bundle 20270103T053615Z-3a9ae349")
+        .doesNotContain("20270105T025610Z-39af2df4");
   }
 
   @Test
