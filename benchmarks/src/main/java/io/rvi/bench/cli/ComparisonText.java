@@ -191,6 +191,10 @@ final class ComparisonText {
                     && found.verdict() == Comparison.Verdict.INCONCLUSIVE)) {
       notes.add("Inconclusive: the 95% interval neither shows nor rules out a change of over 10%.");
     }
+    if (compared.differences().size() > 1
+        && judgements.stream().anyMatch(Judgement.Found.class::isInstance)) {
+      notes.add("A verdict does not say which of the differing conditions caused a change.");
+    }
     if (judgements.contains(Judgement.Missing.FEW_FORKS)) {
       notes.add("A verdict needs " + FORKS + " on each side.");
     }

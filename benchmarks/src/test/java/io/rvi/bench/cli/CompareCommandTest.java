@@ -210,7 +210,7 @@ final class CompareCommandTest {
     assertThat(inResults(0, "compare", "rvi:cf78e5c97074", "rvi:16591392fe87"))
         .containsSubsequence("Before (A)", "After (B)", "B/A", "edian latency", "p99")
         .containsPattern("raft \\(3 replicas.* ms.* ms.* \\d\\.\\d\\d \\(\\S+ to \\S+\\) \\w+")
-        .contains("pooled p99")
+        .contains("pooled p99", "does not say which of the differing conditions")
         .doesNotContain("cost/");
   }
 

@@ -125,6 +125,8 @@ final class ReviewAnswersTest {
           --stall 100ms                 | leader's crash can stall writes for 400 ms
           --p99 10ms                    | The p99 of Raft on framed TCP with fsync was 3.07 ms at 150 appends/s
           --p99 10ms                    | fsync 0.12 ms
+          --p99 1ms                     | same run). The quoted latency is above the p99 limit, but decides nothing.
+          --survive power=one           | Kafka was measured only without fsync.
           --p99 100ms --round-trip 20ms | max.in.flight.requests.per.connection=1 gave 61.5 ms
           --survive zone+1,power=all --stall 3s | Raft needs 9 replicas with fsync. ISR needs 6 replicas with fsync and 9 controllers.
           --zones 3 --survive crashes=2 | A zone loss or 2 disk or power losses can lose records
@@ -134,7 +136,7 @@ final class ReviewAnswersTest {
           --survive power=one --fsync 2ms | with injected stalls: 2ms + 30ms at 0.5%
           --survive crashes=2           | Kafka without fsync was 4.59 ms at 150 appends/s (4 replicas, same run)
           --survive zone                | 3, or 6 with separate controllers, as Kafka advises
-          --stall 2s                    | The stall limit calls for an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1004 ms
+          --stall 2s                    | For a margin on the stall limit, use an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1004 ms
           --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft on framed TCP with failure detection 600ms missed
           --survive zone --stall 1s     | which no run confirms. After a crash, Raft on framed TCP with failure detection 600ms missed
           --survive zone --stall 2s     | After a zone loss, Kafka with failure detection 600ms met
@@ -176,6 +178,13 @@ final class ReviewAnswersTest {
   void shouldNameTheConditionThatDecides(String options, String words) throws IOException {
     assertThat(String.join(" ", lines(answer(options), 1_000)).replaceAll(" +", " "))
         .contains(words);
+  }
+
+  @Test
+  void shouldNotCallALatencyExcessiveIfItIsWithinTheLimit() throws IOException {
+    assertThat(String.join(" ", lines(answer("--p99 10ms"), 1_000)))
+        .contains("The p99 of Raft")
+        .doesNotContain("above the p99 limit", "Kafka was measured only");
   }
 
   @ParameterizedTest

@@ -389,7 +389,8 @@ final class ReviewPropertiesTest {
   @Test
   void shouldCallNoTimerCautiousBesideAMiss() {
     for (Page page : PAGES) {
-      assertThat(page.text).doesNotContainPattern("stall limit calls for.*missed the stall limit");
+      assertThat(page.text)
+          .doesNotContainPattern("stall limit( calls for|, use).*missed the stall limit");
     }
   }
 

@@ -136,6 +136,33 @@ final class TableNotesTest {
   }
 
   @Test
+  void shouldLeaveOutAnUncitableGapOnlyIfNoStallIsNearIt() {
+    assertThat(table("kafka-timeouts"))
+        .contains("Stall: leader crash")
+        .doesNotContain("†", "gap without a failure");
+    assertThat(table("other-systems")).contains("| Longest gap without a failure | 16.4 ms†");
+  }
+
+  @Test
+  void shouldPutAFixedFailureDetectionBesideItsStalls() {
+    assertThat(table("other-systems"))
+        .contains("| 7125 ms (range 6161 to 7309, detection 5500ms) | 652 ms (range 464 to 804) |");
+  }
+
+  @Test
+  void shouldTellTheTwoBuildsOfRatisApartInTheHeadings() {
+    assertThat(table("ratis")).contains("| raft, modified Ratis | ratis, unmodified |");
+    assertThat(table("other-systems")).contains("| mysql | raft | zookeeper |");
+  }
+
+  @Test
+  void shouldClaimNoRecordsBeyondTheDiskLossesThatWereSurvived() {
+    assertThat(table("FailuresTolerated"))
+        .contains("found missing, but more disk losses than the table counts can lose some.");
+    assertThat(table("zones")).contains("No acknowledged record was found missing.");
+  }
+
+  @Test
   void shouldKeepARoundedRateInsideItsInterval() throws IOException {
     assertThat(superseded("20270104T015655Z-8ee3c6eb"))
         .contains("| 12000 records/s (12000 to 12100) |");

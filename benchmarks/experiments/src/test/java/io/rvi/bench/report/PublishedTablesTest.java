@@ -69,7 +69,7 @@ final class PublishedTablesTest {
     assertThat(quotation(NETWORK))
         .contains("isr 1, raft 8", "linger 0ms, 5 requests in flight")
         .contains(
-            "queue a producer's requests at Kafka's broker",
+            "Kafka's latency includes one producer's queue",
             "20 ms added to each round trip | 25.6 ms",
             "lognormal jitter");
   }

@@ -281,7 +281,7 @@ final class AttachSecuredTest {
         ONE + "\nrecordBytes: 8KiB\nrates: 50000\nrateTime: 1s\nrateLatencyMax: 5s");
 
     assertThat(rvi.smoke(ExitCode.FINE, "-P warmup=5s -P duration=20s"))
-        .contains("Highest rate sustained");
+        .contains("Highest offered rate that met");
     assertThat(rvi.value("old/sweep.sustained")).isEqualTo(100);
     assertThat(rvi.figure("old/sweep.sustained").atLeast()).isTrue();
   }

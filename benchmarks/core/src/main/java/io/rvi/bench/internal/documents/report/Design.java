@@ -13,6 +13,7 @@ import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,9 @@ record Design(
           .thenComparing(Design::flush)
           .thenComparingInt(Design::minInSync)
           .thenComparingInt(Design::replicas);
+
+  private static final Map<String, String> RATIS =
+      Map.of("raft", "modified Ratis", "ratis", "unmodified");
 
   static Design of(Row row, boolean usesInSyncSet) {
     int least = CellName.of(row).minInSync();
@@ -102,6 +106,12 @@ record Design(
    */
   String name(List<Design> all) {
     return ConditionsText.join(backend, minIsr(all), storage(all));
+  }
+
+  /** Returns the name, and tells the two builds of Ratis apart if both are among the designs. */
+  String heading(List<Design> all) {
+    boolean hasBoth = all.stream().map(Design::backend).toList().containsAll(RATIS.keySet());
+    return ConditionsText.join(name(all), hasBoth ? RATIS.getOrDefault(backend, "") : "");
   }
 
   /** Describes the flush class and the record size, each only if it varies among the designs. */

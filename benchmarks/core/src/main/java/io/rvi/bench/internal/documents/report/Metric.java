@@ -31,6 +31,8 @@ final class Metric {
   /** What a metric measures. The kind determines which notes and conditions its table needs. */
   enum Kind {
     OTHER,
+    /** A number of disk losses after which no record was missing. */
+    DISK_LOSSES,
     LATENCY,
     /** A latency at which requests can queue: over slow links, or at a high rate. */
     QUEUED_LATENCY,

@@ -153,6 +153,7 @@ public final class Metrics {
     survived("Crashes survived with ZooKeeper on the same machines", "colocated.writes-resume")
         .chart(Topic.TOLERANCE);
     survived("Disk losses survived, worst case", "permanent-loss", JMH_FAILURES + "permanentLoss")
+        .summary(Kind.DISK_LOSSES)
         .everySize()
         .absentIf(row -> row.faults().permanentLoss().undecided(), CrashCounts.UNDECIDED)
         .definition(
@@ -479,11 +480,12 @@ public final class Metrics {
         .unit("records/s")
         .summary()
         .onlyIf(one -> one.run().hasLongRateSteps() && isHighestCompleted(one));
-    row("Highest rate sustained", "rate/sustained", "attach/sweep.sustained")
+    row("Highest offered rate that met the limit", "rate/sustained", "attach/sweep.sustained")
         .unit("records/s")
         .underLoad()
         .summary()
-        .definition("A sustained rate met the p99 limit in every repetition.")
+        .definition(
+            "A rate meets the p99 limit only if every repetition does, and is not a capacity.")
         .absentIfMeasured("rate/sustained.next", "none");
     row("Clusters within the p99 limit", "rate/#.held")
         .underLoad()

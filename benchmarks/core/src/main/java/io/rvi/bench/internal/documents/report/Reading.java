@@ -22,6 +22,10 @@ record Reading(
     return Figures.value(figure);
   }
 
+  boolean isCitable() {
+    return run.against(figure).isEmpty();
+  }
+
   /** Returns another figure of the same design, given its id as {@code experiment/metric}. */
   Optional<CitedFigure> sibling(String id) {
     String[] parts = id.replace("#", level).split("/", 2);

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.documents.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.documents.Caveats;
@@ -16,6 +17,7 @@ import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.ParityItem;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -143,6 +145,21 @@ final class Readings {
     } catch (IllegalArgumentException recordedInAFile) {
       return Double.POSITIVE_INFINITY;
     }
+  }
+
+  /**
+   * Describes the failure detection of a backend that cannot take the run's, such as {@code
+   * detection 5500ms}. It is empty for any other backend, and if there is none to compare with.
+   */
+  String fixedDetection(String backend) {
+    return data == null || !data.has(backend, Cell.Trait.FIXED_DETECTION)
+        ? ""
+        : data.parity().stream()
+            .filter(row -> row.key().equals(ParityItem.FAILURE_DETECTION.key()) && !row.isEqual())
+            .flatMap(row -> Stream.ofNullable(row.byBackend().get(backend)))
+            .map(time -> "detection " + time)
+            .findFirst()
+            .orElse("");
   }
 
   boolean hasLongRateSteps() {

@@ -36,6 +36,8 @@ public final class Summary {
    */
   private static final int SIZES_MAX = 2;
 
+  private static final int GAPS_PER_STALL = 10;
+
   private final Readings run;
   private final List<Reading> shown;
 
@@ -139,7 +141,8 @@ public final class Summary {
     if (shown.isEmpty()) {
       return List.of();
     }
-    Footnotes footnotes = new Footnotes(run, shown.stream().map(Reading::figure).toList(), medium);
+    List<Reading> tabled = medium == Medium.QUOTATION ? withoutNeedlessGaps(shown) : shown;
+    Footnotes footnotes = new Footnotes(run, tabled.stream().map(Reading::figure).toList(), medium);
     Warnings warnings = new Warnings(run, shown, medium);
     List<List<Design>> columns = Groups.by(run.designs(), one -> one.name(run.designs()));
     boolean showsSizes = Design.varies(run.designs(), Design::replicas);
@@ -149,10 +152,11 @@ public final class Summary {
       headings.add(new Table.Heading("Replicas", true, false));
     }
     columns.forEach(
-        column -> headings.add(new Table.Heading(column.get(0).name(run.designs()), true, false)));
+        column ->
+            headings.add(new Table.Heading(column.get(0).heading(run.designs()), true, false)));
     headings.add(new Table.Heading("Sample", false, true));
     List<Table.Row> rows = new ArrayList<>();
-    for (List<Reading> metric : Groups.by(shown, one -> List.of(one.metric(), one.name()))) {
+    for (List<Reading> metric : Groups.by(tabled, one -> List.of(one.metric(), one.name()))) {
       String name = metric.get(0).name();
       for (List<Reading> row : Groups.by(metric, one -> one.design().replicas())) {
         List<Table.Cell> cells = new ArrayList<>(List.of(Table.Cell.of(name)));
@@ -169,6 +173,26 @@ public final class Summary {
     List<Block> blocks = new ArrayList<>(List.of(table));
     blocks.addAll(footnotes.blocks());
     return blocks;
+  }
+
+  /**
+   * Leaves out the gaps without a failure if they must not be cited, while every stall may be and
+   * is far too long to be mistaken for such a gap.
+   */
+  private static List<Reading> withoutNeedlessGaps(List<Reading> all) {
+    List<Reading> gaps = ofKind(all, Metric.Kind.CONTROL);
+    List<Reading> stalls = ofKind(all, Metric.Kind.STALL);
+    double longest = gaps.stream().mapToDouble(Reading::value).max().orElse(0);
+    boolean areNeedless =
+        !stalls.isEmpty()
+            && gaps.stream().noneMatch(Reading::isCitable)
+            && stalls.stream()
+                .allMatch(one -> one.isCitable() && one.value() > GAPS_PER_STALL * longest);
+    return areNeedless ? all.stream().filter(one -> !gaps.contains(one)).toList() : all;
+  }
+
+  private static List<Reading> ofKind(List<Reading> all, Metric.Kind kind) {
+    return all.stream().filter(one -> one.metric().kind == kind).toList();
   }
 
   private String sample(List<Reading> row) {
@@ -193,6 +217,9 @@ public final class Summary {
         own.stream().flatMap(one -> one.figures().stream()).map(CitedFigure::id).toList(),
         ConditionsText.join(
             showsInterval ? LargeRate.interval(figure) : "",
+            own.get(0).metric().kind == Metric.Kind.STALL
+                ? run.fixedDetection(column.get(0).backend())
+                : "",
             String.join(", ", warnings.remarks(own.get(0)))));
   }
 

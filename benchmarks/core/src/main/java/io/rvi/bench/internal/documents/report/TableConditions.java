@@ -189,7 +189,7 @@ record TableConditions(ReportData data, Summary summary) {
                             + ".")
                 .orElse(""),
             canQueue() && isPipelined
-                ? "Slow links or high rates queue a producer's requests at Kafka's broker."
+                ? "On slow links or at high rates, Kafka's latency includes one producer's queue."
                 : ""));
   }
 

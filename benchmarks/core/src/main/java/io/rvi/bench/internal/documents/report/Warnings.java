@@ -63,7 +63,11 @@ final class Warnings {
             .anyMatch(metric -> metric.countsLostRecords && !run.all(metric).isEmpty());
     boolean wasAllRead = all.stream().noneMatch(one -> one.metric().countsUnreadRecords);
     if (losses.isEmpty() && wasAllRead && wasChecked && isSound) {
-      sentences.add(Sentence.of("No acknowledged record was found missing."));
+      String limit =
+          tabled.stream().anyMatch(one -> one.metric().kind == Metric.Kind.DISK_LOSSES)
+              ? ", but more disk losses than the table counts can lose some"
+              : "";
+      sentences.add(Sentence.of("No acknowledged record was found missing" + limit + "."));
     }
     sentences.addAll(sentences(metric -> !metric.countsLostRecords));
     return sentences;

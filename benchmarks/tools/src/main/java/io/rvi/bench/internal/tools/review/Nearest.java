@@ -276,22 +276,38 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
     if (latency.isMedian() && (isBeside || !isPaired)) {
       text.say(" That run has no reliable p99 to compare.");
     }
-    if (Family.ISR.isProduct(time.cell())
-        && latency.network.roundTripMs() >= Network.DISTANT_MS
-        && !time.hasOneRequestInFlight()) {
-      library
-          .ofKafkaAlone(time)
-          .filter(Reading::hasOneRequestInFlight)
-          .filter(Reading::isQuotable)
-          .filter(one -> Figures.value(one.figure()) >= wanted.writeMs(sizing))
-          .ifPresent(
-              one ->
-                  text.append(
-                      one.cite()
-                          .between(
-                              " In another run, max.in.flight.requests.per.connection=1 gave ",
-                              ".")));
-    }
+    withOneRequest(latency)
+        .ifPresent(
+            one ->
+                text.append(
+                    one.cite()
+                        .between(
+                            " In another run, max.in.flight.requests.per.connection=1 gave ",
+                            ".")));
     return text;
+  }
+
+  /** Finds Kafka's latency over the same long link, but without a queue of requests. */
+  private Optional<Reading> withOneRequest(Latency latency) {
+    Reading time = latency.time;
+    boolean isQueued =
+        Family.ISR.isProduct(time.cell())
+            && latency.network.roundTripMs() >= Network.DISTANT_MS
+            && !time.hasOneRequestInFlight();
+    return !isQueued
+        ? Optional.empty()
+        : library
+            .ofKafkaAlone(time)
+            .filter(Reading::hasOneRequestInFlight)
+            .filter(Reading::isQuotable)
+            .filter(one -> Figures.value(one.figure()) >= wanted.writeMs(sizing));
+  }
+
+  /** Returns the lowest of the latencies that {@link #sentence} quotes. */
+  Optional<Double> leastQuotedMs() {
+    return latency().stream()
+        .flatMap(one -> Stream.concat(Stream.of(one.time), withOneRequest(one).stream()))
+        .map(one -> Figures.value(one.figure()))
+        .min(Comparator.naturalOrder());
   }
 }

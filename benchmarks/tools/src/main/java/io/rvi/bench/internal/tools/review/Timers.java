@@ -166,7 +166,10 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen, boo
    */
   private String suggestion(String setting, int timerMs, double limitMs) {
     if (allStalls().allMatch(one -> meets(one, limitMs))) {
-      return "The stall limit calls for " + setting + ".";
+      // The reader's own stalls can replace the expected multiple by one that has no margin.
+      return stalls.isEmpty() && seen.isPresent()
+          ? "For a margin on the stall limit, use " + setting + "."
+          : "The stall limit calls for " + setting + ".";
     }
     boolean isRefuted =
         seen.filter(Reading::isQuotable)

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.tools.review;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
@@ -42,6 +43,9 @@ import java.util.stream.Stream;
  * rule out Raft.
  */
 record Timing(Library library, Sizing sizing, Requirements wanted) {
+  private static final String EXCEEDED =
+      "The quoted latency is above the p99 limit, but decides nothing.";
+
   Nearest nearest() {
     return new Nearest(library, sizing, wanted);
   }
@@ -61,18 +65,39 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     // This verdict needs no reason text, because the conclusion already says that an undecided
     // limit is not confirmed.
     p99.put(writeMs, Verdict.open(""));
+    nearest()
+        .leastQuotedMs()
+        .filter(ms -> ms > writeMs)
+        .ifPresent(
+            ms -> {
+              p99.put(writeMs, Verdict.open(EXCEEDED));
+              p99.put(ms, Verdict.open(""));
+            });
     Timers timers = timers();
     return new Times(
         new Sentence()
             .strong(Family.of(sizing).title + ":")
             .append(Sentence.of(wanted.leastWrite(sizing)).between(" ", ""))
             .say(" ")
-            .append(nearest().sentence()),
+            .append(nearest().sentence())
+            .say(needsUnmeasuredFsync() ? " Kafka was measured only without fsync." : ""),
         Limit.of(p99, ownNetworks().flatMap(this::ownLatencies).toList()),
         Limit.of(
             timers.verdicts(sizing, wanted.survival().losesZone()),
             stallNetworks().flatMap(this::ownStalls).toList(),
             timers.shortestMs()));
+  }
+
+  private boolean needsUnmeasuredFsync() {
+    List<Cell> ofKafka =
+        library.sources.stream()
+            .flatMap(source -> source.data().cells().stream())
+            .filter(Family.ISR::isProduct)
+            .toList();
+    return Family.of(sizing) == Family.ISR
+        && sizing.fsync()
+        && !ofKafka.isEmpty()
+        && ofKafka.stream().noneMatch(Family::syncs);
   }
 
   /** Whether a run measured a time that can show that some limit is met or missed. */
