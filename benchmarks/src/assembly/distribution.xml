@@ -37,7 +37,6 @@
         <include>20270103T093156Z-d551d7ca/**</include>
         <include>20270103T131855Z-278e7827/**</include>
         <include>20270103T150346Z-7c4105a0/**</include>
-        <include>20270104T005208Z-ef518b12/**</include>
         <include>20270104T024002Z-ec60d2ef/**</include>
         <include>20270104T054304Z-2ecd843e/**</include>
         <include>20270104T062716Z-7f1ba198/**</include>
@@ -45,6 +44,7 @@
         <include>20270105T030906Z-b1f405a8/**</include>
         <include>20270105T033658Z-3e9a6f3a/**</include>
         <include>20270105T075009Z-b37340be/**</include>
+        <include>20270105T082134Z-918835f9/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>
