@@ -103,14 +103,16 @@ final class Library {
 
   /**
    * Returns a network on which rvi's own backends were measured with several replica counts and a
-   * real disk. Among the runs of the best rank, it chooses the one with the most replica counts.
+   * real disk. Among the runs of the best rank, it chooses the one with the most replica counts,
+   * and then the shortest round trip, because a long one hides what each replica costs.
    */
   Optional<Network> byReplicas() {
     return networks.stream()
         .filter(network -> !network.source().hasSimulatedDisk() && replicaCounts(network) > 1)
         .min(
             Comparator.comparingInt((Network network) -> network.source().rank())
-                .thenComparingLong(network -> -replicaCounts(network)));
+                .thenComparingLong(network -> -replicaCounts(network))
+                .thenComparingDouble(Network::roundTripMs));
   }
 
   private static long replicaCounts(Network network) {

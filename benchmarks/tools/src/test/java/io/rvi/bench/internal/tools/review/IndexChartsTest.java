@@ -186,6 +186,18 @@ final class IndexChartsTest {
     }
   }
 
+  @Test
+  void shouldDrawTheRunWithTheShorterRoundTripInEitherOrder() {
+    Source distant = byReplicas('a', 1, 3).setting("linkDelay", "500us").published();
+    Source near = byReplicas('b', 2, 4).published();
+
+    for (List<Source> sources : List.of(List.of(distant, near), List.of(near, distant))) {
+      assertThat(new Review(sources).indexCharts().get("reports/replicas.svg"))
+          .contains("latency/raft-n4-group-1024/append.response.p50")
+          .doesNotContain("latency/raft-n3-");
+    }
+  }
+
   private static MadeUpRun byReplicas(char digit, int... counts) {
     MadeUpRun run = new MadeUpRun(digit);
     for (int replicas : counts) {
