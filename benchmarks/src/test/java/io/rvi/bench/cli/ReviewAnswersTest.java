@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.tools.review.Answer;
 import io.rvi.bench.internal.tools.review.Requirements;
+import io.rvi.bench.internal.tools.review.Review;
 import io.rvi.bench.report.PublishedReview;
 import java.io.IOException;
 import java.util.List;
@@ -103,7 +104,8 @@ final class ReviewAnswersTest {
           --survive power=one           | when all replicas were down and the last to fail lost power
           --survive power=one           | log.flush.interval.messages=1
           --survive power=one           | Kafka 4.4.0 with KRaft, unmodified.
-          --survive zone                | Kafka without fsync was 4.64 ms at 100 appends/s (3 replicas, same run). That run has no reliable p99
+          --survive zone                | The p99 of Kafka without fsync was 5.18 ms at 100 appends/s (3 replicas, min ISR 1, same run).
+          --survive zone --round-trip 3ms | Kafka without fsync was 4.64 ms at 100 appends/s (3 replicas, same run). That run has no reliable p99
           --stall 2s                    | Kafka with failure detection 600ms met the stall limit (791 ms
           --survive disks=2             | Writing after 2 disk losses needs 5 replicas.
           --survive crashes=2,power=one | durabilityEvents=acker-last
@@ -126,7 +128,7 @@ final class ReviewAnswersTest {
           --p99 10ms                    | The p99 of Raft on framed TCP with fsync was 3.07 ms at 150 appends/s
           --p99 10ms                    | fsync 0.12 ms
           --p99 1ms                     | same run). The quoted latency is above the p99 limit, but decides nothing.
-          --survive power=one           | Kafka was measured only without fsync.
+          --survive power=one           | Kafka ran only without fsync.
           --p99 100ms --round-trip 20ms | max.in.flight.requests.per.connection=1 gave 61.5 ms
           --survive zone+1,power=all --stall 3s | Raft needs 9 replicas with fsync. ISR needs 6 replicas with fsync and 9 controllers.
           --zones 3 --survive crashes=2 | A zone loss or 2 disk or power losses can lose records
@@ -136,7 +138,7 @@ final class ReviewAnswersTest {
           --survive power=one --fsync 2ms | with injected stalls: 2ms + 30ms at 0.5%
           --survive crashes=2           | Kafka without fsync was 4.59 ms at 150 appends/s (4 replicas, same run)
           --survive zone                | 3, or 6 with separate controllers, as Kafka advises
-          --stall 2s                    | For a margin on the stall limit, use an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1004 ms
+          --stall 2s                    | With a margin, the stall limit needs an election timeout of 500 ms. After a leader crash, Raft on framed TCP with failure detection 600ms met the stall limit (1004 ms
           --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft on framed TCP with failure detection 600ms missed
           --survive zone --stall 1s     | which no run confirms. After a crash, Raft on framed TCP with failure detection 600ms missed
           --survive zone --stall 2s     | After a zone loss, Kafka with failure detection 600ms met
@@ -153,12 +155,12 @@ final class ReviewAnswersTest {
           --rate 10 --record-bytes 4MiB --p99 10ms | under a lighter load than yours, which cannot confirm the p99 limit
           --rate 25000 --p99 10ms       | To time Raft on your hosts (about
           --rate 40000 --zones 3        | Raft: There is no latency figure for a similar system at this load.
-          --rate 40000                  | Kafka without fsync completed 24000 appends/s, but could not keep up with 48000 in 2 of 5 clusters (3 replicas, 1024 B records, one host
+          --rate 40000                  | ISR: There is no latency figure for a similar system at this load.
           --rate 40000                  | Raft: There is no latency figure for a similar system at this load.
-          --rate 12000 --p99 20ms       | Kafka without fsync was 37.1 ms at 12000 appends/s (3 replicas, one host
+          --rate 12000 --p99 20ms       | Kafka without fsync was 8.79 ms at 24000 appends/s (3 replicas, same run)
           --rate 100000 --record-bytes 200 | ISR: There is no latency figure for a similar system at this load.
-          --rate 1000                   | Kafka without fsync was 15.2 ms at 1000 appends/s (3 replicas, same run)
-          --survive zone --p99 10ms     | The median latency of Raft on framed TCP with fsync was 3.98 ms
+          --rate 1000                   | Kafka without fsync was 4.29 ms at 1000 appends/s (3 replicas, same run)
+          --survive zone --p99 10ms     | The p99 of Raft on framed TCP with fsync was 4.67 ms at 100 appends/s (3 replicas, round trip 1.1 ms
           --survive zone+1,power=all --stall 3s | ISR: There is no latency figure
           --survive crashes=1           | on Kafka: 1 disk loss (records kept, but offline when all nodes crashed and 1 never returned)
           --survive crashes=2           | 3 crashes can stop writes.
@@ -181,10 +183,19 @@ final class ReviewAnswersTest {
   }
 
   @Test
+  void shouldSayWhichRateADesignCouldNotKeepUpWith() throws IOException {
+    Answer answer = answer(PublishedReview.ofOverloadedSweep(), "--rate 40000");
+
+    assertThat(String.join(" ", lines(answer, 1_000)))
+        .contains(
+            "Kafka without fsync completed 24000 appends/s, but could not keep up with 48000 in 2 of 5 clusters (3 replicas, 1024 B records, one host");
+  }
+
+  @Test
   void shouldNotCallALatencyExcessiveIfItIsWithinTheLimit() throws IOException {
     assertThat(String.join(" ", lines(answer("--p99 10ms"), 1_000)))
         .contains("The p99 of Raft")
-        .doesNotContain("above the p99 limit", "Kafka was measured only");
+        .doesNotContain("above the p99 limit", "Kafka ran only");
   }
 
   @ParameterizedTest
@@ -242,9 +253,13 @@ final class ReviewAnswersTest {
   }
 
   private static Answer answer(String options) throws IOException {
+    return answer(PublishedReview.get(), options);
+  }
+
+  private static Answer answer(Review review, String options) {
     RequirementOptions parsed =
         CommandLine.populateCommand(new RequirementOptions(), options.split(" ", -1));
-    return PublishedReview.get().answer(parsed.read(Requirements.USUAL));
+    return review.answer(parsed.read(Requirements.USUAL));
   }
 
   private static List<String> lines(Answer answer, int width) {

@@ -4,6 +4,7 @@ import io.rvi.bench.internal.stored.Catalog;
 import io.rvi.bench.internal.tools.review.Review;
 import io.rvi.bench.internal.tools.review.StoredReview;
 import io.rvi.bench.result.BundleException;
+import io.rvi.bench.testing.Checkout;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class PublishedReview {
   static final Path RESULTS = Path.of("../results");
   static final Path PAGE = RESULTS.resolve("index.html");
+
+  /** A superseded sweep in which Raft was short of CPU time and Kafka missed a rate. */
+  static final String OVERLOADED_SWEEP = "20270104T005208Z-ef518b12";
 
   private static @Nullable Review review;
 
@@ -35,5 +39,14 @@ public final class PublishedReview {
       review = StoredReview.of(entries());
     }
     return review;
+  }
+
+  static List<Catalog.Entry> overloadedSweep() throws BundleException {
+    return List.of(
+        new Catalog(RESULTS, null, note -> {}).describe(Checkout.bundle(OVERLOADED_SWEEP)));
+  }
+
+  public static Review ofOverloadedSweep() throws BundleException {
+    return StoredReview.of(overloadedSweep());
   }
 }

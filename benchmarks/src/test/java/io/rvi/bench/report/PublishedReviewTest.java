@@ -9,6 +9,7 @@ import io.rvi.bench.internal.tools.review.Review;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import io.rvi.bench.stats.Mark;
 import java.awt.geom.Line2D;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,9 +53,17 @@ final class PublishedReviewTest {
 
     assertThat(starved.shownIn(PublishedReview.get().index())).isEmpty();
     assertThat(starved.shownIn(charts.getOrDefault("reports/replicas.svg", ""))).isEmpty();
-    assertThat(starved.shownIn(charts.getOrDefault("reports/rates.svg", "")))
-        .as("the manual's chart of the sweep, which marks its starved points")
-        .hasSizeGreaterThan(1);
+    assertThat(starved.shownIn(charts.getOrDefault("reports/rates.svg", ""))).isEmpty();
+  }
+
+  @Test
+  void shouldMarkTheStarvedPointsInTheChartOfASweep() throws IOException {
+    String chart =
+        PublishedReview.ofOverloadedSweep().indexCharts().getOrDefault("reports/rates.svg", "");
+
+    assertThat(StarvedTimes.of(PublishedReview.overloadedSweep()).shownIn(chart))
+        .hasSizeGreaterThan(1)
+        .contains(Mark.CPU_STARVED.label());
   }
 
   @Test
@@ -116,9 +125,7 @@ final class PublishedReviewTest {
 
   @Test
   void shouldShowTheLatencyOfEachRateBesideTheSustainedRate() throws IOException {
-    String report =
-        Files.readString(
-            PublishedReview.RESULTS.resolve("reports/20270104T005208Z-ef518b12/report.md"));
+    String report = SharedRuns.rendered(PublishedReview.OVERLOADED_SWEEP, ReportFiles.MARKDOWN);
 
     assertThat(report)
         .containsSubsequence(
@@ -130,7 +137,7 @@ final class PublishedReviewTest {
             "p99 latency at 12000 appends/s",
             "Clusters that could not keep up (48000 appends/s) | 0 of 5 | 2 of 5 | 0 of 5")
         .doesNotContain("failures under");
-    assertThat(PublishedReview.get().indexCharts().get("reports/rates.svg"))
+    assertThat(PublishedReview.ofOverloadedSweep().indexCharts().get("reports/rates.svg"))
         .contains("rate/raft-n3-group-1024/48000.p99", "rate/kafka-n3-m2-none-1024/24000.p50")
         .doesNotContain("rate/kafka-n3-m2-none-1024/48000");
   }
@@ -251,8 +258,9 @@ final class PublishedReviewTest {
         .contains("\\[1\\]", "\n1. `rvi:", "p99 limit 10 ms", "(review-appendix.md)")
         .containsOnlyOnce(".svg)");
     assertThat(files.get("figures/recommended.svg"))
-        .contains("distance/kafka-n3-m2-none-1024/2ms.p50", "distance/raft-n3-group-1024/2ms.p50")
-        .doesNotContain(".p99");
+        .contains(
+            "latency/kafka-n3-none-1024/append.response.p99",
+            "latency/raft-n3-group-1024/append.response.p99");
     assertThat(files.get("figures/append-latency.svg"))
         .contains("deployment/isr-n3-m2-none-1024/append.p50")
         .doesNotContain("/kafka-", ".p99");

@@ -390,7 +390,7 @@ final class ReviewPropertiesTest {
   void shouldCallNoTimerCautiousBesideAMiss() {
     for (Page page : PAGES) {
       assertThat(page.text)
-          .doesNotContainPattern("stall limit( calls for|, use).*missed the stall limit");
+          .doesNotContainPattern("stall limit (calls for|needs).*missed the stall limit");
     }
   }
 

@@ -13,8 +13,12 @@ import java.util.stream.Stream;
 /** The result ids of the published figures that are marked CPU STARVED. */
 record StarvedTimes(List<ResultId> ids) {
   static StarvedTimes ofPublished() throws IOException {
+    return of(PublishedReview.entries());
+  }
+
+  static StarvedTimes of(List<Catalog.Entry> entries) throws IOException {
     List<ResultId> ids = new ArrayList<>();
-    for (Catalog.Entry entry : PublishedReview.entries()) {
+    for (Catalog.Entry entry : entries) {
       String bundle = entry.bundle().digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
       entry.bundle().figures().stream()
           .filter(figure -> figure.marks().contains(Mark.CPU_STARVED))

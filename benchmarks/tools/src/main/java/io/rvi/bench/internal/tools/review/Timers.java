@@ -168,7 +168,7 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen, boo
     if (allStalls().allMatch(one -> meets(one, limitMs))) {
       // The reader's own stalls can replace the expected multiple by one that has no margin.
       return stalls.isEmpty() && seen.isPresent()
-          ? "For a margin on the stall limit, use " + setting + "."
+          ? "With a margin, the stall limit needs " + setting + "."
           : "The stall limit calls for " + setting + ".";
     }
     boolean isRefuted =

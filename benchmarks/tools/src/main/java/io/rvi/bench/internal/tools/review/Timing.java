@@ -80,7 +80,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
             .append(Sentence.of(wanted.leastWrite(sizing)).between(" ", ""))
             .say(" ")
             .append(nearest().sentence())
-            .say(needsUnmeasuredFsync() ? " Kafka was measured only without fsync." : ""),
+            .say(needsUnmeasuredFsync() ? " Kafka ran only without fsync." : ""),
         Limit.of(p99, ownNetworks().flatMap(this::ownLatencies).toList()),
         Limit.of(
             timers.verdicts(sizing, wanted.survival().losesZone()),
