@@ -246,6 +246,18 @@ final class PublishedReviewTest {
   }
 
   @Test
+  void shouldChartOnlyMediansIfTheRunHasNoReliableP99() throws IOException {
+    Survival zone = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
+
+    Map<String, String> files =
+        PublishedReview.get().files(new Requirements(zone, 3, 0, 10, 0), new Sentence());
+
+    assertThat(files.get("figures/recommended.svg"))
+        .contains("distance/kafka-n3-m2-none-1024/2ms.p50", "distance/raft-n3-group-1024/2ms.p50")
+        .doesNotContain(".p99");
+  }
+
+  @Test
   void shouldWriteOnePageForOtherReadersAndTheRestInAnAppendix() throws IOException {
     Survival zone = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
 
