@@ -284,12 +284,12 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /** Changes the topology if a selected backend can only run embedded. */
-  void embedIfNeeded(Collection<LogBackend> selected) {
+  void embedIfNeeded(Collection<LogBackend> selected, boolean hasFaults) {
     // The preset brief starts no process, unless the user adds trials to it.
     if (value(RunKeys.PRESET) == Preset.BRIEF
         && value(OneJvm.KEY)
-        && Stream.of("experiment", "lossRecords", "faults")
-            .noneMatch(one -> origin(one).isUsers())) {
+        && !hasFaults
+        && Stream.of("experiment", "lossRecords").noneMatch(one -> origin(one).isUsers())) {
       return;
     }
     String key = RunKeys.TOPOLOGY.key();

@@ -76,7 +76,7 @@ public final class RunConfigReader {
     FaultSchedule faults = ReleasedFields.faults(layers, problems);
     // Check combinations of values only if every value is valid by itself.
     problems.throwIfAny();
-    layers.embedIfNeeded(selected(layers.value(RunKeys.BACKEND)));
+    layers.embedIfNeeded(selected(layers.value(RunKeys.BACKEND)), !faults.entries().isEmpty());
     List<Deviation> deviations = new ArrayList<>(layers.deviations());
     int hosts = hosts(layers, deviations);
     Grid grid = grid(layers, hosts, deviations);
