@@ -10,6 +10,7 @@ import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.link.internal.tcp.Connection;
 import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
+import io.rvi.raft.node.TestGroups;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.Settings;
@@ -109,7 +110,7 @@ final class ScriptedGroup implements AutoCloseable {
   RaftServer.Division start(int node, StateMachine machine, int... voters) throws IOException {
     boolean isNew = !servers.containsKey(node);
     if (!isNew) {
-      replica(node).close();
+      TestGroups.close(List.of(replica(node)));
       Objects.requireNonNull(servers.remove(node)).close();
     }
     Settings resolved = Settings.resolve(RaftSettings.all(), settings);
@@ -359,7 +360,7 @@ final class ScriptedGroup implements AutoCloseable {
   public void close() throws IOException {
     channels.forEach(ManagedChannel::shutdownNow);
     network.release();
-    servers.keySet().forEach(node -> replica(node).close());
+    TestGroups.close(servers.keySet().stream().map(this::replica).toList());
     for (RaftServer server : servers.values()) {
       server.close();
     }
