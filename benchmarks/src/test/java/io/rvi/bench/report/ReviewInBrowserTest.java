@@ -230,7 +230,7 @@ final class ReviewInBrowserTest {
     assertThat(find(".choice").getRect().getY()).isLessThan(find("form").getRect().getY());
     assertThat((List<?>) script(ReportLayoutTest.BROKEN_NUMBERS)).isEmpty();
     find("#recommended .narrow [data-id*=kafka] path").click();
-    Waits.until("the citation", () -> find("#tip").getText().contains("rvi:46eb6d1c3db5#"));
+    Waits.until("the citation", () -> find("#tip").getText().contains("rvi:e152dd4289df#"));
 
     find("[name=crashes] [value='2']").click();
     find("[name=stall]").sendKeys("2000");
