@@ -289,7 +289,8 @@ final class AttachFaultsTest {
 
     assertThat(rvi.smoke(ExitCode.FINE, options + 1))
         .containsPattern("the load has no partition led by brokers \\d and \\d of mine");
-    assertThat(rvi.run(0, "show attach"))
+    assertThat(rvi.run(0, "show attach")).contains("the load did not cover every broker");
+    assertThat(rvi.run(0, "show attach --all"))
         .containsPattern("did not cover every broker: brokers \\d.* and \\d led no partition");
     assertThat(rvi.run(0, "verify " + rvi.bundle().id())).doesNotContain("error");
     assertThat(rvi.smoke(ExitCode.FINE, options + 3)).doesNotContain("no partition");
