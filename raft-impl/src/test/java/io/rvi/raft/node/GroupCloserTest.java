@@ -7,41 +7,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.locks.ReentrantLock;
-import org.apache.ratis.util.AwaitToRun;
 import org.junit.jupiter.api.Test;
 
 final class GroupCloserTest {
   private static final Duration LONG = Duration.ofSeconds(60);
-
-  @Test
-  void shouldCloseALogWhoseEvictingThreadWaitsForItsLock() throws Exception {
-    // given a group that closes like Ratis's log: it holds its lock while it joins the eviction
-    // thread
-    ReentrantLock logLock = new ReentrantLock();
-    CountDownLatch closed = new CountDownLatch(1);
-    AwaitToRun eviction = new AwaitToRun("eviction", () -> waitFor(logLock)).start();
-    Closeable group =
-        () -> {
-          logLock.lock();
-          try {
-            while (!logLock.hasQueuedThreads()) {
-              eviction.signal(); // A signal is lost if the thread is not waiting yet.
-              Thread.onSpinWait();
-            }
-            eviction.close();
-          } finally {
-            logLock.unlock();
-          }
-          closed.countDown();
-        };
-
-    // when
-    new GroupCloser("n1", LONG).closeAll(List.of(group));
-
-    // then
-    assertThat(closed.getCount()).isZero();
-  }
 
   @Test
   void shouldCloseEveryGroupThoughOneFails() {
@@ -71,15 +40,6 @@ final class GroupCloserTest {
     // then closeAll has returned although the group is still closing
     assertThat(never.getCount()).isEqualTo(1);
     never.countDown();
-  }
-
-  private static void waitFor(ReentrantLock lock) {
-    lock.lock();
-    try {
-      assertThat(lock.isHeldByCurrentThread()).isTrue();
-    } finally {
-      lock.unlock();
-    }
   }
 
   private static void await(CountDownLatch latch) {

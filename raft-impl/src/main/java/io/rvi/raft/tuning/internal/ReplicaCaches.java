@@ -46,6 +46,21 @@ public final class ReplicaCaches {
   }
 
   /**
+   * Ends a replica's eviction thread, if it has one. Call this before closing the replica: Ratis
+   * waits for that thread while it holds the log's lock, for which the thread may be waiting.
+   * Interrupting that wait is no remedy, because the interrupt also aborts the log's last fsync.
+   */
+  public static void stopEvicting(RaftServer.Division replica) {
+    RaftLog log;
+    try {
+      log = replica.getRaftLog();
+    } catch (IllegalStateException neverOpened) {
+      return;
+    }
+    RATIS.eviction.get(log).close();
+  }
+
+  /**
    * Returns how many of its retained {@code entries} a replica can have in memory at once, now or
    * after a restart. The result depends only on the log, and not on what happens to be cached. Does
    * not block.
