@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.rvi</groupId>
   <artifactId>rvi-parent</artifactId>
-  <version>1.0.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>rvi: Raft versus ISR</name>
   <description>One replicated-log API, two real replication protocols, measured under the same load and faults.</description>
@@ -24,7 +24,6 @@
     <module>benchmarks/core</module>
     <module>benchmarks/experiments</module>
     <module>benchmarks/tools</module>
-    <module>benchmarks/relocation</module>
     <module>benchmarks</module>
   </modules>
 
@@ -236,6 +235,8 @@
           <systemPropertyVariables>
             <!-- JVMs of tests run side by side, and JMH reads this only once. -->
             <jmh.ignoreLock>true</jmh.ignoreLock>
+            <!-- Tells ReleasedResults whether this is a run of the quick tests. -->
+            <tests.excluded>${tests.excludedGroups}</tests.excluded>
             <junit.jupiter.execution.parallel.enabled>${tests.parallel}</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.parallel.config.executor-service>worker_thread_pool</junit.jupiter.execution.parallel.config.executor-service>
             <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
@@ -469,13 +470,6 @@
       <id>jdk25</id>
       <activation><jdk>[25,)</jdk></activation>
       <properties><gjf.version>1.30.0</gjf.version></properties>
-    </profile>
-    <profile>
-      <!-- The class path of .ci/compat's API check. -->
-      <id>japicmp</id>
-      <dependencies>
-        <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.27.0</version><scope>test</scope></dependency>
-      </dependencies>
     </profile>
   </profiles>
 </project>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.rvi</groupId><artifactId>rvi-parent</artifactId><version>1.0.0</version></parent>
+  <parent><groupId>io.rvi</groupId><artifactId>rvi-parent</artifactId><version>2.0.0-SNAPSHOT</version></parent>
   <artifactId>benchmarks</artifactId>
   <name>rvi benchmarks</name>
 
@@ -14,8 +14,9 @@
     <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><scope>runtime</scope></dependency>
-    <!-- For backend ratis. It must follow raft-impl, because Ratis takes the first metrics that it finds. -->
+    <!-- For backend ratis. The metrics must follow raft-impl, because Ratis takes the first metrics that it finds. -->
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <!-- javac warns about the annotations on ZooKeeperServer unless it can read them. -->
@@ -151,7 +152,7 @@
               <target>
                 <delete dir="${project.build.directory}/manual"/>
                 <copy todir="${project.build.directory}/manual" encoding="UTF-8">
-                  <fileset dir="${project.basedir}/.." includes="README.md CONTRIBUTING.md docs/**/*.md"/>
+                  <fileset dir="${project.basedir}/.." includes="README.md CHANGELOG.md CONTRIBUTING.md docs/**/*.md"/>
                   <filterchain>
                     <tokenfilter>
                       <replaceregex flags="g" pattern="\[([^\]]+)\]\((?:\.\./)*results/reproduce\)" replace="\1 (in the source tree)"/>

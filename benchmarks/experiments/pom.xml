@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.rvi</groupId><artifactId>rvi-parent</artifactId><version>1.0.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.rvi</groupId><artifactId>rvi-parent</artifactId><version>2.0.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>benchmarks-experiments</artifactId>
   <name>rvi benchmarks: experiments</name>
   <description>One package per experiment, with its keys, trials and figures.</description>
@@ -19,8 +19,9 @@
     <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><scope>test</scope></dependency>
-    <!-- For backend ratis. It must follow raft-impl, because Ratis takes the first metrics that it finds. -->
+    <!-- For backend ratis. The metrics must follow raft-impl, because Ratis takes the first metrics that it finds. -->
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -10,6 +10,7 @@ images:
 
 resources:
   - access.yaml
+  - network.yaml
   # Remove this line if you may not create cluster roles. The zones can then be unknown.
   - zones.yaml
   - hosts.yaml

@@ -1,6 +1,8 @@
 # What do crashes, disk losses and power losses cost Raft, ISR and Kafka on one partition? Needs root.
 preset: designs
 experiment: tolerance, outage, durability
+flush: none, group
+deployments: kafka/none
 # The second trial of a count kills the nodes in another order.
 repetitions: 2
 # ZooKeeper then also crashes with the replicas, as it would on shared machines.

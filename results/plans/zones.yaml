@@ -2,4 +2,5 @@
 preset: three-zones
 experiment: deployment
 backend: isr, raft, kafka
+flush: none, group
 deployments: isr/none, raft/group, kafka/none

@@ -31,7 +31,6 @@
         <include>PUBLISHED</include>
         <include>index.json</include>
         <include>index.html</include>
-        <include>superseded/**</include>
         <include>reports/**</include>
         <include>20270101T003230Z-1d65b61e/**</include>
         <include>20270103T093156Z-d551d7ca/**</include>

@@ -6,7 +6,7 @@ backend: isr, raft
 experiment: latency
 # ISR at min ISR 2 needs four replicas, and Raft needs five.
 replicas: 4, 5
-flush: none
+flush: group
 # The proxies that delay the links also count their bytes. This is a round trip of 0.1 ms.
 linkDelay: 50us
 duration: 3s

@@ -1,6 +1,6 @@
 # Is replication a bottleneck within one data centre, with a fast disk and a round trip of 1 ms?
 #   ./rvi run -c benchmarks/src/main/resources/examples/data-centre.yaml
-# About 24 min.
+# About 19 min.
 preset: designs
 backend: isr, raft
 experiment: latency

@@ -1,9 +1,10 @@
 # Latency and throughput against the flush class: what an fsync before each acknowledgement costs.
 #   ./rvi run -c benchmarks/src/main/resources/examples/flush.yaml
-# About 40 min.
+# About 36 min.
 experiment: latency
 replicas: 3
-flush: none, group, each
+flush: group, each, none
+deployments: recommended   # Raft runs only with fsync
 ratePerSecond: 100
 duration: 30s
 saturation: 4s

@@ -5,4 +5,4 @@ backend: [isr, raft]           # swap backends here
 replicas: [3, 5]
 recordBytes: 4KiB
 min.insync.replicas: 2         # of every ISR backend; a list compares values
-flush: each                    # one fsync per request; none is without
+flush: group                   # with fsync; none is without

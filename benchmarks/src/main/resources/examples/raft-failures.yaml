@@ -1,6 +1,6 @@
 # What do crashes and power losses cost Raft on its default transport? Needs root.
 #   ./rvi run -c benchmarks/src/main/resources/examples/raft-failures.yaml
-# About 8 min.
+# About 6 min.
 preset: designs
 backend: raft
 experiment: outage, durability

@@ -4,8 +4,6 @@
 backend: raft, ratis
 experiment: latency
 replicas: 3
-# The transport is a setting too, and unmodified Ratis uses gRPC.
-raft.raft.transport: grpc
 # Unmodified Ratis cannot run without fsync.
 flush: group
 # The load and the method are those of the preset designs.
@@ -23,7 +21,6 @@ ratis:
   raft.server.log.log-metadata.enabled: false
   raft.server.log.append-entries.compose.enabled: false
   raft.server.log.read.lock.enabled: false
-  raft.server.log.appender.wait-time.min: 1ms
   raft.server.log.appender.buffer.byte-limit: 2MB
   raft.server.log.write.buffer.size: 2112KB
   raft.server.log.force.sync.num: 4096

@@ -2,10 +2,10 @@
 #   ./rvi run -c benchmarks/src/main/resources/examples/replicas.yaml
 # Equal n: rows of one n. Equal tolerance (crashes after which writes resume): isr at
 # 2 beside raft at 3, isr at 3 beside raft at 5.
-# About 30 min.
+# About 36 min.
 experiment: latency
 replicas: 2, 3, 4, 5
-flush: none
+flush: group
 ratePerSecond: 200
 duration: 15s
 saturation: 4s

@@ -4,7 +4,7 @@
 backend: isr, raft, kafka
 experiment: outage, detection
 replicas: 3
-flush: none
+flush: group
 min.insync.replicas: 2
 outageRatePerSecond: 100
 outageEvents: none, leader-stop, rolling-restart

@@ -9,9 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaField;
-import com.tngtech.archunit.core.domain.JavaMember;
-import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -24,7 +21,6 @@ import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.load.floor.Floor;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.load.floor.RunningFloor;
 import java.io.IOException;
@@ -38,7 +34,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = Sources.MainCode.class)
@@ -224,7 +219,6 @@ final class ArchitectureTest {
             "DerivedTables: tolerance",
             "DerivedTables: durability",
             "DerivedTables: slow",
-            "FaultFiles: faults",
             "FaultSchedule: faults",
             "SaturationAgainstFloor: rate",
             "Failover: outage");
@@ -251,18 +245,18 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              "io.rvi.bench.*[.$](ExperimentKind|(Outage|Slow|Rate|Durability|Crash|Loss|Fault)[A-Z].*)");
+              "io.rvi.bench.*[.$](Outage|Slow|Rate|Durability|Crash|Loss|Fault)[A-Z].*");
 
   /**
    * Only {@code Rules} may interpret a plan's rules version, which decides how its results are
-   * derived. {@code CellFilter} and {@code RunJson} may also read the version, because they only
-   * copy it into another plan.
+   * derived. {@code CellFilter} may also read the version, because it only copies it into another
+   * plan.
    */
   @ArchTest
   static final ArchRule ONLY_RULES_INTERPRETS_THE_RULES_VERSION =
       noClasses()
           .that()
-          .haveNameNotMatching(".*[.](Plan|Rules|CellFilter|RunJson)")
+          .haveNameNotMatching(".*[.](Plan|Rules|CellFilter)")
           .should()
           .callMethod(Plan.class, "rules")
           .orShould()
@@ -324,8 +318,6 @@ final class ArchitectureTest {
           .should()
           .callMethod(Lab.class, "open", Path.class)
           .orShould()
-          .callMethod(Floor.class, "measure", FloorSpec.class, Path.class, Floor.Timing.class)
-          .orShould()
           .callConstructor(
               RunningFloor.class, FloorSpec.class, List.class, RunningFloor.Route.class);
 
@@ -382,7 +374,7 @@ final class ArchitectureTest {
           .resideInAPackage("org.jsoup..");
 
   @ArchTest
-  static final ArchRule RELEASED_DATA_RUNS_AND_ANALYSES_NOTHING =
+  static final ArchRule RUN_DATA_RUNS_AND_ANALYSES_NOTHING =
       noClasses()
           .that()
           .resideInAPackage("..bench.experiment")
@@ -390,72 +382,4 @@ final class ArchitectureTest {
           .dependOnClassesThat()
           .haveNameMatching(
               "java.util.concurrent.*|.*[.](Files|Cluster|ReplicatedLog|Floor|Bootstrap|ZeroEvents|LoadFigures)");
-
-  @ArchTest
-  static void onlyDeprecatedFacadesCallTrialsAndExperiments(JavaClasses all) {
-    assertThat(
-            released(all)
-                .flatMap(type -> type.getMethods().stream())
-                .filter(
-                    method ->
-                        method.getAccessesFromSelf().stream()
-                            .map(access -> access.getTargetOwner().getPackageName())
-                            .anyMatch(name -> name.matches(".*internal.(trial|experiments).*"))))
-        .isNotEmpty()
-        .allMatch(
-            method ->
-                method.isAnnotatedWith(Deprecated.class)
-                    || method.getOwner().isAnnotatedWith(Deprecated.class));
-  }
-
-  @ArchTest
-  static void releasedSignaturesNameNoInternalType(JavaClasses all) {
-    assertThat(
-            released(all)
-                .flatMap(ArchitectureTest::publicMembers)
-                .flatMap(member -> member.getAllInvolvedRawTypes().stream()))
-        .noneMatch(type -> type.getPackageName().contains(".internal"));
-  }
-
-  /**
-   * Checks that released types have only the listed public members. A public member cannot be
-   * withdrawn after a release, so adding one has to be deliberate.
-   */
-  @ArchTest
-  static void releasedTypesExposeOnlyTheListedMembers(JavaClasses all) throws IOException {
-    assertThat(released(all).map(ArchitectureTest::api).filter(line -> line.contains(" ")))
-        .as("move new behaviour to an internal package, or list it in experiment-api.txt")
-        .containsExactlyInAnyOrderElementsOf(
-            Files.readAllLines(Path.of("src/test/resources/experiment-api.txt")));
-  }
-
-  /**
-   * Returns a type's name followed by the names of its public members, except record components and
-   * enum constants.
-   */
-  private static String api(JavaClass type) {
-    return type.getName().substring(type.getPackageName().length() + 1)
-        + publicMembers(type)
-            .filter(member -> !(type.isEnum() && member instanceof JavaField))
-            .filter(
-                member ->
-                    !(type.isRecord()
-                        && member instanceof JavaMethod method
-                        && method.getParameters().isEmpty()
-                        && type.tryGetField(method.getName()).isPresent()))
-            .map(member -> " " + member.getName())
-            .filter(name -> !name.matches(" (equals|hashCode|toString|values|valueOf)"))
-            .sorted()
-            .collect(Collectors.joining());
-  }
-
-  private static Stream<JavaClass> released(JavaClasses all) {
-    return all.getPackage("io.rvi.bench.experiment").getClasses().stream()
-        .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC));
-  }
-
-  private static Stream<JavaMember> publicMembers(JavaClass type) {
-    return type.getMembers().stream()
-        .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC));
-  }
 }

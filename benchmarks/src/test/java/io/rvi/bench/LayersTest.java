@@ -6,7 +6,6 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import java.io.IOException;
@@ -34,6 +33,20 @@ final class LayersTest {
   private static final String ROOT = "io.rvi.bench.";
 
   /**
+   * Classes and methods in low packages that know every experiment. They count as entry points, so
+   * the layers between cannot call them.
+   */
+  private static final List<String> ENTRY_POINTS =
+      List.of(
+          "config.ConfigLayers",
+          "config.PresetValues",
+          "config.RunKeys.all",
+          "config.UnusedKeys",
+          "config.WorkloadLoader",
+          "experiment.Plan.circumstances",
+          "experiment.Plan.withCalibration");
+
+  /**
    * The README's table of layers. It is read on first use, because Maven discovers tests in another
    * working directory.
    */
@@ -46,12 +59,6 @@ final class LayersTest {
 
     static final int TOP = ROWS.size() - 1;
 
-    /** Classes and methods that count as entry points (the top layer), whatever their package. */
-    static final List<String> FACADES =
-        lines("src/test/resources/facades.txt")
-            .filter(line -> !line.isBlank() && !line.startsWith("#"))
-            .toList();
-
     private Table() {}
   }
 
@@ -61,18 +68,18 @@ final class LayersTest {
             uses(all)
                 .filter(use -> layer(use.origin()) < layer(use.target()))
                 .map(Use::description))
-        .as("move the code, or list a released entry point in facades.txt")
+        .as("move the code to a layer that may use its target")
         .isEmpty();
   }
 
   @ArchTest
-  static void everyFacadeIsReleasedAndPointsUpwards(JavaClasses all) {
+  static void everyListedEntryPointUsesAHigherLayer(JavaClasses all) {
     Set<String> needed =
         uses(all)
             .filter(use -> unlisted(use.origin()) < layer(use.target()))
-            .flatMap(use -> facade(use.origin().name()).stream())
+            .flatMap(use -> listed(use.origin().name()).stream())
             .collect(Collectors.toSet());
-    assertThat(Table.FACADES)
+    assertThat(ENTRY_POINTS)
         .containsExactlyInAnyOrderElementsOf(needed)
         .noneMatch(name -> name.contains("internal."));
   }
@@ -84,17 +91,14 @@ final class LayersTest {
   }
 
   /** A class, or a member such as {@code experiment.Plan.of}. */
-  private record Code(String name, JavaClass type, boolean isDeprecated) {
+  private record Code(String name, JavaClass type) {
     static Code of(JavaClass type) {
       JavaClass base = type.getBaseComponentType();
-      return new Code(LayersTest.name(base), base, base.isAnnotatedWith(Deprecated.class));
+      return new Code(LayersTest.name(base), base);
     }
 
-    Code member(String member, Optional<? extends JavaMember> found) {
-      return new Code(
-          name + "." + member,
-          type,
-          isDeprecated || found.filter(one -> one.isAnnotatedWith(Deprecated.class)).isPresent());
+    Code member(String member) {
+      return new Code(name + "." + member, type);
     }
   }
 
@@ -113,8 +117,8 @@ final class LayersTest {
     Code origin = Code.of(dependency.getOriginClass());
     Code target = Code.of(dependency.getTargetClass());
     for (JavaAccess<?> access : dependency.convertTo(JavaAccess.class)) {
-      origin = origin.member(access.getOrigin().getName(), Optional.of(access.getOrigin()));
-      target = target.member(access.getTarget().getName(), access.getTarget().resolveMember());
+      origin = origin.member(access.getOrigin().getName());
+      target = target.member(access.getTarget().getName());
     }
     return new Use(origin, target, dependency.getDescription());
   }
@@ -124,25 +128,23 @@ final class LayersTest {
   }
 
   private static int layer(Code code) {
-    return facade(code.name()).isPresent() ? Table.TOP : unlisted(code);
+    return listed(code.name()).isPresent() ? Table.TOP : unlisted(code);
   }
 
   /**
-   * Returns the layer for a class or member that is not listed as a facade. Such code still counts
-   * as an entry point, in the top layer, if the table lists it under "Entry points", if it is
-   * deprecated, or if its module is higher than the module that the table lists for its package.
+   * Returns the layer for a class or member that is not in {@link #ENTRY_POINTS}. Such code still
+   * counts as an entry point, in the top layer, if the table lists it under "Entry points" or if
+   * its module is higher than the module that the table lists for its package.
    */
   private static int unlisted(Code code) {
     int row = tabled(code.name());
     String text = Table.ROWS.get(row);
     boolean isAbovePackage = !text.startsWith("| " + Sources.module(code.type()) + " |");
-    return text.contains("| Entry points |") || code.isDeprecated() || isAbovePackage
-        ? Table.TOP
-        : row;
+    return text.contains("| Entry points |") || isAbovePackage ? Table.TOP : row;
   }
 
-  private static Optional<String> facade(String name) {
-    return prefixes(name).filter(Table.FACADES::contains).findFirst();
+  private static Optional<String> listed(String name) {
+    return prefixes(name).filter(ENTRY_POINTS::contains).findFirst();
   }
 
   private static int tabled(String name) {

@@ -10,7 +10,9 @@ import io.rvi.api.Flush;
  *
  * <ul>
  *   <li>Without {@code FLUSH_NONE}, {@code FLUSH_GROUP} or {@code FLUSH_EACH}, it skips that flush
- *       class (a value of the {@code flush} setting, which says when a replica must fsync).
+ *       class (a value of the {@code flush} setting, which says when a replica must fsync). A
+ *       backend that lacks only {@code FLUSH_GROUP} runs that class too, and is then started with
+ *       {@code flush=each}.
  *   <li>Without {@code EMBEDDED}, which no {@code ServerBackend} has, it skips everything under
  *       {@code topology=embedded}.
  *   <li>Without {@code PROCESSES}, it uses {@code topology=embedded} for every backend. It skips

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -46,8 +47,9 @@ public final class Settings {
     for (Map.Entry<String, String> entry : new TreeMap<>(given).entrySet()) {
       Setting<?> setting = byKey.get(entry.getKey());
       if (setting == null) {
+        String key = entry.getKey();
         throw new SettingException(
-            entry.getKey(), "no such key" + suggestion(entry.getKey(), byKey.keySet()));
+            key, removal(key).orElseGet(() -> "no such key" + suggestion(key, byKey.keySet())));
       }
       setting.parse(entry.getValue());
     }
@@ -75,6 +77,11 @@ public final class Settings {
     copy.put(setting.key(), setting.type().writer().apply(Objects.requireNonNull(value)));
     setting.parse(copy.getOrDefault(setting.key(), ""));
     return new Settings(copy);
+  }
+
+  /** Returns what to do instead if a key, in any spelling, has been removed from a backend. */
+  public static Optional<String> removal(String key) {
+    return RemovedKeys.remedy(key);
   }
 
   /**

@@ -8,10 +8,10 @@
  * index of each offset, and what each producer has already appended.
  *
  * <p>The subpackages are {@code node} (the server), {@code client}, {@code machine} (replicated
- * state), {@code wire} (messages), {@code link} (connections to nodes), {@code transport} (the TCP
- * and gRPC transports between nodes), {@code storage} (direct access to Ratis's log files), {@code
- * tuning} (reflective access to Ratis), {@code config} (settings) and {@code metrics} (disables
- * Ratis's metrics). Read {@link io.rvi.raft.node.RaftNode} first.
+ * state), {@code wire} (messages), {@code link} (connections to nodes), {@code transport} (the
+ * transport between nodes), {@code storage} (direct access to Ratis's log files), {@code tuning}
+ * (reflective access to Ratis), {@code config} (settings) and {@code metrics} (disables Ratis's
+ * metrics). Read {@link io.rvi.raft.node.RaftNode} first.
  */
 @NullMarked
 package io.rvi.raft;

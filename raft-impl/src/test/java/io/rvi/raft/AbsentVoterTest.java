@@ -3,33 +3,26 @@ package io.rvi.raft;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.rvi.raft.link.internal.Transport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests that a candidate keeps trying to connect to an absent voter, so that it notices at once
  * when the voter returns.
  */
 final class AbsentVoterTest {
-  /**
-   * The number of connection attempts to wait for. With gRPC's own backoff, this many attempts
-   * would take more than twenty minutes.
-   */
+  /** The number of connection attempts to wait for, which a growing backoff would not reach. */
   private static final int DIALS = 20;
 
-  @ParameterizedTest
-  @EnumSource(Transport.class)
-  void shouldDialAgainAfterEachFailedVoteRequest(Transport transport, @TempDir Path root)
-      throws Exception {
+  @Test
+  void shouldDialAgainAfterEachFailedVoteRequest(@TempDir Path root) throws Exception {
     AtomicInteger dials = new AtomicInteger();
-    try (ScriptedGroup group = new ScriptedGroup(root, transport);
+    try (ScriptedGroup group = new ScriptedGroup(root);
         ServerSocket absent =
             new ServerSocket(
                 group.endpoint(2).port(), 0, InetAddress.getByName(group.endpoint(2).host()))) {
@@ -39,7 +32,7 @@ final class AbsentVoterTest {
       await(
           DIALS + " attempts to connect",
           () -> {
-            assertThatExceptionOfType(group.failure()).isThrownBy(() -> group.campaign(1, 2));
+            assertThatExceptionOfType(IOException.class).isThrownBy(() -> group.campaign(1, 2));
             return dials.get() >= DIALS;
           });
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Models a new process by a class loader that has loaded nothing of the class path yet. Tests never
- * close it, because gRPC's threads still load classes while they shut down.
+ * close it, because Netty's threads still load classes while they shut down.
  */
 final class ColdLoader extends URLClassLoader {
   private static final String SHADED = "org.apache.ratis.thirdparty.io.";
@@ -29,7 +29,7 @@ final class ColdLoader extends URLClassLoader {
     }
   }
 
-  /** Whether a class of Ratis's copy of gRPC or Netty, such as {@code grpc.Server}, is loaded. */
+  /** Whether a class of Ratis's copy of Netty, such as {@code netty.channel.Channel}, is loaded. */
   boolean hasLoaded(String shadedName) {
     return findLoadedClass(SHADED + shadedName) != null;
   }

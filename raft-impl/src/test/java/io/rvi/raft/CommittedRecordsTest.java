@@ -181,9 +181,9 @@ final class CommittedRecordsTest {
       NodeLink link =
           NodeLink.to(OWNER, toOwner.listen(), RatisProperties.client(Settings.defaults()));
       try {
-        ByteString query = Query.Standings.withCommits(List.of(group)).encode();
+        ByteString query = new Query.Standings(List.of(group)).encode();
         ByteString answer = link.ask(RaftGroupId.randomId(), query).get().getMessage().getContent();
-        assertThat(Standing.parse(answer, 1)).containsExactly(Standing.OPENING);
+        assertThat(Standing.parse(answer)).containsExactly(Standing.OPENING);
       } finally {
         link.close();
         Files.delete(file);

@@ -3,7 +3,6 @@ package io.rvi.raft;
 import static io.rvi.raft.ScriptedGroup.entries;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.raft.link.internal.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,30 +17,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests how a leader finds the last entry that it shares with a follower whose log has diverged.
  */
 @Tag("slow")
-@ParameterizedClass
-@EnumSource(Transport.class)
 final class DivergedFollowerTest {
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
   private static final long LOG_END = 1_000;
 
-  private final Transport transport;
   private ScriptedGroup group;
   private RaftServer.Division follower;
 
-  DivergedFollowerTest(Transport transport) {
-    this.transport = transport;
-  }
-
   @BeforeEach
   void startFollower(@TempDir Path root) throws Exception {
-    group = new ScriptedGroup(root, transport);
+    group = new ScriptedGroup(root);
     follower = group.start(1, 1, 2, 3);
     assertThat(group.send(1, entries(1, 0, 0, LOG_END)).get()).isEqualTo(LOG_END - 1);
   }

@@ -5,7 +5,6 @@ import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.rvi.raft.link.internal.Transport;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
@@ -25,17 +24,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests what a real follower stores and acknowledges when its append thread or its disk is delayed.
  */
 @Tag("slow")
-@ParameterizedClass
-@EnumSource(Transport.class)
 final class FollowerAppendTest {
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
   private static final String COMPOSE = "raft.server.log.append-entries.compose.enabled";
@@ -49,7 +44,6 @@ final class FollowerAppendTest {
 
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final Disk disk = new Disk();
-  private final Transport transport;
   private ScriptedGroup group;
 
   /**
@@ -71,13 +65,9 @@ final class FollowerAppendTest {
     }
   }
 
-  FollowerAppendTest(Transport transport) {
-    this.transport = transport;
-  }
-
   @BeforeEach
   void createGroup(@TempDir Path root) throws IOException {
-    group = new ScriptedGroup(root, transport);
+    group = new ScriptedGroup(root);
   }
 
   @AfterEach
@@ -112,7 +102,7 @@ final class FollowerAppendTest {
     CompletableFuture<Long> stalled =
         stallAfterTermCheck(followerWith(1), entries(1, 1, 1, POOLED_END));
 
-    assertThatExceptionOfType(group.failure()).isThrownBy(() -> group.requestVote(2, 1));
+    assertThatExceptionOfType(IOException.class).isThrownBy(() -> group.requestVote(2, 1));
 
     released.complete(null);
     assertThat(stalled.get()).isEqualTo(POOLED_END - 1);

@@ -6,7 +6,6 @@ import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.rvi.raft.link.internal.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,26 +26,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests real Ratis servers in the states that a failure during a voter change leaves behind. */
 @Tag("slow")
-@ParameterizedClass
-@EnumSource(Transport.class)
 final class InterruptedVoterChangeTest {
-  private final Transport transport;
-  private ScriptedGroup group;
 
-  InterruptedVoterChangeTest(Transport transport) {
-    this.transport = transport;
-  }
+  private ScriptedGroup group;
 
   @BeforeEach
   void createGroup(@TempDir Path root) throws IOException {
-    group = new ScriptedGroup(root, transport);
+    group = new ScriptedGroup(root);
   }
 
   @AfterEach
@@ -93,7 +84,7 @@ final class InterruptedVoterChangeTest {
   void shouldRefuseTheVoteOfAnEmptyJoiningReplica() throws Exception {
     group.start(2, 1, 3);
 
-    assertThatExceptionOfType(group.failure())
+    assertThatExceptionOfType(IOException.class)
         .isThrownBy(() -> group.requestVote(1, 2))
         .withMessageContaining("STARTING");
   }
@@ -111,7 +102,7 @@ final class InterruptedVoterChangeTest {
     assertThat(group.send(2, refill).get()).as("acknowledged index").isEqualTo(-1);
     assertThat(joining.getRaftLog().getNextIndex()).isOne();
 
-    assertThatExceptionOfType(group.failure())
+    assertThatExceptionOfType(IOException.class)
         .isThrownBy(() -> group.requestVote(1, 2))
         .withMessageContaining("STARTING");
     assertThat(joining.getInfo().getCurrentTerm()).isEqualTo(1);
@@ -137,17 +128,12 @@ final class InterruptedVoterChangeTest {
         .isThrownBy(() -> group.configure(1, 1, 2, 3, 4))
         .withMessageContaining("NOPROGRESS");
 
-    if (transport == Transport.GRPC) {
-      await(
-          "an election, which recreates the appenders",
-          () -> leader.getInfo().getCurrentTerm() > 2);
-    } else { // The TCP appender survives the failure, so no election is needed.
-      write(leader);
-      long end = leader.getRaftLog().getNextIndex();
-      await(
-          "both voters to have the write",
-          () -> voters.stream().allMatch(voter -> voter.getRaftLog().getNextIndex() == end));
-    }
+    // The appender survives the failure, so no election is needed.
+    write(leader);
+    long end = leader.getRaftLog().getNextIndex();
+    await(
+        "both voters to have the write",
+        () -> voters.stream().allMatch(voter -> voter.getRaftLog().getNextIndex() == end));
   }
 
   @Test

@@ -4,7 +4,6 @@ import static io.rvi.raft.ScriptedGroup.entries;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.node.TestGroups;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the close of a log that still has Ratis's eviction thread, as logs on gRPC do. */
+/** Tests the close of a log that still has Ratis's eviction thread, as one that is opening does. */
 @Tag("slow")
 final class LogCloseTest {
   private static final int ENTRIES = 3;
@@ -26,7 +25,7 @@ final class LogCloseTest {
   @Test
   void shouldEndTheEvictionThreadBeforeTakingTheLockOfTheLog(@TempDir Path root) throws Exception {
     Set<Thread> earlier = evictionThreads();
-    try (var group = new ScriptedGroup(root, Transport.GRPC)) {
+    try (var group = new ScriptedGroup(root)) {
       group.set("flush", "none");
       RaftServer.Division replica = group.start(1, 1, 2, 3);
       assertThat(group.send(1, entries(1, 1, 0, ENTRIES)).join()).isEqualTo(ENTRIES - 1);

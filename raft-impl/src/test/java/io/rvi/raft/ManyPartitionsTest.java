@@ -13,6 +13,7 @@ import io.rvi.contract.EmbeddedClusters;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -28,8 +29,8 @@ final class ManyPartitionsTest {
   private static final int BATCH_BYTES = 1_024;
 
   /**
-   * A partition count that is high enough for groups to share heartbeats. It also exceeds the
-   * number of new replicas that a node reports to the catalog at once.
+   * A partition count that exceeds the number of new replicas that a node reports to the catalog at
+   * once.
    */
   private static final int MANY = 36;
 
@@ -44,7 +45,7 @@ final class ManyPartitionsTest {
       client.createTopic("t", MANY, 3).get();
       assertThat(appendToAll(client)).containsOnly(0L);
 
-      // Followers learn of the last commit only from heartbeats, which are shared here.
+      // Followers learn of the last commit only from heartbeats.
       await(
           "every replica to know the commit",
           () ->
@@ -58,8 +59,7 @@ final class ManyPartitionsTest {
       cluster.kill(cluster.nodes().get(0));
       assertThat(appendToAll(client)).containsOnly(1L);
 
-      // After this, every majority needs the restarted node. The leaders throttled their retries to
-      // that node while it was down.
+      // After this, every majority needs the restarted node.
       cluster.start(cluster.nodes().get(0));
       cluster.kill(cluster.nodes().get(1));
       assertThat(appendToAll(client)).containsOnly(2L);
@@ -68,48 +68,54 @@ final class ManyPartitionsTest {
 
   @Test
   void shouldPipelineOnlyFullBatchesWhileOtherPartitionsFillTheLeadersWindow() throws Exception {
-    CompletableFuture<Void> arrived = new CompletableFuture<>();
+    CompletableFuture<Void> armed = new CompletableFuture<>();
     CompletableFuture<Void> released = new CompletableFuture<>();
-    // On gRPC, the client has decided on each append by the time that the call returns.
     Map<String, String> settings =
         Map.of(
             "request.deadline", "60s",
             "inFlight", "3",
-            "batchBytes", BATCH_BYTES + "B",
-            "raft.transport", "grpc");
+            "batchBytes", BATCH_BYTES + "B");
     try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(1, settings)) {
       // given two partitions whose leader has stopped replying
       LogClient client = cluster.connect("client", Map.of("failureDetection", "60s"));
-      client.createTopic("t", 2, 1).get();
+      client.createTopic("t", 3, 1).get();
       ReplicatedLog crowded = client.open("t", 0);
       ReplicatedLog alone = client.open("t", 1);
-      crowded.append(new byte[1]).get();
-      alone.append(new byte[1]).get();
+      ReplicatedLog trigger = client.open("t", 2);
+      Stream.of(crowded, alone, trigger).forEach(log -> log.append(new byte[1]).join());
+      AtomicBoolean isTrigger = new AtomicBoolean(true);
       CodeInjectionForTesting.put(
           ON_WRITE,
           (local, remote, arguments) -> {
-            arrived.complete(null);
-            released.join();
+            (isTrigger.getAndSet(false) ? armed : released).join();
             return true;
           });
       try {
-        var unused = alone.append(new byte[1]);
-        arrived.get();
-
-        // when
-        var first = Stream.of(1, 1, 1).map(bytes -> alone.append(new byte[bytes])).toList();
-        var second =
-            Stream.of(1, BATCH_BYTES, 1).map(bytes -> crowded.append(new byte[bytes])).toList();
+        // when another partition's callback appends, so that the client decides on each record at
+        // once
+        var appends =
+            trigger
+                .append(new byte[1])
+                .thenApply(
+                    done -> List.of(append(alone, 1, 1, 1, 1), append(crowded, 1, BATCH_BYTES, 1)));
+        armed.complete(null);
+        var first = appends.get().get(0);
+        var second = appends.get().get(1);
         client.close();
 
         // then
-        assertThat(first).map(ManyPartitionsTest::wasSent).containsExactly(true, true, false);
+        assertThat(first).map(ManyPartitionsTest::wasSent).containsExactly(true, true, true, false);
         assertThat(second).map(ManyPartitionsTest::wasSent).containsExactly(true, true, false);
       } finally {
         CodeInjectionForTesting.remove(ON_WRITE);
+        armed.complete(null);
         released.complete(null);
       }
     }
+  }
+
+  private static List<CompletableFuture<Appended>> append(ReplicatedLog log, int... sizes) {
+    return IntStream.of(sizes).mapToObj(bytes -> log.append(new byte[bytes])).toList();
   }
 
   private static boolean wasSent(CompletableFuture<Appended> append) {

@@ -12,21 +12,18 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** Tests what a leader does while a follower is down. */
 @Tag("slow")
 final class PacingTest {
   private static final long WATCHED_MS = 3_000;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"tcp", "grpc"})
-  void shouldNotKeepAProcessorBusyWhileAFollowerIsDown(String transport) throws Exception {
+  @Test
+  void shouldNotKeepAProcessorBusyWhileAFollowerIsDown() throws Exception {
     // given an idle partition with one follower down
     try (ContractCluster cluster =
-            EmbeddedClusters.of(new RaftBackend())
-                .create(3, Map.of("request.deadline", "30s", "raft.transport", transport));
+            EmbeddedClusters.of(new RaftBackend()).create(3, Map.of("request.deadline", "30s"));
         LogClient client = cluster.connect("pacing", Map.of())) {
       client.createTopic("t", 1, 3).get();
       client.open("t", 0).append(new byte[1]).get();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares a real log of many packed segments with a list of the entries that it was sent. */
 @Tag("slow")
@@ -33,11 +33,10 @@ final class PackedLogTest {
   @TempDir private Path root;
 
   @ParameterizedTest
-  @CsvSource({"tcp, 1", "tcp, 2", "grpc, 3"})
-  void shouldKeepItsEntriesThroughTruncationRetentionAndRestarts(String transport, long seed)
-      throws IOException {
+  @ValueSource(longs = {1, 2, 3})
+  void shouldKeepItsEntriesThroughTruncationRetentionAndRestarts(long seed) throws IOException {
     Random random = new Random(seed);
-    try (var partition = start(Map.of(SEGMENT, "4KiB", "raft.transport", transport))) {
+    try (var partition = start(Map.of(SEGMENT, "4KiB"))) {
       for (int round = 1; round <= 30; round++) {
         append(partition, random, 50 + random.nextInt(100));
         assertMatches(partition.log());

@@ -3,7 +3,7 @@ package io.rvi.raft;
 import static io.rvi.raft.ScriptedGroup.entries;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.raft.tuning.DirectRequests;
+import io.rvi.raft.tuning.internal.RoutineAppends;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
@@ -40,17 +40,11 @@ final class RoutineAppendTest {
       assertThat(isRoutine(follower, 1, 2, 2)).as("a heartbeat").isTrue();
       assertThat(isRoutine(follower, 2, 2, 3)).as("a later term").isFalse();
       assertThat(isRoutine(follower, 1, 1, 3)).as("an overlap").isFalse();
-      assertThat(requests(follower).isRoutine(follower, entries(1, 0, 2, 2).build()))
+      assertThat(routine(follower).test(follower, entries(1, 0, 2, 2).build()))
           .as("a conflict")
           .isFalse();
       assertThat(isRoutine(follower, 1, 2, 1_000)).as("many entries").isFalse();
-      assertThat(
-              new DirectRequests(follower.getRaftServer(), fenced -> true)
-                  .isRoutine(follower, entries(1, 1, 2, 3).build()))
-          .as("during a vote")
-          .isFalse();
-      assertThat(
-              requests(follower).isRoutine(follower, RaftClientRequestProto.getDefaultInstance()))
+      assertThat(routine(follower).test(follower, RaftClientRequestProto.getDefaultInstance()))
           .as("a client's append")
           .isFalse();
 
@@ -81,11 +75,11 @@ final class RoutineAppendTest {
     }
   }
 
-  private static DirectRequests requests(RaftServer.Division replica) {
-    return new DirectRequests(replica.getRaftServer(), fenced -> false);
+  private static RoutineAppends routine(RaftServer.Division replica) {
+    return new RoutineAppends(replica.getRaftServer().getProperties());
   }
 
   private static boolean isRoutine(RaftServer.Division follower, long term, long first, long end) {
-    return requests(follower).isRoutine(follower, entries(term, 1, first, end).build());
+    return routine(follower).test(follower, entries(term, 1, first, end).build());
   }
 }

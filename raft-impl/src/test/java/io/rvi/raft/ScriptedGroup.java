@@ -6,7 +6,6 @@ import io.rvi.api.NodeId;
 import io.rvi.contract.FreePorts;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.config.RatisProperties;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.link.internal.tcp.Connection;
 import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
@@ -27,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -40,7 +38,6 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftGroup;
@@ -52,10 +49,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
@@ -68,10 +61,8 @@ final class ScriptedGroup implements AutoCloseable {
   private static final int NODES = 4;
 
   private final Path root;
-  private final Transport transport;
   private final NetworkThread network = new NetworkThread("scripted");
   private final List<Endpoint> endpoints = new ArrayList<>();
-  private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
   private final Map<Integer, RaftServer> servers = new ConcurrentHashMap<>();
   private final Map<String, String> settings =
       new HashMap<>(
@@ -83,13 +74,8 @@ final class ScriptedGroup implements AutoCloseable {
               "raft.server.rpc.first-election.timeout.max", "601s"));
 
   ScriptedGroup(Path root) throws IOException {
-    this(root, Transport.TCP);
-  }
 
-  ScriptedGroup(Path root, Transport transport) throws IOException {
     this.root = root;
-    this.transport = transport;
-    set(Transport.KEY, transport.text());
     while (endpoints.size() < NODES) {
       Endpoint endpoint = FreePorts.next();
       if (!endpoints.contains(endpoint)) {
@@ -199,37 +185,17 @@ final class ScriptedGroup implements AutoCloseable {
       int node, AppendEntriesRequestProto.Builder request) {
     CompletableFuture<AppendEntriesReplyProto> result = new CompletableFuture<>();
     AppendEntriesRequestProto built = request.setServerRequest(header(3, node)).build();
-    if (transport == Transport.TCP) {
-      connect(node)
-          .call(
-              Frame.Kind.APPEND,
-              built,
-              null,
-              (reply, failure) ->
-                  result.complete(
-                      reply instanceof AppendEntriesReplyProto answer
-                          ? answer
-                          : AppendEntriesReplyProto.getDefaultInstance()));
-      return result.orTimeout(30, TimeUnit.SECONDS);
-    }
-    StreamObserver<AppendEntriesReplyProto> replies =
-        new StreamObserver<>() {
-          @Override
-          public void onNext(AppendEntriesReplyProto reply) {
-            result.complete(reply);
-          }
 
-          @Override
-          public void onError(Throwable failure) {
-            onCompleted();
-          }
-
-          @Override
-          public void onCompleted() {
-            result.complete(AppendEntriesReplyProto.getDefaultInstance());
-          }
-        };
-    RaftServerProtocolServiceGrpc.newStub(channel(node)).appendEntries(replies).onNext(built);
+    connect(node)
+        .call(
+            Frame.Kind.APPEND,
+            built,
+            null,
+            (reply, failure) ->
+                result.complete(
+                    reply instanceof AppendEntriesReplyProto answer
+                        ? answer
+                        : AppendEntriesReplyProto.getDefaultInstance()));
     return result.orTimeout(30, TimeUnit.SECONDS);
   }
 
@@ -244,12 +210,8 @@ final class ScriptedGroup implements AutoCloseable {
             .setCandidateTerm(2)
             .setCandidateLastEntry(TermIndex.valueOf(1, 0).toProto())
             .build();
-    return transport == Transport.TCP
-        ? (RequestVoteReplyProto)
-            connect(voter).await(Frame.Kind.VOTE, request, Duration.ofSeconds(30))
-        : RaftServerProtocolServiceGrpc.newBlockingStub(channel(voter))
-            .withDeadlineAfter(30, TimeUnit.SECONDS)
-            .requestVote(request);
+    return (RequestVoteReplyProto)
+        connect(voter).await(Frame.Kind.VOTE, request, Duration.ofSeconds(30));
   }
 
   /** Sends a snapshot as node 3. Returns the result, or empty if the request fails. */
@@ -257,58 +219,24 @@ final class ScriptedGroup implements AutoCloseable {
     InstallSnapshotRequestProto built =
         request.toBuilder().setServerRequest(header(3, node)).build();
     CompletableFuture<Optional<InstallSnapshotResult>> result = new CompletableFuture<>();
-    if (transport == Transport.TCP) {
-      connect(node)
-          .call(
-              Frame.Kind.SNAPSHOT,
-              built,
-              null,
-              (reply, failure) ->
-                  result.complete(
-                      reply instanceof InstallSnapshotReplyProto answer
-                          ? Optional.of(answer.getResult())
-                          : Optional.empty()));
-    } else {
-      StreamObserver<InstallSnapshotReplyProto> replies =
-          new StreamObserver<>() {
-            @Override
-            public void onNext(InstallSnapshotReplyProto reply) {
-              result.complete(Optional.of(reply.getResult()));
-            }
 
-            @Override
-            public void onError(Throwable failure) {
-              onCompleted();
-            }
+    connect(node)
+        .call(
+            Frame.Kind.SNAPSHOT,
+            built,
+            null,
+            (reply, failure) ->
+                result.complete(
+                    reply instanceof InstallSnapshotReplyProto answer
+                        ? Optional.of(answer.getResult())
+                        : Optional.empty()));
 
-            @Override
-            public void onCompleted() {
-              result.complete(Optional.empty());
-            }
-          };
-      RaftServerProtocolServiceGrpc.newStub(channel(node)).installSnapshot(replies).onNext(built);
-    }
     return result.orTimeout(30, TimeUnit.SECONDS).join();
   }
 
-  /** Returns the type of exception that a vote request throws if it gets no reply. */
-  Class<? extends Exception> failure() {
-    return transport == Transport.TCP ? IOException.class : StatusRuntimeException.class;
-  }
-
-  /** A new TCP connection to a node. */
+  /** A new connection to a node. */
   Connection connect(int node) {
     return new Connection(network, endpoint(node), 1 << 20, new Connection.Listener() {});
-  }
-
-  private ManagedChannel channel(int node) {
-    ManagedChannel channel =
-        NettyChannelBuilder.forAddress(endpoint(node).host(), endpoint(node).port())
-            .proxyDetector(address -> null)
-            .usePlaintext()
-            .build();
-    channels.add(channel);
-    return channel;
   }
 
   /** Makes a running node request another node's vote, over the candidate's own transport. */
@@ -358,7 +286,6 @@ final class ScriptedGroup implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    channels.forEach(ManagedChannel::shutdownNow);
     network.release();
     TestGroups.close(servers.keySet().stream().map(this::replica).toList());
     for (RaftServer server : servers.values()) {

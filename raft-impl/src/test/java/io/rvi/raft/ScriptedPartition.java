@@ -2,7 +2,6 @@ package io.rvi.raft;
 
 import static io.rvi.raft.Waits.await;
 
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.machine.PartitionMachine;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.internal.SnapshotStore;
@@ -52,10 +51,7 @@ public final class ScriptedPartition implements AutoCloseable {
   private static RaftServer.Division start(ScriptedGroup group) throws IOException {
     var machine = new PartitionMachine(new FollowerHost(new CompletableFuture<>()));
     RaftServer.Division replica = group.start(1, machine, 1, 2, 3);
-    if (Transport.requiredBy(replica.getRaftServer().getProperties()).orElseThrow()
-        == Transport.TCP) {
-      ReplicaCaches.bound(replica);
-    }
+    ReplicaCaches.bound(replica);
     DiscardedEntries.keepNoContexts(replica);
     return replica;
   }

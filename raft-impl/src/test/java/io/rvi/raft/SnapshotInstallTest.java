@@ -4,7 +4,6 @@ import static io.rvi.raft.ScriptedGroup.entries;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.machine.PartitionMachine;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.internal.Snapshot;
@@ -31,29 +30,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests how a real follower installs a snapshot. The follower has the entries 0 to 9 of term 1,
  * which are committed up to index 2.
  */
 @Tag("slow")
-@ParameterizedClass
-@EnumSource(Transport.class)
 final class SnapshotInstallTest {
-  private final Transport transport;
   private final CompletableFuture<Throwable> logFailure = new CompletableFuture<>();
   private ScriptedGroup group;
   private RaftServer.Division follower;
 
-  SnapshotInstallTest(Transport transport) {
-    this.transport = transport;
-  }
-
   @BeforeEach
   void fillFollower(@TempDir Path root) throws IOException {
-    group = new ScriptedGroup(root, transport);
+    group = new ScriptedGroup(root);
     group.set("raft.server.rpc.request.timeout", "20s");
     follower = group.start(1, new PartitionMachine(new FollowerHost(logFailure)), 1, 2, 3);
     assertThat(group.send(1, entries(1, 0, 0, 10).setLeaderCommit(2)).join()).isEqualTo(9);

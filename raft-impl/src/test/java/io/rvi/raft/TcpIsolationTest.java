@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a bad connection or a slow disk delays no other work on the TCP transport. */
+/** Tests that a bad connection or a slow disk delays no other work. */
 @Tag("slow")
 final class TcpIsolationTest {
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
@@ -55,10 +55,10 @@ final class TcpIsolationTest {
   @ValueSource(
       strings = {
         "474554202f20485454502f312e31", // An HTTP request.
-        "72020200000000000000010000000000", // A later version.
-        "72010400000000000000017fffffff", // Too long.
-        "72010400000000000000010000000107", // An invalid body.
-        "720103000000000000000100000000" // A reply.
+        "72030400000000000000017fffffff", // A later version, and too long for a refusal.
+        "72020400000000000000017fffffff", // Too long.
+        "72020400000000000000010000000107", // An invalid body.
+        "720203000000000000000100000000" // A reply.
       })
   void shouldCloseOnlyTheConnectionOfAMalformedFrame(String hex) throws Exception {
     group.start(1, 1, 2, 3);

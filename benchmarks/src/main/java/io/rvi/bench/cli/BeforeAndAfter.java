@@ -3,8 +3,8 @@ package io.rvi.bench.cli;
 import io.rvi.bench.internal.documents.report.SummaryEntry;
 import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.internal.tools.compare.BundlePair;
+import io.rvi.bench.internal.tools.compare.BundlePair.Row;
 import io.rvi.bench.internal.tools.compare.Judgement;
-import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.report.TextTable;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Interval;
@@ -64,8 +64,7 @@ final class BeforeAndAfter {
     }
     String marks =
         lines.stream()
-            .flatMap(line -> Stream.of(line.before, line.after))
-            .flatMap(entry -> entry.figure().marks().stream())
+            .flatMap(line -> Stream.concat(first.marks(line.before), second.marks(line.after)))
             .distinct()
             .map(PlainWords::of)
             .collect(Collectors.joining("; "));
@@ -89,7 +88,7 @@ final class BeforeAndAfter {
 
   private String ratio(Line line) {
     Double ratio = line.row.ratio();
-    if (ratio == null) {
+    if (ratio == null || first.withholds(line.row.a()) || second.withholds(line.row.b())) {
       return "-";
     }
     String value = String.format(Locale.ROOT, "%.2f", ratio);

@@ -109,7 +109,12 @@ final class BundleOptions {
    * published bundle instead.
    */
   Bundle findExactly(String name) throws BundleException, NoSuchBundleException {
-    return shelf().find(bundleName(name));
+    String bundle = bundleName(name);
+    try {
+      return shelf().find(bundle);
+    } catch (NoSuchBundleException e) {
+      throw catalog().explainMissing(bundle).map(NoSuchBundleException::new).orElse(e);
+    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.Preset;
@@ -101,7 +102,11 @@ final class Citability {
     Map<String, String> keys = new LinkedHashMap<>();
     keys.put("replicas", joined(grid.replicas()));
     List<Integer> further = grid.furtherFlushReplicas();
-    keys.put("flush", joined(further.isEmpty() ? List.of(grid.mainFlush()) : grid.flushes()));
+    List<Flush> flushes = further.isEmpty() ? List.of(grid.mainFlush()) : grid.flushes();
+    // Writing out the standard preset's own classes would add Raft without fsync.
+    if (!flushes.equals(List.of(Flush.GROUP, Flush.NONE))) {
+      keys.put("flush", joined(flushes));
+    }
     if (grid.flushes().size() > 1 && !further.isEmpty() && !further.equals(grid.replicas())) {
       keys.put("flushReplicas", joined(further));
     }

@@ -7,7 +7,7 @@ import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.report.FirstScreen;
-import io.rvi.bench.report.RunJson;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Citation;
@@ -100,7 +100,7 @@ final class CiteCommand implements Callable<Integer> {
         && style == null
         && !json
         && bundle.isComplete()
-        && bundle.has(RunJson.TABLE_PATH)) {
+        && bundle.has(RunFiles.TABLE)) {
       String source =
           "Source: "
               + ConditionsText.join(

@@ -7,7 +7,6 @@ import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.internal.stored.meaning.UnitScale;
 import io.rvi.bench.internal.tools.compare.BundlePair;
 import io.rvi.bench.internal.tools.compare.Judgement;
-import io.rvi.bench.report.BundleComparison;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
@@ -117,8 +116,8 @@ final class CompareCommand implements Callable<Integer> {
     return root;
   }
 
-  private static void add(BundlePair pair, List<BundleComparison.Row> rows, ArrayNode nodes) {
-    for (BundleComparison.Row row : rows) {
+  private static void add(BundlePair pair, List<BundlePair.Row> rows, ArrayNode nodes) {
+    for (BundlePair.Row row : rows) {
       ObjectNode node = nodes.addObject().put("id", row.id().toString());
       put(node, "a", row.a());
       put(node, "b", row.b());

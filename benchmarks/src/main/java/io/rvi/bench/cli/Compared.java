@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.internal.tools.compare.BundlePair;
+import io.rvi.bench.internal.tools.compare.BundlePair.Row;
 import io.rvi.bench.internal.tools.compare.Difference;
-import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;

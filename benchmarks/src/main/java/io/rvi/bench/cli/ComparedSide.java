@@ -5,7 +5,10 @@ import io.rvi.bench.internal.documents.Caveats;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.internal.documents.report.SummaryEntry;
+import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.meaning.Citing;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
@@ -14,6 +17,7 @@ import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,17 +25,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What one bundle contributes to the text of a comparison. */
 final class ComparedSide {
   private final FigureBasis basis;
+  private final CitingRule rule;
 
   /** Null if the bundle has no main table, or a file that the table needs is damaged. */
   private final @Nullable ReportData data;
 
   ComparedSide(Bundle bundle) throws BundleException {
     this.basis = new FigureBasis(bundle);
+    this.rule = MeaningFiles.citingRule(bundle);
     this.data = data(bundle);
   }
 
@@ -103,7 +110,11 @@ final class ComparedSide {
   /** Returns a cell of the main table with its signs. */
   String text(SummaryEntry entry) {
     CitedFigure figure = entry.figure();
-    return entry.value() + (figure.marks().isEmpty() ? "" : "*") + dagger(figure);
+    Citing citing = rule.judge(figure);
+    return citing
+        .withholding()
+        .map(Uncitable::label)
+        .orElse(entry.value() + (citing.marks().isEmpty() ? "" : "*") + dagger(figure));
   }
 
   /** Returns a figure's load, such as {@code 200 appends/s}; may be empty. */
@@ -112,7 +123,16 @@ final class ComparedSide {
   }
 
   Set<Uncitable> against(@Nullable CitedFigure figure) {
-    return data == null || figure == null ? Set.of() : new Caveats(data).against(figure);
+    return figure == null ? Set.of() : rule.judge(figure).reasons();
+  }
+
+  boolean withholds(@Nullable CitedFigure figure) {
+    return figure != null && rule.judge(figure).withholding().isPresent();
+  }
+
+  /** Returns the marks behind a cell's asterisk. */
+  Stream<Mark> marks(SummaryEntry entry) {
+    return withholds(entry.figure()) ? Stream.empty() : rule.judge(entry.figure()).marks().stream();
   }
 
   private String dagger(CitedFigure figure) {

@@ -3,9 +3,9 @@ package io.rvi.bench.cli;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.meaning.UnitScale;
+import io.rvi.bench.internal.tools.compare.BundlePair.Row;
 import io.rvi.bench.internal.tools.compare.Difference;
 import io.rvi.bench.internal.tools.compare.Judgement;
-import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.report.TextTable;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -72,7 +73,7 @@ final class ComparisonText {
   List<String> all() {
     List<String> lines = heading(Integer.MAX_VALUE);
     lines.addAll(table(everyRow()));
-    lines.addAll(footnotes(everyRow()));
+    lines.addAll(footnotes(everyRow(), true));
     return lines;
   }
 
@@ -91,14 +92,18 @@ final class ComparisonText {
     List<String> lines = heading(CONDITIONS_MAX);
     lines.add("");
     lines.addAll(main.text());
-    lines.addAll(footnotes(main.rows()));
+    lines.addAll(footnotes(main.rows(), false));
     lines.add("--all lists every figure, including those that only one run has.");
     return lines;
   }
 
   /** Lists as many of the largest changes as fit on one screen after line wrapping. */
   private List<String> largestChanges(int columns) {
-    List<Row> ranked = ranked();
+    // Figures that the user named by their ids keep their values.
+    List<Row> ranked =
+        ranked().stream()
+            .filter(row -> compared.match() == Compared.Match.NAMED || !isWithheld(row))
+            .toList();
     int total = everyRow().size();
     for (int shown = Math.min(ranked.size(), SCREEN_LINES); ; shown--) {
       List<String> lines = heading(CONDITIONS_MAX);
@@ -108,7 +113,7 @@ final class ComparisonText {
         case NAMED, NONE -> {}
       }
       lines.addAll(table(ranked.subList(0, shown)));
-      lines.addAll(footnotes(ranked.subList(0, shown)));
+      lines.addAll(footnotes(ranked.subList(0, shown), true));
       if (shown < total) {
         lines.add("--all lists the other " + (total - shown) + " figures.");
       }
@@ -165,22 +170,34 @@ final class ComparisonText {
   }
 
   /** Gives the warnings, and explains the daggers and the missing verdicts, of some rows. */
-  private List<String> footnotes(List<Row> rows) {
-    String uncitable =
+  private List<String> footnotes(List<Row> rows, boolean showsEveryValue) {
+    Map<Boolean, List<Set<Uncitable>>> byAbsence =
         rows.stream()
             .flatMap(row -> Stream.of(first.against(row.a()), second.against(row.b())))
-            .flatMap(Set::stream)
-            .distinct()
-            .sorted()
-            .map(Uncitable::explanation)
-            .collect(Collectors.joining("; "));
+            .collect(
+                Collectors.partitioningBy(
+                    own -> !showsEveryValue && own.stream().anyMatch(Uncitable::withholds)));
+    String leftOut =
+        explained(
+            byAbsence.getOrDefault(true, List.of()).stream()
+                .flatMap(Set::stream)
+                .filter(Uncitable::withholds));
+    String uncitable =
+        explained(byAbsence.getOrDefault(false, List.of()).stream().flatMap(Set::stream));
     Set<Judgement> judgements =
-        rows.stream().map(compared.pair()::judge).collect(Collectors.toSet());
+        rows.stream()
+            .filter(row -> showsEveryValue || !isWithheld(row))
+            .map(compared.pair()::judge)
+            .collect(Collectors.toSet());
+
     List<String> notes = new ArrayList<>();
     notes.addAll(
         first.warnings("A", rows.stream().flatMap(row -> Stream.ofNullable(row.a())).toList()));
     notes.addAll(
         second.warnings("B", rows.stream().flatMap(row -> Stream.ofNullable(row.b())).toList()));
+    if (!leftOut.isEmpty()) {
+      notes.add("Left out: " + leftOut + ".");
+    }
     if (!uncitable.isEmpty()) {
       notes.add("† Not citable: " + uncitable + ".");
     }
@@ -207,6 +224,18 @@ final class ComparisonText {
       notes.add("Only latencies and throughputs that are stored for each fork get a verdict.");
     }
     return notes;
+  }
+
+  private static String explained(Stream<Uncitable> reasons) {
+    return reasons
+        .distinct()
+        .sorted()
+        .map(Uncitable::explanation)
+        .collect(Collectors.joining("; "));
+  }
+
+  private boolean isWithheld(Row row) {
+    return first.withholds(row.a()) || second.withholds(row.b());
   }
 
   private List<String> remark() {

@@ -10,7 +10,9 @@ import io.rvi.bench.result.NoSuchBundleException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,6 +44,14 @@ final class IndexCommand implements Callable<Integer> {
       description = "Remove the mark from these superseded bundles.")
   private List<String> reinstated = List.of();
 
+  @Option(
+      names = "--in-history",
+      paramLabel = "COMMIT:DIR",
+      description =
+          "Record that this directory of this git commit has the superseded bundles. They then"
+              + " stay in the index if you remove them.")
+  private @Nullable String history;
+
   private final Context context;
 
   IndexCommand(Context context) {
@@ -58,6 +68,11 @@ final class IndexCommand implements Callable<Integer> {
     if (older.isEmpty() != (successor == null) || (successor != null && !reinstated.isEmpty())) {
       throw new CliException(
           ExitCode.USAGE, "use either --supersede OLD... --by NEW, or --reinstate OLD...");
+    }
+    if (history != null && !history.matches("[0-9a-f]{7,64}:\\w[\\w./-]*")) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "--in-history takes a commit's hash and a directory in it, such as b09f8915:results");
     }
     if (options.shelf().directories().isEmpty()) {
       throw new CliException(
@@ -76,8 +91,12 @@ final class IndexCommand implements Callable<Integer> {
         index.supersede(find(older), options.find(successor));
       } else if (!reinstated.isEmpty()) {
         index.reinstate(find(reinstated));
-      } else {
+      } else if (history == null) {
         index.update();
+      }
+      if (history != null) {
+        String[] place = history.replaceFirst("/+$", "").split(":", 2);
+        index.keepInHistory(titles(bundles), place[0], place[1]);
       }
     } catch (IllegalArgumentException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
@@ -90,6 +109,14 @@ final class IndexCommand implements Callable<Integer> {
     List<String> problems = index.verify();
     problems.forEach(context.terminal()::complain);
     return problems.isEmpty() ? ExitCode.FINE : ExitCode.VERIFICATION;
+  }
+
+  private Map<String, String> titles(List<Bundle> bundles) throws BundleException {
+    Map<String, String> titles = new HashMap<>();
+    for (Bundle bundle : bundles) {
+      titles.put(bundle.id(), options.catalog().describe(bundle.directory()).title());
+    }
+    return titles;
   }
 
   private List<Bundle> find(List<String> names) throws BundleException, NoSuchBundleException {

@@ -3,8 +3,8 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.internal.stored.Places;
+import io.rvi.bench.lab.internal.host.Digests;
 import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -48,7 +48,8 @@ final class OutputFiles {
         Files.createDirectories(parent);
       }
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      boolean replaces = Files.isRegularFile(file) && !Sha256.of(file).equals(Sha256.of(bytes));
+      boolean replaces =
+          Files.isRegularFile(file) && !Digests.sha256(file).equals(Digests.sha256(bytes));
       Files.write(file, bytes);
       return replaces;
     } catch (IOException e) {

@@ -11,13 +11,13 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.lab.internal.secret.Secrets;
-import io.rvi.bench.report.RunJson;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -83,14 +83,11 @@ final class PlanCommand implements Callable<Integer> {
     List<String> hosts = RunHosts.lines(run, context);
     if (json) {
       hosts.forEach(terminal::say);
-      terminal.out().print(Secrets.inJson(RunJson.write(plan)));
+      terminal.out().print(StoredSettings.inJson(RunFiles.write(plan)));
       return ExitCode.FINE;
     }
-    List<Trial> trials = JmhTrials.after(run);
-    terminal.print(
-        "This run takes "
-            + run.range().explained()
-            + (run.jmhCells().isEmpty() ? "" : " Its JMH steps come on top."));
+    List<Trial> trials = run.trials();
+    terminal.print("This run takes " + run.range().explained());
     printBaselineHint(run);
     printCitability(run);
     hosts.forEach(terminal::print);
@@ -172,6 +169,6 @@ final class PlanCommand implements Callable<Integer> {
   }
 
   static String duration(PlannedRun run) {
-    return run.range().text() + (run.jmhCells().isEmpty() ? "" : " plus JMH steps");
+    return run.range().text();
   }
 }

@@ -7,12 +7,12 @@ import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ScenarioFile;
 import io.rvi.bench.config.internal.OpenEnds;
 import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.tools.predict.LatencyModel;
 import io.rvi.bench.model.Outlook;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.internal.Forecast;
 import io.rvi.bench.model.internal.QuorumKeys;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.NoSuchBundleException;
@@ -129,7 +129,7 @@ final class PredictCommand implements Callable<Integer> {
               outlooks,
               marks,
               fitted);
-      terminal.out().print(RunJson.write(answer));
+      terminal.out().print(RunFiles.write(answer));
     } else {
       double lostInPowerLoss = outlooks.get(0).durability().lostInPowerLoss();
       ForecastText.lines(designs, fitted, marks, lostInPowerLoss, given).forEach(terminal::print);

@@ -34,7 +34,7 @@ final class ReportCommand implements Callable<Integer> {
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "markdown",
-      description = "Output format: markdown, html or adr (a draft decision record).")
+      description = "Output format: markdown or html.")
   private String format = "markdown";
 
   @Option(
@@ -68,10 +68,13 @@ final class ReportCommand implements Callable<Integer> {
         switch (format) {
           case "markdown" -> ReportFiles.MARKDOWN;
           case "html" -> ReportFiles.HTML;
-          case "adr" -> ReportFiles.DECISION_RECORD;
+          case "adr" ->
+              throw new CliException(
+                  ExitCode.USAGE,
+                  "--format must be markdown or html; rvi review writes the summary for a decision");
           default ->
               throw new CliException(
-                  ExitCode.USAGE, "--format must be markdown, html or adr, not \"" + format + "\"");
+                  ExitCode.USAGE, "--format must be markdown or html, not \"" + format + "\"");
         };
     Bundle bundle = options.findIntact(name);
     Map<String, String> files = ReportFiles.of(bundle);

@@ -80,7 +80,8 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
     if (figure.isEmpty()) {
       throw new NoSuchBundleException(
           ("bundle " + bundle.id() + " has no figure " + id.figure())
-              + advice(id.figure(), bundle.figures()));
+              + advice(id.figure(), bundle.figures())
+              + removedNamesake(options.catalog(), id, bundle));
     }
     return new ResolvedId(bundle, StoredReport.figure(bundle, figure.get()));
   }
@@ -106,6 +107,15 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
       }
     }
     return Optional.empty();
+  }
+
+  /** The index cannot tell whether a removed bundle has the figure, but it can name the bundle. */
+  private static String removedNamesake(Catalog catalog, PastedId id, Bundle selected)
+      throws BundleException {
+    Catalog.Entry entry = catalog.describe(selected.directory());
+    return entry.isPublished() && entry.isCurrent() && entry.title().equals(id.bundle())
+        ? catalog.explainRemoved(id.bundle()).map(text -> " (the earlier " + text + ")").orElse("")
+        : "";
   }
 
   private static Optional<CitedFigure> find(Bundle bundle, String id) throws BundleException {

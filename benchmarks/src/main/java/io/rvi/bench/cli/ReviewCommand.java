@@ -12,6 +12,7 @@ import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.stored.Catalog;
+import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.tools.review.Answer;
@@ -140,7 +141,7 @@ final class ReviewCommand implements Callable<Integer> {
                 + " by rvi "
                 + VersionProvider.version()
                 + " with ")
-        .code(ShellCommand.portable(arguments))
+        .code(LocalPaths.redact(ShellCommand.portable(arguments)))
         .say(".");
   }
 

@@ -86,7 +86,7 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
         switch (config.preset()) {
           case SMOKE -> "Next, for a first answer: " + ShellCommand.run(Preset.BRIEF, config, file);
           case BRIEF ->
-              "Next, for disk losses, p99 and throughput: "
+              "Next, for real kills, p99 and throughput: "
                   + ShellCommand.run(Preset.QUICK, config, file);
           default -> null;
         });

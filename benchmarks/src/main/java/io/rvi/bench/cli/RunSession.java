@@ -7,6 +7,7 @@ import io.rvi.bench.cli.internal.checks.MachineCheck;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.ResumeFile;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
@@ -17,6 +18,7 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.engine.ServerConfigurations;
+import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.resume.Journal;
@@ -27,8 +29,8 @@ import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Severity;
-import io.rvi.bench.internal.trial.ProcessEnd;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.Testbed;
@@ -38,7 +40,6 @@ import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.report.Conditions;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -75,7 +76,7 @@ final class RunSession {
     this.file = file;
     this.parity = ParitySheet.of(config, context.backends());
     this.planned = PlanDraft.plan(config);
-    this.trials = JmhTrials.after(planned);
+    this.trials = planned.trials();
     this.workPlace = new WorkDirectory(config.work());
     this.ending = new RunEnding(context.terminal(), config, file);
   }
@@ -113,7 +114,7 @@ final class RunSession {
               planned, planned.plan().withDifferences(parity.differences()), fleet, home());
       JsonNode surveyed =
           Json.parse(Bundle.open(journal.bundle()).read(Conditions.ENV_PATH)).get("hosts");
-      hosts = surveyed == null ? null : RunJson.read(surveyed.toString(), FleetRecord.class);
+      hosts = surveyed == null ? null : RunFiles.read(surveyed.toString(), FleetRecord.class);
       BundleWriter writer = journal.resume(trials, note -> context.terminal().say("note: " + note));
       context
           .terminal()
@@ -168,7 +169,7 @@ final class RunSession {
         BundleWriter.create(
             config.output(),
             Instant.now(),
-            planned.withoutDirectories(RunJson.write(plan)).getBytes(StandardCharsets.UTF_8));
+            StoredSettings.inJson(RunFiles.write(plan)).getBytes(StandardCharsets.UTF_8));
     bundle = writer.directory();
     String steps = Figures.count(trials.size(), "step", "steps");
     context.terminal().say(steps + "; bundle " + writer.directory());
@@ -179,7 +180,14 @@ final class RunSession {
               "This preview halts nodes in one JVM; by default, other presets kill real processes.");
     }
     try {
-      RunInputs.write(writer, planned, file, parity, calibration, hosts, VersionProvider.version());
+      RunInputs.write(
+          writer,
+          planned,
+          file == null ? null : StoredSettings.ofFiles(config),
+          parity,
+          calibration,
+          hosts,
+          VersionProvider.version());
       try (Journal journal = startJournal(writer, testbed.fleet())) {
         return measure(testbed, plan, writer, journal, json);
       }
@@ -195,7 +203,7 @@ final class RunSession {
     try {
       Journal journal = Journal.create(writer, identity);
       if (file != null) {
-        journal.keepInput(file.withoutSecrets().bytes());
+        journal.keepInput(ResumeFile.of(file));
       }
       return journal;
     } catch (IOException e) {
@@ -217,7 +225,7 @@ final class RunSession {
    */
   private static void abandonAfter(Throwable failure, BundleWriter writer) {
     try {
-      writer.abandon("it failed: " + failure.getMessage());
+      writer.abandon(Fleet.redact("it failed: " + failure.getMessage()));
     } catch (BundleException e) {
       failure.addSuppressed(e);
     }
@@ -230,7 +238,7 @@ final class RunSession {
     boolean finished;
     try (Lab lab = Lab.open(config.work(), testbed);
         RunProgress progress = new RunProgress(context.terminal())) {
-      lab.onStart(new ServerConfigurations(writer, planned)::add);
+      lab.onStart(new ServerConfigurations(writer)::add);
       TrialRunner runner =
           new TrialRunner(
               lab,
@@ -255,14 +263,6 @@ final class RunSession {
             new TrialLoop(
                     runner, testbed.fleet(), progress, plan, journal, !ending.isInstallationCheck())
                 .run(trials);
-      } catch (CliException e) {
-        // If a JMH benchmark lost records, delete the journal, because resuming would run that
-        // benchmark again and hide the loss. After any other failure, keep the journal so that the
-        // run can be resumed.
-        if (e.exitCode() == ExitCode.SAFETY && !ProcessEnd.hasBegun()) {
-          journal.delete();
-        }
-        throw e;
       } catch (UncheckedIOException e) {
         throw cannotWrite(writer, e);
       } finally {
@@ -304,7 +304,8 @@ final class RunSession {
       boolean json)
       throws IOException {
     RemoteHost lost = findings.complete() ? null : fleet.lost().orElse(null);
-    RunData run = new RunData(plan, BundleCloser.withoutPaths(findings), writer.directory());
+    Plan stored = RunFiles.plan(Bundle.open(writer.directory()));
+    RunData run = new RunData(stored, BundleCloser.withoutPaths(findings), writer.directory());
 
     String digest = BundleCloser.seal(writer, run);
     RunVerdict verdict = BundleCloser.judge(run, config, hosts);

@@ -14,8 +14,9 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.spi.CommonSettings;
@@ -182,13 +183,13 @@ final class SensitivityCommand implements Callable<Integer> {
               Locale.ROOT,
               "| %s | %s | %s | %s | %s | %s | %s | %s | %s |",
               ratio.name(),
-              ratio.one().load().p50().text(),
-              ratio.other().load().p50().text(),
+              ratio.one().p50().text(),
+              ratio.other().p50().text(),
               times(p50),
               p50 == null || before == null ? "n/a" : times(p50 / before),
-              ratio.one().load().p99().text(),
-              ratio.other().load().p99().text(),
-              times(Ratio.of(ratio.one().load().p99(), ratio.other().load().p99())),
+              ratio.one().p99().text(),
+              ratio.other().p99().text(),
+              times(Ratio.of(ratio.one().p99(), ratio.other().p99())),
               ratio.bundle()));
     }
   }
@@ -197,25 +198,39 @@ final class SensitivityCommand implements Callable<Integer> {
     return ratio == null ? "n/a" : Figure.of(ratio, "x", 1).text();
   }
 
+  /** A percentile as the table shows it. {@code value} is null if it cannot enter a ratio. */
+  private record Time(String text, @Nullable Double value) {
+    static Time of(Figure figure) {
+      return CitingRule.withholding(figure.marks())
+          .map(reason -> new Time(reason.label(), null))
+          .orElse(new Time(figure.text(), figure.atLeast() ? null : figure.value()));
+    }
+  }
+
+  /** One backend's latency in one run. */
+  private record Side(String backend, Time p50, Time p99) {
+    static Side of(DecisionTable.Row row) {
+      return new Side(row.backend(), Time.of(row.load().p50()), Time.of(row.load().p99()));
+    }
+  }
+
   /** The results of the two backends in one run. */
-  private record Ratio(
-      String name, int exitCode, DecisionTable.Row one, DecisionTable.Row other, String bundle) {
+  private record Ratio(String name, int exitCode, Side one, Side other, String bundle) {
     static Ratio of(String name, int exitCode, Bundle bundle) throws BundleException {
-      List<DecisionTable.Row> rows = RunJson.table(bundle.read(RunJson.TABLE_PATH)).rows();
-      return new Ratio(name, exitCode, rows.get(0), rows.get(1), bundle.id());
+      List<DecisionTable.Row> rows =
+          RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class).rows();
+      return new Ratio(name, exitCode, Side.of(rows.get(0)), Side.of(rows.get(1)), bundle.id());
     }
 
     /** The p50 of the second backend divided by the p50 of the first. */
     @Nullable Double p50() {
-      return of(one.load().p50(), other.load().p50());
+      return of(one.p50(), other.p50());
     }
 
-    static @Nullable Double of(Figure under, Figure over) {
+    static @Nullable Double of(Time under, Time over) {
       Double first = under.value();
       Double second = over.value();
-      return first == null || second == null || under.atLeast() || over.atLeast() || first == 0
-          ? null
-          : second / first;
+      return first == null || second == null || first == 0 ? null : second / first;
     }
   }
 }

@@ -12,8 +12,8 @@ import io.rvi.bench.internal.documents.render.Block.Paragraph;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.documents.report.FirstScreen;
 import io.rvi.bench.internal.documents.report.Summary;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Provenance;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -118,10 +119,15 @@ final class ShowCommand implements Callable<Integer> {
 
   private int search(String ifNone) throws BundleException, NoSuchBundleException {
     List<FigureSearch.Match> matches = new FigureSearch(names).in(options);
+    Optional<String> removed = Optional.empty();
+    for (String word : names) {
+      removed = removed.isPresent() ? removed : options.catalog().explainMissing(word);
+    }
     if (matches.isEmpty()) {
-      throw new NoSuchBundleException(ifNone);
+      throw new NoSuchBundleException(removed.orElse(ifNone));
     }
     Terminal terminal = context.terminal();
+    removed.ifPresent(text -> terminal.say("note: " + text));
     if (json) {
       ObjectNode root = Json.object();
       ArrayNode nodes = root.putArray("matches");
@@ -220,7 +226,7 @@ final class ShowCommand implements Callable<Integer> {
     // Build the tables first. They read raw files, and a damaged file must end the command before
     // it prints anything.
     List<Block> tables =
-        bundle.isComplete() && bundle.has(RunJson.TABLE_PATH)
+        bundle.isComplete() && bundle.has(RunFiles.TABLE)
             ? blocks(all ? StoredReport.data(bundle) : StoredReport.summary(bundle))
             : List.of();
     context.terminal().print(BundleText.summary(bundle));
@@ -238,7 +244,7 @@ final class ShowCommand implements Callable<Integer> {
   private List<Block> blocks(ReportData data) {
     Summary summary = Summary.of(data);
     FirstScreen first =
-        new FirstScreen(RunReport.reports(), data, all ? summary.ofEverySize() : summary);
+        new FirstScreen(RunReport.reports(), data, all ? summary.ofEverything() : summary);
     List<Block> blocks = new ArrayList<>(List.of(new Paragraph("")));
     blocks.addAll(first.terminal());
     blocks.addAll(first.status());

@@ -4,7 +4,7 @@ import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.TrialRunner.Interrupted;
 import io.rvi.bench.internal.engine.resume.Journal;
-import io.rvi.bench.report.RunJson;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Section;
 import java.io.IOException;
@@ -62,7 +62,7 @@ final class ShutdownHandler {
     try {
       terminal.say("");
       Interrupted found = interrupt();
-      writer.add(Section.RAW, "findings.json", RunJson.write(found.findings()));
+      writer.add(Section.RAW, "findings.json", RunFiles.write(found.findings()));
       writer.abandon("it was interrupted");
       terminal.complain(
           "interrupted; the partial bundle is kept and marked incomplete: " + writer.directory());

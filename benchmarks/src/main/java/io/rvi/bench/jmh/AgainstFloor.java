@@ -49,9 +49,9 @@ public class AgainstFloor {
 
   /** Measures the baseline, then the cluster, then the baseline again. */
   @Benchmark
-  public FloorTrial.Result trial(ClusterParams params, Length length) throws Exception {
+  public FloorTrial trial(ClusterParams params, Length length) throws Exception {
     try (Lab lab = Lab.open(params.base(), params.testbed())) {
-      FloorTrial.Result result =
+      FloorTrial result =
           new BaselineTrials(
                   lab,
                   params.base(),

@@ -43,8 +43,8 @@ public class ClusterParams {
   @Param("1024")
   public int recordBytes;
 
-  /** The flush class, which decides when replicas fsync: none, group or each. */
-  @Param("none")
+  /** The flush class, which decides when replicas fsync: group, each or none. */
+  @Param("group")
   public String flush = "";
 
   /** Where the nodes run: processes, hosts, or embedded (in this JVM, for a quick trial). */

@@ -1,10 +1,14 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
@@ -119,7 +124,16 @@ final class Combinations {
         Math.max(
             1, options.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)));
     return all.stream()
-        .map(params -> new Combination(entry.getUsername(), params, askedCells(params), forks))
+        .map(
+            params ->
+                new Combination(entry.getUsername(), params, askedCells(entry, params), forks))
+        .toList();
+  }
+
+  private static List<Cell> askedCells(BenchmarkListEntry entry, Map<String, String> params) {
+    boolean saturates = entry.getUserClassQName().equals(SaturationAgainstFloor.class.getName());
+    return askedCells(params).stream()
+        .map(cell -> saturates ? SaturationAgainstFloor.withRetention(cell) : cell)
         .toList();
   }
 
@@ -168,6 +182,25 @@ final class Combinations {
         }
       }
     }
-    return cells;
+    return isPaired
+        ? deployed(cells, LatencyByReplicas.split(value.apply(Combination.DEPLOYMENTS)))
+        : cells;
+  }
+
+  private static List<Cell> deployed(List<Cell> cells, List<String> choices) {
+    Function<Cell, Grid.Point> point =
+        cell -> new Grid.Point(cell.backend(), cell.replicas(), cell.flush());
+    Map<String, Settings> settings = new HashMap<>();
+    cells.forEach(
+        cell ->
+            settings.put(
+                cell.backend(),
+                Settings.resolve(Lab.backend(cell.backend()).settings(), cell.settings())));
+    List<Grid.Point> chosen =
+        FlushChoices.among(
+            choices,
+            cells.stream().map(point).toList(),
+            backend -> Objects.requireNonNull(settings.get(backend)));
+    return cells.stream().filter(cell -> chosen.contains(point.apply(cell))).toList();
   }
 }

@@ -27,6 +27,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   private final PrintStream stream;
   private final OutputFormat format;
   private final JmhProgress progress;
+  private final SharedResults shared;
 
   /** Not sorted, because JMH's order cannot tell the parameters of separate runs apart. */
   private final Map<BenchmarkParams, List<BenchmarkResult>> finished = new LinkedHashMap<>();
@@ -46,6 +47,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   FinishedForks(JmhOptions options, PrintStream log, JmhProgress progress) {
     this.progress = progress;
     stream = log;
+    shared = SharedResults.of(options);
     format =
         OutputFormatFactory.createFormatInstance(
             stream, options.verbosity().orElse(Defaults.VERBOSITY));
@@ -72,7 +74,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   @Override
   public synchronized void startBenchmark(BenchmarkParams benchmark) {
     begun = 0;
-    format.startBenchmark(benchmark);
+    format.startBenchmark(shared.params(benchmark));
   }
 
   @Override
@@ -137,7 +139,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   @Override
   public void endRun(Collection<RunResult> results) {
     if (!joinsRuns) {
-      format.endRun(results);
+      format.endRun(shared.results(results));
     }
   }
 

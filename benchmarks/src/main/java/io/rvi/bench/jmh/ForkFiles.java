@@ -3,7 +3,7 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.Losses;
 import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.stored.LocalPaths;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.Testbed;
@@ -24,13 +24,15 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.runner.options.ProfilerConfig;
 
 /**
  * Passes four paths to a fork: the list of SSH hosts, the bundle, the class data sharing archive,
  * and the file for reporting lost records. The paths cannot be JMH parameters, because they differ
  * between runs of the same command, and tools use the parameters to identify a series of results.
  * The paths and the simulated fsync delay are passed as the options of this profiler instead. JMH
- * sends profiler options to forks but leaves them out of its results.
+ * sends profiler options to forks but leaves them out of its results. The {@link SharedResults}
+ * follow them there, because a bundle finds a combination's files by its stored parameters.
  */
 public final class ForkFiles implements InternalProfiler {
   private static final String SEPARATOR = "\n";
@@ -45,6 +47,7 @@ public final class ForkFiles implements InternalProfiler {
   private static volatile String running = "";
 
   private final Places places;
+  private final SharedResults shared;
 
   /**
    * The paths that a fork needs. A path is empty if there is no such file. This record is
@@ -89,8 +92,20 @@ public final class ForkFiles implements InternalProfiler {
    * {@link Places#text}.
    */
   public ForkFiles(String options) {
-    String[] paths = options.split(SEPARATOR, 5);
+    String[] paths = options.split(SEPARATOR, 6);
     places = new Places(paths[0], paths[1], paths[2], paths[3], paths[4]);
+    shared =
+        paths.length > 5
+            ? RunFiles.read(paths[5], SharedResults.class)
+            : new SharedResults(Map.of());
+  }
+
+  /** Adds the stored parameters to this profiler's options, and returns any other unchanged. */
+  static ProfilerConfig with(SharedResults shared, ProfilerConfig profiler) {
+    return profiler.getKlass().equals(ForkFiles.class.getName())
+        ? new ProfilerConfig(
+            profiler.getKlass(), profiler.getOpts() + SEPARATOR + RunFiles.write(shared))
+        : profiler;
   }
 
   static String fsyncDelay() {
@@ -170,14 +185,10 @@ public final class ForkFiles implements InternalProfiler {
   public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
     Map<String, String> params =
         benchmark.getParamsKeys().stream()
-            .collect(Collectors.toMap(key -> key, key -> asStored(benchmark.getParam(key))));
+            .collect(
+                Collectors.toMap(key -> key, key -> shared.value(key, benchmark.getParam(key))));
     String own = Combination.directory(benchmark.getBenchmark(), params);
     publish(places.raw().isEmpty() ? places : places.withRaw(Path.of(places.raw(), own)), own);
-  }
-
-  /** A bundle finds a combination's files by its stored parameters, which have no paths. */
-  private String asStored(String value) {
-    return places.raw().isEmpty() ? value : LocalPaths.redact(value);
   }
 
   private static void publish(Places places, String combination) {

@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.lab.internal.secret.Secrets;
+import io.rvi.bench.lab.internal.secret.Shareable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,13 +48,11 @@ final class GivenOptions {
   private record Option(String name, String typed, String shown, Reach reach) {}
 
   private final List<Option> given = new ArrayList<>();
-  private final String home;
 
   /** Collects the options. {@code jvm} is null if the forks use this JVM. */
   GivenOptions(JmhOptions options, @Nullable ForkJvm jvm) {
-    home = options.home();
     if (jvm != null) {
-      given.add(new Option("jvm", withoutHome(options.getJvm().get()), jvm.inWords(), Reach.CITED));
+      given.add(new Option("jvm", Secrets.HIDDEN, jvm.inWords(), Reach.CITED));
     }
     addLoad(options);
     addSurroundings(options);
@@ -84,7 +82,8 @@ final class GivenOptions {
 
   private void addSurroundings(JmhOptions options) {
     for (ProfilerConfig profiler : options.givenProfilers()) {
-      String settings = profiler.getOpts().isEmpty() ? "" : ":" + profiler.getOpts();
+      String settings =
+          profiler.getOpts().isEmpty() ? "" : ":" + Shareable.profilerOptions(profiler.getOpts());
       add("prof", profiler.getKlass() + settings, Reach.CITED);
     }
     add("jvmArgsPrepend", options.getJvmArgsPrepend(), GivenOptions::flags, Reach.CITED);
@@ -104,24 +103,14 @@ final class GivenOptions {
       String typed = text.apply(value.get());
       // Record an option even if its value is empty: an empty -jvmArgs stops the forks from
       // inheriting this JVM's flags.
-      given.add(new Option(name, typed, typed.isEmpty() ? "''" : withoutHome(typed), reach));
+      given.add(new Option(name, typed, typed.isEmpty() ? "''" : typed, reach));
     }
   }
 
   private void add(String name, String typed, Reach reach) {
     if (!typed.isEmpty()) {
-      given.add(new Option(name, typed, withoutHome(typed), reach));
+      given.add(new Option(name, typed, typed, reach));
     }
-  }
-
-  /**
-   * Replaces the home directory with {@code ~}, because bundles are shared and that path identifies
-   * a person.
-   */
-  private String withoutHome(String text) {
-    return home.length() > 1
-        ? text.replaceAll("(?<![\\w./~-])" + Pattern.quote(home + "/"), "~/")
-        : text;
   }
 
   private static String commas(Stream<?> values) {
@@ -144,20 +133,9 @@ final class GivenOptions {
   /** Joins JVM flags into one option value, which JMH splits at spaces outside double quotes. */
   private static String flags(Collection<String> flags) {
     return flags.stream()
-        .map(GivenOptions::withoutSecret)
+        .map(Shareable::jvmFlag)
         .map(flag -> flag.contains(" ") ? '"' + flag + '"' : flag)
         .collect(Collectors.joining(" "));
-  }
-
-  /**
-   * Redacts the value of a secret system property, which must not be published with a bundle's
-   * citations.
-   */
-  private static String withoutSecret(String flag) {
-    int equals = flag.indexOf('=');
-    return flag.startsWith("-D") && equals >= 0 && Secrets.isKey(flag.substring(2, equals))
-        ? flag.substring(0, equals + 1) + "HIDDEN"
-        : flag;
   }
 
   /** Returns the options and their values as command-line arguments. */

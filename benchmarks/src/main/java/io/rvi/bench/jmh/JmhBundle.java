@@ -1,6 +1,6 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Findings;
@@ -8,6 +8,7 @@ import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
+import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.internal.experiments.jmh.JmhPlan;
 import io.rvi.bench.internal.experiments.jmh.Losses;
@@ -15,17 +16,18 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.internal.Testbed;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.load.Calibrator;
 import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,12 +59,12 @@ final class JmhBundle {
       PlannedRun planned,
       Testbed testbed,
       ParitySheet parity,
-      @Nullable ConfigFile file,
+      @Nullable List<Assignment> input,
       String version)
       throws IOException, StartException, InterruptedException {
     this.planned = planned;
     RunConfig config = planned.config();
-    int bytes = config.load().recordBytes();
+    int bytes = config.recordSizes().get(0);
     Calibration own =
         new Calibrator(Files.createDirectories(config.work()), bytes, CALIBRATION, testbed.disk())
             .measure();
@@ -72,13 +74,11 @@ final class JmhBundle {
         BundleWriter.create(
             config.output(),
             Instant.now(),
-            planned
-                .withoutDirectories(RunFiles.write(planned.plan()))
-                .getBytes(StandardCharsets.UTF_8));
+            StoredSettings.inJson(RunFiles.write(planned.plan())).getBytes(StandardCharsets.UTF_8));
     RunInputs.write(
         writer,
         planned,
-        file,
+        input,
         parity,
         hosts == null ? own : hosts.calibration(own),
         hosts,
@@ -105,21 +105,8 @@ final class JmhBundle {
     return directory().resolve("raw/" + LOG);
   }
 
-  /**
-   * Opens the file for JMH's log. JMH logs the JVM flags that forks inherit, so the returned stream
-   * filters out the launcher's flags, which contain the user's paths.
-   */
   PrintStream openLog() throws IOException {
-    List<String> hidden =
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(SharedResults::isLauncherFlag)
-            .toList();
-    return new PrintStream(writer.raw(LOG).toFile(), StandardCharsets.UTF_8) {
-      @Override
-      public void println(String line) {
-        super.println(hidden.stream().reduce(line, (rest, flag) -> rest.replace(" " + flag, "")));
-      }
-    };
+    return RedactedLog.open(writer.raw(LOG), StandardCharsets.UTF_8);
   }
 
   /**
@@ -137,12 +124,12 @@ final class JmhBundle {
     writer.add(Section.ENV, "environment.json", Json.text(environment));
   }
 
-  /** Stores JMH's results in the bundle, and returns the path of the results file. */
+  /** Stores the {@link SharedResults} in the bundle, and returns the path of the results file. */
   Path store(Collection<RunResult> results, Losses losses) throws IOException {
     if (!losses.cells().isEmpty()) {
       writer.add(Section.RAW, Losses.FILE, RunFiles.write(losses));
     }
-    writer.add(Section.RAW, JmhPlan.FILE, SharedResults.withoutPaths(JmhSession.json(results)));
+    writer.add(Section.RAW, JmhPlan.FILE, Json.text(Json.parse(JmhSession.json(results))));
     return writer.raw(JmhPlan.FILE);
   }
 
@@ -153,7 +140,9 @@ final class JmhBundle {
   RunVerdict close(Consumer<RunReport> report, Consumer<String> notes) throws IOException {
     RunData run =
         new RunData(
-            planned.plan(), new Findings(List.of(), List.of(), List.of(), true), directory());
+            RunFiles.plan(Bundle.open(directory())),
+            new Findings(List.of(), List.of(), List.of(), true),
+            directory());
     String digest = BundleCloser.seal(writer, run);
     RunVerdict verdict = BundleCloser.judge(run, planned.config(), hosts);
     List<String> circumstances = planned.circumstances();
@@ -170,7 +159,7 @@ final class JmhBundle {
    */
   boolean abandon(String reason) throws IOException {
     if (Files.exists(directory().resolve(Section.RAW.directory()))) {
-      writer.abandon(reason);
+      writer.abandon(Fleet.redact(reason));
       return true;
     }
     try (Stream<Path> files = Files.walk(directory())) {

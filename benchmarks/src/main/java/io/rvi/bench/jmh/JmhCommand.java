@@ -35,7 +35,7 @@ public final class JmhCommand {
       the same arguments and writes no bundle.
 
         BENCHMARK                   Part of a name, or a regular expression (default:
-                                    OpenLoopLatency).
+                                    LatencyByReplicas).
         -l, -lp                     List the benchmarks, or those and their parameters.
         -p <name>=<a,b>             Set a parameter, such as backend or replicas.
         -f <count>                  Measure on this many fresh clusters.
@@ -65,26 +65,12 @@ public final class JmhCommand {
                                     results).
       """;
 
-  /** The suggested first commands, which are the shortest with citable results. */
-  private static final List<String> FIRST_COMMANDS =
-      List.of(
-          "LatencyByReplicas -p replicas=3 -p seconds=4",
-          "FailuresTolerated -p replicas=1,2,3,5 -f 1");
-
   private static final int PIPE_COLUMNS = 160;
 
   private final Terminal terminal;
   private final String launcher;
   private final PrintStream out;
   private final PrintStream err;
-
-  /**
-   * Creates a command that prints its summary, warnings and errors to the given streams. JMH itself
-   * writes to standard output.
-   */
-  public JmhCommand(PrintStream out, PrintStream err) {
-    this(out, err, 0, "./rvi");
-  }
 
   /**
    * Creates a command. On a terminal, JMH's log is by default written to the bundle, if there is
@@ -163,7 +149,7 @@ public final class JmhCommand {
     if (options.shouldHelp()) {
       options.showHelp();
       out.print(HELP);
-      out.println("Unlike JMH itself, rvi runs only OpenLoopLatency if you name no benchmark.");
+      out.println("Unlike JMH itself, rvi runs only LatencyByReplicas if you name no benchmark.");
       return ExitCode.FINE;
     }
     return start(options, forJmh, new Request(arguments, file, environment, version, onlyPlans));
@@ -261,8 +247,8 @@ public final class JmhCommand {
     TimeRange expected = ExpectedTime.of(options, selection);
     if (options.runsDefaultBenchmark()) {
       err.println(
-          "No benchmark is named, so OpenLoopLatency runs. To compare replica counts, use:");
-      FIRST_COMMANDS.forEach(command -> err.println(program + command));
+          "No benchmark is named, so LatencyByReplicas runs. To count the failures tolerated, use:");
+      err.println(program + "FailuresTolerated -p replicas=1,2,3,5 -f 1");
     }
     err.println("Expected duration: " + expected.explained());
     List<String> shorter =

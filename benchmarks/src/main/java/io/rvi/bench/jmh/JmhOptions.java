@@ -109,7 +109,7 @@ final class JmhOptions extends CommandLineOptions {
       all.addAll(List.of("-foe", "true"));
     }
     if (selectsNothing(given)) {
-      all.add(0, OpenLoopLatency.class.getSimpleName());
+      all.add(0, LatencyByReplicas.class.getSimpleName());
     }
     all.addAll(arguments);
     return all.toArray(String[]::new);

@@ -22,6 +22,7 @@ import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.secret.PrivateText;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
@@ -62,6 +64,7 @@ final class JmhSession {
   private final JmhOptions options;
   private final Selection selection;
   private final List<Combination> combinations;
+  private final SharedResults shared;
   private final List<String> warnings;
 
   /** The result bundle, or null if the command writes no bundle. */
@@ -81,6 +84,8 @@ final class JmhSession {
     this.selection = selection;
     this.warnings = new ArrayList<>(warnings);
     this.combinations = Combinations.of(options, selection);
+    this.shared = SharedResults.of(options);
+    withholdFromLogs();
     if (FsyncDelay.delays(options.fsyncDelay())) {
       combinations.stream()
           .flatMap(one -> one.cells().stream())
@@ -94,6 +99,15 @@ final class JmhSession {
       this.warnings.add(
           "JMH's own results do not mention the " + Figures.simulatedDisk(options.fsyncDelay()));
     }
+  }
+
+  private void withholdFromLogs() {
+    Stream.of(options.getJvmArgsPrepend(), options.getJvmArgs(), options.getJvmArgsAppend())
+        .flatMap(flags -> flags.orElse(List.of()).stream())
+        .forEach(PrivateText::addJvmFlag);
+    combinations.stream()
+        .flatMap(one -> one.cells().stream())
+        .forEach(cell -> PrivateText.addSettings(Lab.backend(cell.backend()), cell.settings()));
   }
 
   /** Warns of the settings that would not be honoured or would differ, and returns the parity. */
@@ -131,7 +145,11 @@ final class JmhSession {
       Testbed testbed = new Testbed(fleet, SimulatedDisk.of(options.fsyncDelay()));
       opened =
           new JmhBundle(
-              settings.planned(parity.differences(), work()), testbed, parity, file, version);
+              settings.planned(parity.differences(), work()),
+              testbed,
+              parity,
+              file == null ? null : settings.ofBackends(),
+              version);
     }
     if (jvm != null) {
       opened.measureWith(jvm);
@@ -142,6 +160,11 @@ final class JmhSession {
   }
 
   private int execute() throws IOException, RunnerException, StartException, InterruptedException {
+    // Fail before the forks run if the file cannot be created. Opening a pipe would end its reader.
+    Optional<Path> result = resultFile().map(Path::of).filter(Files::notExists);
+    if (result.isPresent()) {
+      Files.createFile(result.get());
+    }
     Path losses = Files.createTempFile("rvi-jmh-losses", ".txt");
     // Use deleteOnExit instead of a finally block, so that the shutdown hook can still read the
     // file.
@@ -160,7 +183,7 @@ final class JmhSession {
           return ExitCode.INTERRUPTED;
         }
         Losses lost = ForkFiles.losses(losses);
-        keep(forks.stop(), lost, "it failed: " + JmhCommand.cause(e));
+        keep(shared.results(forks.stop()), lost, "it failed: " + JmhCommand.cause(e));
         if (!(e.getCause() instanceof BenchmarkException)) {
           // Another command may have taken JMH's lock since the first check, so check it again.
           if (e instanceof RunnerException) {
@@ -174,14 +197,14 @@ final class JmhSession {
             : ExitCode.RUN_INVALID;
       }
       return interruption.claim()
-          ? conclude(results, ForkFiles.losses(losses))
+          ? conclude(shared.results(results), ForkFiles.losses(losses))
           : ExitCode.INTERRUPTED;
     }
   }
 
   private PrintStream openLog(boolean isHidden) throws IOException {
     if (options.getOutput().hasValue()) {
-      return new PrintStream(options.getOutput().get(), Charset.defaultCharset());
+      return RedactedLog.open(Path.of(options.getOutput().get()), Charset.defaultCharset());
     }
     if (isHidden && bundle != null) {
       say("JMH's log is in " + bundle.log() + "; -v NORMAL prints it instead.");
@@ -215,15 +238,9 @@ final class JmhSession {
       if (lab != null) {
         shareClasses(lab);
       }
-      if (!Combinations.skipsForks(options, selection)) {
-        Collection<RunResult> results = new Runner(options, forks).run();
-        redactResultFile();
-        return results;
-      }
-      Collection<RunResult> results = SeparateRuns.run(options, combinations, forks);
-      // Each run has replaced the result file with its own results.
-      var unused = writeResultFile(results);
-      return results;
+      return Combinations.skipsForks(options, selection)
+          ? SeparateRuns.run(options, combinations, forks)
+          : new Runner(new RunnerOptions(options, shared), forks).run();
     } catch (IndexOutOfBoundsException e) {
       if (options.forks() || options.shouldFailOnError().get()) {
         throw e;
@@ -238,13 +255,16 @@ final class JmhSession {
 
   private int conclude(Collection<RunResult> results, Losses losses)
       throws IOException, StartException {
+    if (bundle != null) {
+      var unused = bundle.store(results, losses);
+    }
+    writeResultFile(results).ifPresent(file -> say("Benchmark result is saved to " + file));
     RunVerdict verdict;
     if (bundle == null) {
       verdict = new RunVerdict();
       JmhAnalysis.judge(parse(results), losses, verdict);
       show(summary(results, verdict.failure().isEmpty()));
     } else {
-      var unused = bundle.store(results, losses);
       warnings.removeAll(bundle.tableWarnings());
       verdict = bundle.close(report -> show(report.summary(terminal.columns())), err::println);
     }
@@ -276,7 +296,7 @@ final class JmhSession {
    * command is interrupted.
    */
   private void interrupted(FinishedForks forks, Path losses) {
-    List<RunResult> finished = forks.stop();
+    List<RunResult> finished = shared.results(forks.stop());
     endFork();
     err.println();
     err.println("error: interrupted" + (finished.isEmpty() ? " before a fork had finished" : ""));
@@ -330,14 +350,10 @@ final class JmhSession {
     losses.cells().forEach(cell -> err.println("error: acknowledged records were lost in " + cell));
   }
 
-  /**
-   * Writes the result file that {@code -rf} or {@code -rff} requests, as JMH does at the end of a
-   * command.
-   */
+  /** Writes the result file that {@code -rf} or {@code -rff} requests, and returns its name. */
   private Optional<String> writeResultFile(Collection<RunResult> results) {
     Optional<String> file = resultFile();
     file.ifPresent(name -> ResultFormatFactory.getInstance(format(), name).writeOut(results));
-    redactResultFile();
     return file;
   }
 
@@ -350,18 +366,6 @@ final class JmhSession {
     return options.getResult().hasValue() || options.getResultFormat().hasValue()
         ? Optional.of(options.getResult().orElse(usual))
         : Optional.empty();
-  }
-
-  /** Only JMH's JSON names the JVM and its flags. A pipe or a device cannot be read again. */
-  private void redactResultFile() {
-    Path file = Path.of(resultFile().orElse(""));
-    try {
-      if (format() == ResultFormatType.JSON && Files.isRegularFile(file) && Files.size(file) > 0) {
-        Files.writeString(file, SharedResults.withoutPaths(Files.readString(file)));
-      }
-    } catch (IOException | IllegalArgumentException e) {
-      err.println("warning: " + file + " may still name local paths: " + e.getMessage());
-    }
   }
 
   /**
@@ -414,7 +418,7 @@ final class JmhSession {
   }
 
   private JmhResults parse(Collection<RunResult> results) {
-    return new JmhResults(combinations, Json.parse(json(results)));
+    return new JmhResults(shared.combinations(combinations), Json.parse(json(results)));
   }
 
   /** Returns the results in the format that {@code -rf json} writes. */
@@ -428,7 +432,7 @@ final class JmhSession {
 
   /** JMH ignores errors when it writes the result file, so check that the file is not empty. */
   private void requireResultFile(Collection<RunResult> results) throws IOException, StartException {
-    Path result = Path.of(options.getResult().orElse(""));
+    Path result = Path.of(resultFile().orElse(""));
     if (!results.isEmpty() && Files.isRegularFile(result) && Files.size(result) == 0) {
       throw new StartException(
           StartException.Kind.MACHINE,

@@ -50,6 +50,7 @@ final class JmhSettings {
 
   private final JmhOptions options;
   private final GivenOptions given;
+  private final SharedResults shared;
   private final JmhPlan asked;
   private final List<Combination> combinations;
   private final List<String> warnings;
@@ -65,12 +66,13 @@ final class JmhSettings {
   JmhSettings(JmhOptions options, Selection selection, @Nullable ForkJvm jvm) {
     this.options = options;
     given = new GivenOptions(options, jvm);
+    shared = SharedResults.of(options);
     combinations = Combinations.of(options, selection);
     warnings = Preflight.ofTable(options, selection);
     asked =
         new JmhPlan(
             JmhPlan.VERSION,
-            combinations,
+            shared.combinations(combinations),
             given.cited(),
             Combinations.changedParameters(options, selection),
             FsyncDelay.delays(options.fsyncDelay()) ? options.fsyncDelay() : "",
@@ -223,12 +225,15 @@ final class JmhSettings {
     values.forEach(
         (name, texts) ->
             assignments.add(
-                assignment(name, String.join(", ", texts), options.getParameter(name).hasValue())));
+                assignment(
+                    name,
+                    String.join(", ", stored(name, texts)),
+                    options.getParameter(name).hasValue())));
     if (FsyncDelay.delays(options.fsyncDelay())) {
       Origin origin = new Origin(Origin.Kind.COMMAND_LINE, "");
       assignments.add(
           new Assignment(
-              FsyncDelay.KEY.key(), options.fsyncDelay(), origin, FsyncDelay.KEY.meaning()));
+              FsyncDelay.KEY.key(), options.fsyncDelay(), origin, FsyncDelay.KEY.meaning(), true));
     }
     if (combinations.stream().anyMatch(Combination::isPaired)) {
       assignments.add(
@@ -236,7 +241,8 @@ final class JmhSettings {
               THRESHOLDS,
               join(thresholdPercents().stream()),
               new Origin(Origin.Kind.DEFAULT, ""),
-              "The JIT thresholds of the nodes, as a percentage of the JVM's defaults."));
+              "The JIT thresholds of the nodes, as a percentage of the JVM's defaults.",
+              true));
     }
     given.compared().forEach((option, text) -> assignments.add(assignment(option, text, true)));
     boolean hasOneSetting = configs.size() == thresholdPercents().size();
@@ -249,13 +255,12 @@ final class JmhSettings {
         first.preset(),
         first.grid(),
         first.allowed(),
-        first.load(),
-        first.experiments(),
+        first.clusterSizes(),
+        first.flushes(),
         first.topology(),
         first.zookeeper(),
-        first.nodeHeapBytes(),
+        first.heapBytes(),
         first.optimizingCompiler(),
-        first.jmh(),
         first.faults(),
         first.repetitions(),
         first.seed(),
@@ -264,6 +269,18 @@ final class JmhSettings {
         work,
         assignments,
         Stream.concat(options.deviations().stream(), unhonoured().stream()).toList());
+  }
+
+  /**
+   * Returns the user's settings of the backends. They are all that the repeated command needs from
+   * a configuration file, because {@code -p} cannot give a value with a comma.
+   */
+  List<Assignment> ofBackends() {
+    RunConfig first = configs.get(0);
+    return first.assignments().stream()
+        .filter(one -> one.origin().isUsers() && isBackends(one.key(), first))
+        .filter(one -> configs.stream().allMatch(other -> other.assignments().contains(one)))
+        .toList();
   }
 
   /** Returns the backend-specific settings that do not take effect as written. */
@@ -275,9 +292,13 @@ final class JmhSettings {
         .toList();
   }
 
+  private List<String> stored(String name, Collection<String> texts) {
+    return texts.stream().map(text -> shared.value(name, text)).toList();
+  }
+
   private static Assignment assignment(String name, String text, boolean isGiven) {
     Origin origin = new Origin(isGiven ? Origin.Kind.COMMAND_LINE : Origin.Kind.DEFAULT, "");
-    return new Assignment("jmh." + name, text, origin, "A parameter or option of JMH.");
+    return new Assignment("jmh." + name, text, origin, "A parameter or option of JMH.", true);
   }
 
   private static boolean isBackends(String key, RunConfig config) {
@@ -295,7 +316,7 @@ final class JmhSettings {
     names.removeAll(Set.of(Combination.BACKENDS, Combination.REPLICA_COUNTS));
     names.addAll(Set.of("backend", "replicas"));
     for (String name : names) {
-      Collection<String> texts = options.getParameter(name).orElse(List.of());
+      List<String> texts = stored(name, options.getParameter(name).orElse(List.of()));
       // Skip a parameter if any of its values contains a comma. JMH would split such a value, so it
       // can only be given in the configuration file.
       if (!texts.isEmpty() && texts.stream().noneMatch(text -> text.contains(","))) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadScope;
@@ -43,16 +44,16 @@ import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures open-loop append latency of several backends at several replica counts. Each fork is one
- * repetition of the {@code latency} experiment: it warms up one cluster per backend, and then runs
- * all loads in short slices in random order, so that changes in the machine's speed affect all
- * loads alike.
+ * Measures open-loop append latency of several backends at several replica counts. By default, Raft
+ * runs with fsync, and each ISR backend with and without it. Each fork is one repetition of the
+ * {@code latency} experiment: it warms up one cluster per backend, and then runs all loads in short
+ * slices in random order, so that changes in the machine's speed affect all loads alike.
  *
- * <p>The primary score is only the trial's duration. The secondary results, here for three
- * replicas, are {@code isr.n3.p50}, {@code isr.n3.p99}, the baseline's {@code isr.n3.floor.p50} and
- * {@code isr.n3.floor.p99}, and the paired ratio {@code raft.n3.p50.against-isr}. If several flush
- * classes (fsync policies) are measured, each name has the flush class after the replica count, as
- * in {@code raft.n3.group.p50.against-isr-flush-none}.
+ * <p>The primary score is only the trial's duration. The secondary results, here for three replicas
+ * with fsync, are {@code isr.n3.group.p50}, {@code isr.n3.group.p99}, the baseline's {@code
+ * isr.n3.group.floor.p50} and {@code isr.n3.group.floor.p99}, and the paired ratios {@code
+ * raft.n3.group.p50.against-isr} and {@code raft.n3.group.p50.against-isr-flush-none}. If only one
+ * flush class is measured, the names omit it, as in {@code isr.n3.p50}.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p
  * backend=isr,raft -p replicas=1,3,5}
@@ -182,8 +183,16 @@ public class LatencyByReplicas {
      * The flush class. If several classes are joined by "+", each fork measures all of them,
      * interleaved.
      */
-    @Param("none")
+    @Param("group+none")
     public String flush = "";
+
+    /**
+     * Which of the flush classes each backend runs: designs such as {@code raft/group}, joined by
+     * "+" or commas, or {@code every}, or {@code recommended}, with which Raft runs only with
+     * fsync. If the command sets {@code flush}, the default is {@code every}.
+     */
+    @Param(FlushChoices.RECOMMENDED)
+    public String deployments = "";
 
     /**
      * Where the nodes run. With {@code embedded}, all nodes share the fork's JVM, which warms up
@@ -244,6 +253,8 @@ public class LatencyByReplicas {
               Integer.toString(recordBytes),
               Combination.FLUSH,
               flush,
+              Combination.DEPLOYMENTS,
+              deployments,
               "topology",
               topology,
               "settings",

@@ -52,7 +52,7 @@ final class ParameterValues {
       case "resumeMaxMs" -> value.atLeast(1, time("ms"));
       case "flush" ->
           LatencyByReplicas.split(text).stream()
-              .map(new KeyNames.Match(name, value.oneOf(Flush.class), "")::normalize)
+              .map(new KeyNames.Match(name, value.flush(), "")::normalize)
               .distinct()
               .collect(Collectors.joining(LatencyByReplicas.AND));
       case "topology" -> value.oneOf(Topology.class).normalize(text);
@@ -90,6 +90,10 @@ final class ParameterValues {
   private record Reading(String name, String text, String example) {
     <E extends Enum<E>> Setting<E> oneOf(Class<E> type) {
       return Setting.of(name, SettingType.oneOf(type), example, "");
+    }
+
+    Setting<Flush> flush() {
+      return new Reading(name, text, LatencyByReplicas.split(example).get(0)).oneOf(Flush.class);
     }
 
     String size(int min) {

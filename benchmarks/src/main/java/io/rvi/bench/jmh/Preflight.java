@@ -2,6 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -60,6 +62,8 @@ final class Preflight {
     selection.check(options, preflight.problems);
     preflight.normalize();
     preflight.checkFlushLists();
+    preflight.problems.throwIfAny();
+    preflight.chooseDeployments();
     preflight.problems.throwIfAny();
     preflight.embedIfNeeded();
     KeyChecks.limitCells(Combinations.count(options, selection));
@@ -135,6 +139,34 @@ final class Preflight {
             ::normalize);
   }
 
+  /** Joins the chosen designs into one value, because each fork measures all of them. */
+  private void chooseDeployments() {
+    if (!defaults.containsKey(Combination.DEPLOYMENTS)) {
+      return;
+    }
+    boolean hasFlush = options.getParameter(Combination.FLUSH).hasValue();
+    List<String> choices =
+        options
+            .getParameter(Combination.DEPLOYMENTS)
+            .orElse(List.of(hasFlush ? FlushChoices.EVERY : FlushChoices.RECOMMENDED))
+            .stream()
+            .flatMap(text -> LatencyByReplicas.split(text).stream())
+            .map(text -> text.strip().toLowerCase(Locale.ROOT))
+            .toList();
+    List<String> designs =
+        values(Combination.FLUSH).stream()
+            .flatMap(text -> LatencyByReplicas.split(text).stream())
+            .flatMap(flush -> values("backend").stream().map(backend -> backend + "/" + flush))
+            .toList();
+    choices.forEach(
+        choice ->
+            FlushChoices.complaint(choice, designs)
+                .ifPresent(why -> problems.add("-p deployments: " + why)));
+    options.narrow(
+        Combination.DEPLOYMENTS,
+        List.of(String.join(LatencyByReplicas.AND, FlushChoices.completed(choices, hasFlush))));
+  }
+
   private void embedIfNeeded() {
     if (!List.copyOf(values("topology")).equals(List.of("processes"))) {
       return;
@@ -163,7 +195,7 @@ final class Preflight {
 
   private void checkFlushLists() {
     if (!isPaired()
-        && values(Combination.FLUSH).stream()
+        && options.getParameter(Combination.FLUSH).orElse(List.of()).stream()
             .anyMatch(text -> LatencyByReplicas.split(text).size() > 1)) {
       problems.add(
           "-p flush: only LatencyByReplicas measures classes together; separate them with commas");
@@ -187,7 +219,7 @@ final class Preflight {
         Settings settings =
             Settings.resolve(support.backend().settings(), ClusterParams.settingsOf(name, text));
         for (Flush flush : support.among(flushes)) {
-          checkSettings(support.backend(), settings.with(CommonSettings.FLUSH, flush));
+          checkSettings(support.backend(), support.withFlush(settings, flush));
         }
       }
     }

@@ -1,10 +1,16 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.check.RetentionPolicy;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.SaturationTrial;
 import io.rvi.bench.internal.trial.BaselineTrials;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Setting;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -31,8 +37,9 @@ import org.openjdk.jmh.annotations.Warmup;
  *
  * <p>A log without a retention limit keeps growing the page cache into memory that was never used
  * before. A virtual machine allocates such memory several times more slowly than recently freed
- * memory. The baseline avoids this cost by reusing its files. For a fair comparison, give the log a
- * retention limit, as in the command below.
+ * memory. The baseline avoids this cost by reusing its files. So that the log does too, its
+ * settings default to {@code log.retention.bytes=64MiB}, {@code log.segment.bytes=64MiB} and {@code
+ * request.deadline=2s}, as far as its backend has them.
  *
  * <p>Ignore the primary score, which is only the duration of the trial. The secondary results are
  * the cluster's {@code rate} and the baseline's {@code floor.rate}, both in records per second,
@@ -40,8 +47,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * records.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar SaturationAgainstFloor -p
- * backend=isr -p recordBytes=100,1024 -p dataDir=/dev/shm -p
- * "settings=log.retention.bytes=64MiB;log.segment.bytes=64MiB;request.deadline=2s"}
+ * backend=isr -p recordBytes=100,1024 }
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -51,15 +57,26 @@ import org.openjdk.jmh.annotations.Warmup;
 @Threads(1)
 @Timeout(time = 1, timeUnit = TimeUnit.HOURS) // One iteration includes the whole warm-up.
 public class SaturationAgainstFloor {
+
+  /** The deadline is short because ISR keeps every record for twice that time. */
+  private static final Map<String, String> RETENTION =
+      Map.of(
+          RetentionPolicy.BYTES_KEY,
+          "64MiB",
+          "log.segment.bytes",
+          "64MiB",
+          CommonSettings.REQUEST_DEADLINE.key(),
+          "2s");
+
   /** Measures the baseline, then the cluster, then the baseline again. */
   @Benchmark
-  public SaturationTrial.Result trial(ClusterParams params, Load load) throws Exception {
+  public SaturationTrial trial(ClusterParams params, Load load) throws Exception {
     try (Lab lab = Lab.open(params.base(), params.testbed())) {
-      SaturationTrial.Result result =
+      SaturationTrial result =
           new BaselineTrials(
                   lab,
                   params.base(),
-                  params.cell(false),
+                  withRetention(params.cell(false)),
                   JmhWarmUp.limits(load.warmUpSeconds),
                   JmhWarmUp::report)
               .saturation(load.depth, Duration.ofSeconds(load.seconds));
@@ -72,6 +89,23 @@ public class SaturationAgainstFloor {
       ForkFiles.noteLoss(params.cell(false).name());
       throw e;
     }
+  }
+
+  /** Adds the default retention to a cell. The user's own settings win. */
+  static Cell withRetention(Cell cell) {
+    Map<String, String> settings = new TreeMap<>(RETENTION);
+    settings
+        .keySet()
+        .retainAll(Lab.backend(cell.backend()).settings().stream().map(Setting::key).toList());
+    settings.putAll(cell.settings());
+    return new Cell(
+        cell.backend(),
+        cell.replicas(),
+        cell.flush(),
+        cell.recordBytes(),
+        cell.topology(),
+        settings,
+        cell.crashes());
   }
 
   /** The load on the cluster and the baseline. */

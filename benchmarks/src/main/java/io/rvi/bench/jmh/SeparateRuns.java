@@ -26,7 +26,9 @@ final class SeparateRuns {
     forks.joinRuns(true);
     try {
       for (Combination one : combinations) {
-        results.addAll(new Runner(narrowed(options, one), forks).run());
+        results.addAll(
+            new Runner(new RunnerOptions(narrowed(options, one), SharedResults.of(options)), forks)
+                .run());
       }
     } finally {
       forks.joinRuns(false);

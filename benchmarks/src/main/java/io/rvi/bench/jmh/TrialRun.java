@@ -11,9 +11,11 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.experiments.jmh.TrialScores;
+import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.internal.trial.ProcessEnd;
@@ -106,8 +108,11 @@ final class TrialRun {
       }
       runner.finish();
       Findings findings = runner.findings();
-      Files.writeString(directory.resolve(TrialScores.PLAN), RunFiles.write(plan));
-      Files.writeString(directory.resolve(TrialScores.FINDINGS), RunFiles.writeCompact(findings));
+      Files.writeString(
+          directory.resolve(TrialScores.PLAN), StoredSettings.inJson(RunFiles.write(plan)));
+      Files.writeString(
+          directory.resolve(TrialScores.FINDINGS),
+          LocalPaths.redact(RunFiles.writeCompact(findings)));
       ForkFiles.keep(directory, onlyCell);
       requireSuccess(findings.cells());
       findings.floors().stream()
@@ -122,7 +127,9 @@ final class TrialRun {
   private static void keepUnfinished(TrialRunner runner, Path directory) {
     try {
       Findings findings = runner.interrupt(line -> System.out.printf("%n# %s%n", line)).findings();
-      Files.writeString(directory.resolve(TrialScores.FINDINGS), RunFiles.writeCompact(findings));
+      Files.writeString(
+          directory.resolve(TrialScores.FINDINGS),
+          LocalPaths.redact(RunFiles.writeCompact(findings)));
     } catch (IOException e) {
       System.out.printf("%n# could not store the unfinished loads: %s%n", e.getMessage());
     }

@@ -20,11 +20,11 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -36,8 +36,9 @@ final class HostAgent {
   private HostAgent() {}
 
   /**
-   * Runs the agent. The arguments are rvi's work directory, the address on which this host's
-   * servers listen, whether sudo is allowed, and the pod's name (empty if there is no pod).
+   * Runs the agent. The arguments are rvi's work directory, the data address that the user wrote or
+   * the pod has, whether sudo is allowed, the pod's name, and the address that accepted the SSH
+   * connection. A missing value is empty.
    */
   public static void main(String[] arguments) {
     PrintStream out =
@@ -49,7 +50,7 @@ final class HostAgent {
     System.setOut(System.err);
     int exit = ServerProcess.EXIT_MACHINE;
     try {
-      InetAddress address = address(arguments[1]);
+      InetAddress address = address(arguments[1], arguments[4]);
       String owner = arguments[3].isEmpty() ? address.getHostAddress() : arguments[3];
       serve(Path.of(arguments[0]), owner, address, Boolean.parseBoolean(arguments[2]), out);
       exit = ServerProcess.EXIT_FINE;
@@ -107,20 +108,19 @@ final class HostAgent {
     }
   }
 
-  private static InetAddress address(String text) throws IOException {
-    String remedy = "; give its data address as in hosts=name=10.0.0.5, or as rvi_address";
+  private static InetAddress address(String written, String accepted) throws Refusal {
+    String text = written.isEmpty() ? accepted : written;
     try {
-      for (InetAddress address : InetAddress.getAllByName(text)) {
-        if (address instanceof Inet4Address && !address.isAnyLocalAddress()) {
-          new ServerSocket(0, 1, address).close();
-          return address;
-        }
-      }
+      InetAddress address = DataAddress.choose(written, List.of(InetAddress.getAllByName(text)));
+      new ServerSocket(0, 1, address).close();
+      return address;
+    } catch (IllegalArgumentException e) {
+      throw new Refusal(SetupStage.DATA_ADDRESS, String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new Refusal(
-          SetupStage.DATA_ADDRESS, "cannot bind " + text + " (" + e.getMessage() + ")" + remedy);
+          SetupStage.DATA_ADDRESS,
+          "cannot bind " + text + " (" + e.getMessage() + "); " + DataAddress.REMEDY);
     }
-    throw new Refusal(SetupStage.DATA_ADDRESS, text + " is not one IPv4 address" + remedy);
   }
 
   private static Firewall firewall(InetAddress address) throws IOException {

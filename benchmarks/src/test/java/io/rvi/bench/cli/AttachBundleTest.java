@@ -76,7 +76,7 @@ final class AttachBundleTest {
   @Test
   void shouldShowNoTheoryAndCreditTheUser() {
     assertThat(output("report", bundle)).contains("./rvi attach").doesNotContain("majority-w1");
-    assertThat(output("report", bundle, "--format", "adr")).doesNotContain("protocol");
+
     assertThat(output("compare", bundle, bundle, "--all"))
         .contains("fault.stall.max")
         .doesNotContain("cost/");

@@ -33,7 +33,7 @@ final class AuditedRunTest {
   @Test
   void shouldExitWithFourWhenALoadLosesAcknowledgedRecords() throws IOException {
     String backend = FlawedBackends.StoresNothing.NAME;
-    String cell = backend + "-n3-none-1024";
+    String cell = backend + "-n3-group-1024";
 
     Bundle bundle =
         run(ExitCode.SAFETY, "experiment=latency,rate saturation=100ms backend=" + backend);
@@ -59,7 +59,8 @@ final class AuditedRunTest {
         .singleElement()
         .asString()
         .containsPattern("node \\S+ left the in-sync set");
-    assertThat(cite(bundle, backend + "-n3-none-1024")).contains("a replica dropped out");
+    assertThat(cite(bundle, backend + "-n3-group-1024"))
+        .contains("replica dropped", "(do not cite)");
     shell.run(0, "verify", bundle.directory());
   }
 

@@ -27,7 +27,7 @@ final class BenchmarkPlanTest {
             "times cannot be cited, because it has fewer than 5 forks",
             "Citable times take ",
             MINE,
-            "1 fork of FailuresTolerated: isr-n3-m2-each-4096")
+            "1 fork of FailuresTolerated: isr-n3-m2-group-4096")
         .doesNotContain("of LatencyByReplicas");
   }
 

@@ -70,7 +70,7 @@ final class BundleProtectionTest {
             "report --renew " + ID,
             "export --format csv " + ID,
             "export --format hgrm --to ~/out " + ID,
-            "compare ../results/" + ID + " " + ID)) {
+            "compare " + Checkout.bundle(ID) + " " + ID)) {
       assertThat(rvi(ExitCode.VERIFICATION, command)).as(command).isEmpty();
       assertThat(shell.errors()).as(command).hasLineCount(1).contains(path);
     }
@@ -105,7 +105,7 @@ final class BundleProtectionTest {
             "report " + ID,
             "export --format csv " + ID,
             "export --format hgrm --to ~/out " + ID,
-            "compare ../results/" + ID + " " + ID)) {
+            "compare " + Checkout.bundle(ID) + " " + ID)) {
       assertThat(rvi(ExitCode.FINE, command)).as(command).isNotEmpty();
     }
     assertThat(rvi(ExitCode.VERIFICATION, "verify " + ID)).contains(path);
@@ -122,7 +122,7 @@ final class BundleProtectionTest {
         StandardCopyOption.REPLACE_EXISTING);
 
     rvi(ExitCode.FINE, "export --format csv " + ID);
-    rvi(ExitCode.FINE, "compare ../results/" + ID + " " + ID);
+    rvi(ExitCode.FINE, "compare " + Checkout.bundle(ID) + " " + ID);
     rvi(ExitCode.FINE, "show " + FIGURE);
     // This bundle does not store descriptions of its figures, so "show" derives the p90 again from
     // the replaced file of recorded operations.

@@ -13,6 +13,7 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.testing.Checkout;
 import io.rvi.spi.LogBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +79,8 @@ final class CliTest {
           cite x --style apa                              | 2 | text, bibtex, cff or csl
           export x --format xml                           | 2 | omb, hgrm or csv
           export x                                        | 2 | --format
-          report x --format pdf                           | 2 | markdown, html or adr
+          report x --format pdf                           | 2 | markdown or html
+          report x --format adr                           | 2 | rvi review
           plan -P backend=memory --params-file x          | 2 | --params-file
           plan -P backend=isr -P isr.min.insync.replicas=4 -P replicas=3 | 3 | 4 exceeds replicas 3
           plan -P backend=isr -P isr.min.insync.replicas=0  | 3 | must be 1 to
@@ -158,10 +161,11 @@ final class CliTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldCiteInWordsAFigureWhoseBundleStoresNoMeanings() {
     String id = "rvi:36083275bfeb#outage/raft-n3-none-1024/leader-kill";
 
-    assertThat(run("cite", id, "-o", "../results")).isZero();
+    assertThat(run("cite", id, "-o", Checkout.released().toString())).isZero();
     assertThat(out.toString(UTF_8))
         .startsWith(
             "Median of the longest gap in writes after a leader kill with all replicas running was ")
@@ -170,7 +174,7 @@ final class CliTest {
 
   @Test
   void shouldCiteABundleInOneLineIfTheStyleIsGiven() {
-    String id = "rvi:de5339a3c393";
+    String id = "rvi:b68fe605ce79";
     String line =
         Typed.rvi("cite", id, "--json", "-o", "../results").json().path("citation").asString();
 
@@ -187,24 +191,26 @@ final class CliTest {
             .findFirst()
             .orElseThrow();
 
-    assertThat(Typed.rvi("report", "rvi:20658b973bab", "-o", "../results").out())
+    assertThat(Typed.rvi("report", "rvi:838ed52d06d6", "-o", "../results").out())
         .containsIgnoringWhitespaces(definition)
         .doesNotContain("gap between acknowledgements");
   }
 
   @Test
+  @Tag("slow")
   void shouldNameTheImplementationThatTheBundleRecords() {
     String id = "rvi:4acd7188d76f#outage/raft-n3-none-1024/leader-kill.p50";
 
-    assertThat(run("cite", id, "-o", "../results")).isZero();
+    assertThat(run("cite", id, "-o", Checkout.released().toString())).isZero();
     assertThat(out.toString(UTF_8)).contains("for raft (Ratis 3.3.0");
   }
 
   @Test
+  @Tag("slow")
   void shouldShowTrialsApartFromClusters() {
     String id = "rvi:560f7540229d#outage/raft-n3-none-1024/leader-kill.p50";
 
-    assertThat(run("show", id, "-o", "../results")).isZero();
+    assertThat(run("show", id, "-o", Checkout.released().toString())).isZero();
     assertThat(out.toString(UTF_8)).contains("sample: 30 trials on 5 clusters");
   }
 
@@ -308,7 +314,7 @@ final class CliTest {
 
     assertThat(run("compare", a, b, "-o", temp.toString())).as(errors()).isZero();
     assertThat(out.toString(UTF_8))
-        .contains("ratePerSecond: 500 against 1000", P99 + "  A 10 ms  B 20 ms  B/A 2.000");
+        .contains("ratePerSecond: 500 against 1000", P99 + "  A 10 ms†  B 20 ms†  B/A 2.000");
   }
 
   @Test

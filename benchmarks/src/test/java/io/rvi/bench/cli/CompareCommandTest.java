@@ -8,12 +8,13 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
@@ -52,7 +53,7 @@ final class CompareCommandTest {
       new CitedFigure(
           new FigureId("cost", "majority-w1", "replicas"), 3.0, null, null, false, 0, "", "");
   private static final Plan PLAN =
-      Plan.of(
+      Plans.of(
           "test",
           1,
           1,
@@ -114,7 +115,7 @@ final class CompareCommandTest {
 
     assertThat(rvi.run(0, "compare", isr, raft))
         .contains("unpaired", "1 of 1 counterparts")
-        .containsPattern("isr-n3.* against raft-n3-none-1024  A 2 ms  B 5 ms  B/A 2.500")
+        .containsPattern("isr-n3.* against raft-n3-none-1024  A 2 ms†  B 5 ms†  B/A 2.500")
         .doesNotContain("cost/");
     assertThat(rvi.run(0, "compare", isr, raft, "--all")).containsOnlyOnce("raft-n3-none-1024");
     JsonNode json = Json.parse(rvi.run(0, "compare", isr, raft, "--json"));
@@ -277,7 +278,9 @@ final class CompareCommandTest {
 
   private String inResults(int exitCode, String... arguments) {
     return rvi.run(
-        exitCode, Stream.concat(Stream.of(arguments), Stream.of("-o", "../results")).toArray());
+        exitCode,
+        Stream.concat(Stream.of(arguments), Stream.of("-o", Checkout.released().toString()))
+            .toArray());
   }
 
   private static CitedFigure p50(String cell, double value, String unit) {
@@ -308,12 +311,12 @@ final class CompareCommandTest {
     ObjectNode plan = Json.object().put("version", 1);
     ObjectNode combination = plan.putArray("combinations").addObject();
     combination.put("benchmark", benchmark).put("forks", forks).putObject("params");
-    combination.putArray("cells").add(Json.parse(RunJson.write(cell("isr", 3))));
+    combination.putArray("cells").add(Json.parse(RunFiles.write(cell("isr", 3))));
     BundleWriter writer = start("1");
     writer.add(Section.CONFIG, "jmh.json", Json.text(plan));
     writer.add(Section.RAW, "jmh.json", "[" + entry + "]");
     Findings none = new Findings(List.of(), List.of(), List.of(), true);
-    writer.add(Section.RAW, "findings.json", RunJson.write(none));
+    writer.add(Section.RAW, "findings.json", RunFiles.write(none));
     FigureFiles.write(
         new JmhAnalysis()
             .report().headlineFigures(new RunData(PLAN, none, writer.directory())).stream()
@@ -349,7 +352,7 @@ final class CompareCommandTest {
   private BundleWriter start(String hashDigit, String resolved) throws IOException {
     Bundle model = Bundle.open(OUTAGES);
     BundleWriter writer =
-        BundleWriter.create(temp, Instant.EPOCH, RunJson.write(PLAN).getBytes(UTF_8));
+        BundleWriter.create(temp, Instant.EPOCH, RunFiles.write(PLAN).getBytes(UTF_8));
     writer.add(Section.CONFIG, "resolved.json", resolved);
     writer.add(Section.ENV, "environment.json", model.read("env/environment.json"));
     String jarHash = hashDigit.repeat(64);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that a released bundle still works after git, a file manager or an archiver has copied it.
  */
 final class CopiedBundleTest {
-  private static final String ID = "20261220T125532Z-5922653b";
+  private static final String ID = "20270104T062716Z-7f1ba198";
 
   private final Shell rvi = new Shell();
   @TempDir Path shelf;
@@ -78,7 +78,7 @@ final class CopiedBundleTest {
     Path link = Files.createSymbolicLink(shelf.resolve("latest"), copy);
     Files.writeString(copy.resolve("raw/.DS_Store"), "x");
 
-    assertThat(rvi.run(0, "cite", link)).isEqualTo(rvi.run(0, "cite", "rvi:338679", "-o", shelf));
+    assertThat(rvi.run(0, "cite", link)).isEqualTo(rvi.run(0, "cite", "rvi:b68fe6", "-o", shelf));
     rvi.run(0, "report", "--renew", shelf.resolve("./latest"));
     rvi.run(0, "verify", link, "-o", shelf);
     assertThat(rvi.run(0, "show", "-o", shelf)).hasLineCount(1).contains(ID);

@@ -2,6 +2,7 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.testing.Checkout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,7 @@ final class CorrectionTest {
     "show, .above-3-detections, the right count is 0"
   })
   void shouldCorrectAnAffectedFigure(String command, String metric, String right) {
-    assertThat(rvi.run(0, command, FOLLOWER + metric, "-o", "../results"))
+    assertThat(rvi.run(0, command, FOLLOWER + metric, "-o", Checkout.released().toString()))
         .containsSubsequence(CORRECTION, right);
   }
 
@@ -35,6 +36,7 @@ final class CorrectionTest {
         "rvi:560f7540229d#outage/raft-n2-none-1024/follower-kill.p50"
       })
   void shouldLeaveOtherFiguresAndRealStopsAlone(String id) {
-    assertThat(rvi.run(0, "cite", id, "-o", "../results")).doesNotContain("correction");
+    assertThat(rvi.run(0, "cite", id, "-o", Checkout.released().toString()))
+        .doesNotContain("correction");
   }
 }

@@ -78,11 +78,11 @@ final class DeploymentRunTest {
   @CsvSource({
     "replicas=5, isr-n5-m2-none-1024 isr-n5-m2-group-1024 raft-n5-group-1024",
     "backend=raft, raft-n3-group-1024",
-    "backend=kafka, kafka-n3-m2-none-1024",
-    "'backend=kafka,raft', kafka-n3-m2-none-1024 raft-n3-group-1024",
-    "'backend=isr,kafka', isr-n3-m2-none-1024 isr-n3-m2-group-1024 kafka-n3-m2-none-1024",
+    "backend=kafka, kafka-n3-m2-none-1024 kafka-n3-m2-group-1024",
+    "'backend=kafka,raft', kafka-n3-m2-none-1024 kafka-n3-m2-group-1024 raft-n3-group-1024",
+    "'backend=isr,kafka', isr-n3-m2-none-1024 isr-n3-m2-group-1024 kafka-n3-m2-none-1024 kafka-n3-m2-group-1024",
     "flush=none, isr-n3-m2-none-1024 raft-n3-none-1024",
-    "deployments=ISR/Group, isr-n3-m2-group-1024 raft-n3-none-1024 raft-n3-group-1024"
+    "deployments=ISR/Group, isr-n3-m2-group-1024 raft-n3-group-1024"
   })
   void shouldLetOtherKeysOverrideThePresetsChoice(String property, String expected) {
     assertThat(cells(rvi(0, "plan --preset three-zones -P " + property)))

@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -34,10 +35,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests what the {@code designs} preset measures, and the keys that it needs. */
 final class DesignsPlanTest {
   private static final List<String> OWN =
-      List.of(
-          "isr-n3-m2-none-1024", "isr-n3-m2-group-1024", "raft-n3-none-1024", "raft-n3-group-1024");
+      List.of("isr-n3-m2-none-1024", "isr-n3-m2-group-1024", "raft-n3-group-1024");
   private static final List<String> ALL =
-      Stream.concat(OWN.stream(), Stream.of("kafka-n3-m2-none-1024")).toList();
+      Stream.concat(OWN.stream(), Stream.of("kafka-n3-m2-none-1024", "kafka-n3-m2-group-1024"))
+          .toList();
 
   /**
    * Plans the preset. The durability events are named explicitly, which keeps them in the plan on a
@@ -90,12 +91,12 @@ final class DesignsPlanTest {
   @Test
   void shouldKillOnlyTheFirstFlushClassUnlessAsked() {
     assertThat(trials(designs("outageFlush=first").plan(), OutageEvent.LEADER_KILL))
-        .containsOnlyKeys("isr-n3-m2-none-1024", "raft-n3-none-1024", "kafka-n3-m2-none-1024");
+        .containsOnlyKeys("isr-n3-m2-group-1024", "raft-n3-group-1024", "kafka-n3-m2-group-1024");
   }
 
   @Test
-  void shouldTakeUnderAHundredMinutes() {
-    assertThat(PlannedRun.total(designs().times())).isLessThan(Duration.ofMinutes(100));
+  void shouldTakeUnderTwoHours() {
+    assertThat(Plans.time(designs().times())).isLessThan(Duration.ofHours(2));
   }
 
   @Test
@@ -104,7 +105,11 @@ final class DesignsPlanTest {
     DurabilityPlan power = Objects.requireNonNull(run.plan().durability());
 
     assertThat(run.plan().cells()).map(Cell::name).containsExactlyInAnyOrderElementsOf(OWN);
-    assertThat(power.cells()).map(Cell::name).containsExactlyInAnyOrderElementsOf(OWN);
+    assertThat(power.cells())
+        .map(Cell::name)
+        .containsAll(OWN)
+        .contains("raft-n3-none-1024")
+        .hasSize(OWN.size() + 1);
     assertThat(power.events())
         .containsExactly(DurabilityEvent.ACKER_WITH_LAGGARDS, DurabilityEvent.ACKER_LAST);
     assertThat(power.trials()).isEqualTo(5);

@@ -67,17 +67,17 @@ final class DetectionRunTest {
     // The columns after the cell are victim, detection, pause, pauses, failovers and evictions.
     assertThat(bundle.read("derived/detection.csv"))
         .contains(
-            "isr-n3-none-1024,leader,300,900,1,1,",
-            "isr-n3-none-1024,follower,300,900,1,0,1,",
-            "raft-n3-none-1024,leader,300,900,1,1,0,",
-            "isr-n3-none-1024,leader,2000,900,1,0,0,",
-            "isr-n3-none-1024,follower,2000,900,1,0,0,",
-            "raft-n3-none-1024,leader,2000,900,1,0,0,",
-            "raft-n3-none-1024,follower,2000,900,1,0,0,");
+            "isr-n3-group-1024,leader,300,900,1,1,",
+            "isr-n3-group-1024,follower,300,900,1,0,1,",
+            "raft-n3-group-1024,leader,300,900,1,1,0,",
+            "isr-n3-group-1024,leader,2000,900,1,0,0,",
+            "isr-n3-group-1024,follower,2000,900,1,0,0,",
+            "raft-n3-group-1024,leader,2000,900,1,0,0,",
+            "raft-n3-group-1024,follower,2000,900,1,0,0,");
     assertThat(bundle.read("report/report.html"))
         .contains("How often is a paused node taken for dead?");
 
-    Path raw = bundle.directory().resolve("raw/isr-n3-none-1024/f00");
+    Path raw = bundle.directory().resolve("raw/isr-n3-group-1024/f00");
     Files.copy(
         raw.resolve("detection.2000ms.csv.gz"),
         raw.resolve("detection.300ms.csv.gz"),

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.config.RunKeys;
-import io.rvi.bench.internal.engine.ConfigJson;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
@@ -142,12 +142,12 @@ final class DeviationsTest {
             "faults=[{fault: kill, at: 1s, for: 1s}]",
             "replicas=3");
 
-    assertThat(run.withoutDirectories(ConfigJson.write(run.config().assignments())))
+    assertThat(StoredSettings.resolved(run.config().assignments()))
         .doesNotContain("corp", "/team")
-        .contains("external.invalid:2181");
+        .contains("<hidden>");
     assertThat(run.files().values())
         .isNotEmpty()
-        .allSatisfy(text -> assertThat(run.withoutDirectories(text)).doesNotContain("corp"));
+        .allSatisfy(text -> assertThat(text).doesNotContain("corp"));
   }
 
   @Test

@@ -3,11 +3,12 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.experiments.distance.DistanceFigures;
 import io.rvi.bench.internal.experiments.distance.Windows;
 import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.report.RunJson;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.FigureId;
@@ -34,14 +35,15 @@ final class DistanceRunTest {
   }
 
   @Test
-  void shouldPlanSixPairedRepetitionsWithinHalfAnHour() {
+  void shouldPlanSixPairedRepetitionsWithin35Minutes() {
     String plan = rvi(0, "plan --preset distance");
 
     assertThat(plan.lines().filter(line -> line.contains("under distance")))
         .hasSize(6)
-        .allMatch(line -> line.contains("isr-n3-none-1024") && line.contains("raft-n3-none-1024"));
+        .allMatch(
+            line -> line.contains("isr-n3-group-1024") && line.contains("raft-n3-group-1024"));
     assertThat(plan).doesNotContain("matched windows");
-    assertThat(PlannedMinutes.of(plan).slow()).isLessThanOrEqualTo(30);
+    assertThat(PlannedMinutes.of(plan).slow()).isLessThanOrEqualTo(35);
   }
 
   @ParameterizedTest
@@ -83,7 +85,7 @@ final class DistanceRunTest {
         "roundTrips=200ms | exceeds a fifth of failureDetection",
         "distanceFollower=50us | from 0.1ms",
         "distanceFollower=200ms | exceeds a fifth of failureDetection",
-        "deployments=raft/group | is not in this run",
+        "deployments=raft/none | is not in this run",
         "replicas=1 | distance skips one replica",
         "backend=etcd | etcd skips distance"
       })
@@ -99,7 +101,7 @@ final class DistanceRunTest {
     Path results = temp.resolve("results");
     rvi(
         0,
-        "run --preset distance -P backend=isr -P topology=embedded -P repetitions=1 -P warmup=1s -P duration=1s -P roundTrips=60ms,0.5ms -P failureDetection=3s -P ratePerSecond=50"
+        "run --preset distance -P flush=none -P backend=isr -P topology=embedded -P repetitions=1 -P warmup=1s -P duration=1s -P roundTrips=60ms,0.5ms -P failureDetection=3s -P ratePerSecond=50"
             + " -P distanceFollower=50ms -P distanceMatchedWindows=true"
             + (" -P output=" + results + " -P work=" + temp.resolve("work")));
     rvi(0, "verify -o " + results);
@@ -137,8 +139,8 @@ final class DistanceRunTest {
 
   private static RunData run(Bundle bundle) throws Exception {
     return new RunData(
-        RunJson.plan(bundle.read(RunJson.PLAN_PATH)),
-        RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)),
+        RunFiles.plan(bundle.read(RunFiles.PLAN)),
+        RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class),
         bundle.directory());
   }
 

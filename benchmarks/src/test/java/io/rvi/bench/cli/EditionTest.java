@@ -104,7 +104,7 @@ final class EditionTest {
 
   /** Predictions depend on the machine's calibration, and rules on the version that reads a run. */
   private static JsonNode trials(String plan) {
-    return ((ObjectNode) Json.parse(plan)).without(List.of("predictions", "rules"));
+    return Question.parsePlan(plan).without(List.of("predictions", "rules"));
   }
 
   @ParameterizedTest
@@ -132,7 +132,7 @@ final class EditionTest {
 
   @Test
   void shouldSayIfTheDataWasInMemoryHereOrOnAnyHost() throws Exception {
-    Bundle bundle = new BundleShelf(Checkout.RESULTS).find("rvi:f13c35283bbe");
+    Bundle bundle = new BundleShelf(Checkout.released()).find("rvi:f13c35283bbe");
 
     assertThat(isInMemoryHereAndOnAHost(bundle)).containsOnly(true);
   }

@@ -8,6 +8,7 @@ import io.rvi.bench.report.Export;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests exports of the committed bundles. */
+@Tag("slow")
 final class ExportCommandTest {
   private static final String LATENCY = "rvi:338679cd5bb8";
   private static final String DEPLOYMENT = "rvi:3789722bb5a3";
@@ -45,7 +47,7 @@ final class ExportCommandTest {
 
   @Test
   void shouldExportBothLoadsOfADeployment() throws Exception {
-    Bundle bundle = new BundleShelf(Path.of("../results")).find(DEPLOYMENT);
+    Bundle bundle = new BundleShelf(Checkout.released()).find(DEPLOYMENT);
     JsonNode shape = Json.parse(bundle.read("plan.json")).required("shape");
     JsonNode found = Json.parse(bundle.read("raw/raft-n3-group-1024/f00/deployment.json"));
     Map<String, String> files = Export.of(bundle, Export.Format.OMB_STRICT);
@@ -68,9 +70,8 @@ final class ExportCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldExportEveryLoadOfEveryExperiment() throws Exception {
-    Bundle bundle = new BundleShelf(Path.of("../results")).find("rvi:560f7540229d");
+    Bundle bundle = new BundleShelf(Checkout.released()).find("rvi:560f7540229d");
     JsonNode climb = Json.parse(bundle.read("raw/findings.json")).at("/rate/0");
     JsonNode rung = climb.at("/rungs/0");
     Map<String, String> files = Export.of(bundle, Export.Format.HGRM);
@@ -90,7 +91,14 @@ final class ExportCommandTest {
 
   private Typed export(String bundle, String format) {
     return Typed.rvi(
-        "export", bundle, "-o", "../results", "--format", format, "--to", temp.toString());
+        "export",
+        bundle,
+        "-o",
+        Checkout.released().toString(),
+        "--format",
+        format,
+        "--to",
+        temp.toString());
   }
 
   private Map<Path, String> files() throws IOException {

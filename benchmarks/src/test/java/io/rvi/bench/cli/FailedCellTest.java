@@ -13,16 +13,16 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
-import io.rvi.bench.report.DecisionText;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Validity;
 import io.rvi.spi.LogBackend;
@@ -53,13 +53,14 @@ final class FailedCellTest {
             Duration.ZERO,
             Duration.ofSeconds(1),
             null);
-    Plan plan = Plan.of("test", 1, 1, shape, cells, null);
+    Plan plan = Plans.of("test", 1, 1, shape, cells, null);
     List<CellFinding> found =
         cells.stream()
             .map(c -> new CellFinding(c.name(), 0, null, null, null, "node 1: port in use"))
             .toList();
     Findings findings = new Findings(found, List.of(), List.of(), true);
-    DecisionTable table = DecisionTables.of(plan, RunJson.findings(RunJson.write(findings)));
+    DecisionTable table =
+        DecisionTables.of(plan, RunFiles.read(RunFiles.write(findings), Findings.class));
     RunConfig config = config("flush=none");
 
     RunVerdict verdict = BundleCloser.judge(new RunData(plan, findings, null), config, false);
@@ -68,16 +69,18 @@ final class FailedCellTest {
     assertThat(ExitCode.of(verdict)).isEqualTo(ExitCode.RUN_INVALID);
     assertThat(verdict.reasons()).contains("memory-n3-none-1024: FAILED: node 1: port in use");
     assertThat(table.rows()).hasSize(2);
-    assertThat(new DecisionText(table).lines(200))
-        .noneMatch(line -> line.startsWith("Median latency"))
-        .contains("! memory-n3-none-1024: FAILED: node 1: port in use");
+    assertThat(table.rows())
+        .filteredOn(row -> row.cell().equals("memory-n3-none-1024"))
+        .singleElement()
+        .satisfies(row -> assertThat(row.marks()).contains("FAILED: node 1: port in use"))
+        .satisfies(row -> assertThat(row.load().p50().value()).isNull());
   }
 
   @Test
   void shouldNotPassOffAnFsyncInMemoryAsOneOfADisk() {
     Shape shape =
         new Shape(100, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, null);
-    Plan plan = Plan.of("test", 1, 1, shape, List.of(cell(1)), null);
+    Plan plan = Plans.of("test", 1, 1, shape, List.of(cell(1)), null);
     Findings findings = new Findings(List.of(), List.of(), List.of(), true);
 
     String reason = "node data lies in memory, where fsync costs nothing";
@@ -106,7 +109,7 @@ final class FailedCellTest {
   private static List<String> reasonsOnHosts(String... environments) throws IOException {
     Shape shape =
         new Shape(100, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, null);
-    Plan plan = Plan.of("test", 1, 1, shape, List.of(cell(1)), null);
+    Plan plan = Plans.of("test", 1, 1, shape, List.of(cell(1)), null);
     RunData run = new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), null);
     Calibration.Sample time = new Calibration.Sample(1, List.of(0.5), List.of(1.0));
     Calibration times = new Calibration(time, time, time, 1, null);

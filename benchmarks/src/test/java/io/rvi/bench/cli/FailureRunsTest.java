@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Waits;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.FigureId;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests machine failures and power losses, from their configuration keys to the report. */
 @Tag("harness")
 final class FailureRunsTest {
-  private static final String ISR = "/isr-n3-none-1024/";
+  private static final String ISR = "/isr-n3-group-1024/";
 
   @TempDir private Path temp;
 
@@ -70,9 +71,9 @@ final class FailureRunsTest {
         ExitCode.FINE,
         "repetition 1, 4 machines, 3 with ZooKeeper",
         "repetition 1, 5 machines, 5 with ZooKeeper",
-        "isr-n3-none-1024  W_colocated = 1",
-        "isr-n5-none-1024  W_colocated = 2");
-    assertThat(plan.output()).doesNotContain("isr-n3-none-1024 under tolerance");
+        "isr-n3-group-1024  W_colocated = 1",
+        "isr-n5-group-1024  W_colocated = 2");
+    assertThat(plan.output()).doesNotContain("isr-n3-group-1024 under tolerance");
   }
 
   @Test
@@ -131,13 +132,14 @@ final class FailureRunsTest {
             "the log stayed unavailable after all disks but one were replaced: raft");
 
     Bundle bundle = verified();
-    for (String cell : List.of("tolerance/isr-n3-m2-none-1024/", "tolerance/raft-n3-none-1024/")) {
+    for (String cell :
+        List.of("tolerance/isr-n3-m2-group-1024/", "tolerance/raft-n3-group-1024/")) {
       assertThat(value(bundle, cell + "permanent-loss.measured")).isEqualTo(1);
       assertThat(value(bundle, cell + "permanent-loss-full.measured")).isEqualTo(2);
       assertThat(value(bundle, cell + "permanent-loss.served")).isEqualTo(1);
     }
-    assertThat(value(bundle, "tolerance/isr-n3-m2-none-1024/permanent-loss-full.served")).isOne();
-    assertThat(value(bundle, "tolerance/raft-n3-none-1024/permanent-loss-full.served")).isZero();
+    assertThat(value(bundle, "tolerance/isr-n3-m2-group-1024/permanent-loss-full.served")).isOne();
+    assertThat(value(bundle, "tolerance/raft-n3-group-1024/permanent-loss-full.served")).isZero();
   }
 
   @Test
@@ -181,7 +183,10 @@ final class FailureRunsTest {
     // although those records count as lost.
     DurabilityFinding.Trial trial =
         Objects.requireNonNull(
-            RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).durability().get(0).trial());
+            RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class)
+                .durability()
+                .get(0)
+                .trial());
     assertThat(value(bundle, "durability" + ISR + "all.lost"))
         .isBetween(1.0, trial.acked() - 200.0);
     assertThat(value(bundle, "durability" + ISR + "all.lost-seconds.max")).isPositive();

@@ -259,7 +259,7 @@ final class FindingFiguresTest {
 
   @Test
   void shouldListAFiguresRawFilesOnlyOnRequest() {
-    assertThat(rvi(0, "show", ZONES + "#" + ZONED).lines()).hasSizeLessThanOrEqualTo(12);
+    assertThat(rvi(0, "show", ZONES + "#" + ZONED)).doesNotContain("findings.json  sha256 ");
     assertThat(rvi(0, "show", ZONES + "#" + ZONED, "--all")).contains("findings.json  sha256 ");
   }
 

@@ -3,8 +3,9 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.CitedFigure;
@@ -72,7 +73,7 @@ final class FsyncDelayTest {
             .findFirst()
             .orElseThrow();
     assertThat(median.value()).isGreaterThan(40);
-    assertThat(RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).floors())
+    assertThat(RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class).floors())
         .isNotEmpty()
         .allMatch(baseline -> baseline.closedP50Ns() > 40_000_000);
     assertThat(new FigureBasis(bundle).citation(median)).contains(WORDS);

@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class FullDiskTest {
   private static final Path FULL = Path.of("/dev/full");
-  private static final String BUNDLE = "../results/20261220T125532Z-5922653b";
+  private static final String BUNDLE = Checkout.bundle("20261220T125532Z-5922653b").toString();
 
   private final Shell rvi = new Shell();
 

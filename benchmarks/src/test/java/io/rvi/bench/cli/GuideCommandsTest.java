@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +31,6 @@ final class GuideCommandsTest {
   private static final Set<String> QUICK = Set.of("cite", "config", "plan", "review", "show");
   private static final Path GUIDE = Page.ROOT.resolve("docs/guide");
   private static final Path DESIGN_REVIEW = GUIDE.resolve("design-review.md");
-  private static final Pattern SAMPLE_OUTPUT = Pattern.compile("(?s)```text\n(.*?)```");
 
   @TempDir Path temp;
 
@@ -53,7 +51,7 @@ final class GuideCommandsTest {
 
     String printed = quickCommands(page).map(this::run).collect(Collectors.joining());
 
-    assertThat(SAMPLE_OUTPUT.matcher(page.text()).results().map(block -> block.group(1)))
+    assertThat(page.blocks("text"))
         .isNotEmpty()
         .allSatisfy(sample -> assertThat(printed).containsIgnoringWhitespaces(sample));
   }
@@ -64,9 +62,9 @@ final class GuideCommandsTest {
    */
   @Test
   void shouldPlanTheReadmesQuestion() throws IOException {
-    String readme = Files.readString(Page.ROOT.resolve("README.md"));
+    Page readme = Page.read(Page.ROOT.resolve("README.md"));
     Path question = temp.resolve("mine.yaml");
-    Files.writeString(question, readme.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1"));
+    Files.writeString(question, readme.blocks("yaml").get(0));
 
     assertThat(new Shell().run(0, "plan", "--preset", "brief", "-c", question))
         .contains("survived can be cited", "Its times cannot be cited", "--preset standard");

@@ -3,10 +3,11 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.report.Export;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a whole run at two rates, from its plan to a citation. */
 @Tag("slow")
 final class HighRateRunTest {
-  private static final String CELL = "memory-n3-none-1024";
+  private static final String CELL = "memory-n3-group-1024";
 
   @TempDir Path temp;
 
@@ -57,7 +58,10 @@ final class HighRateRunTest {
     shell.run(ExitCode.FINE, "verify", bundle.directory());
     LoadFinding high =
         Objects.requireNonNull(
-            RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).cells().get(0).highRateLoad());
+            RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class)
+                .cells()
+                .get(0)
+                .highRateLoad());
     assertThat(high.p50().samples()).isEqualTo(500);
     assertThat(Objects.requireNonNull(high.audit()).records().intact())
         .isGreaterThanOrEqualTo(high.counts().of(Outcome.COMMITTED));

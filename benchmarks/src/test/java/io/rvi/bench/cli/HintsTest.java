@@ -93,7 +93,7 @@ final class HintsTest {
 
   @Test
   void shouldCiteAnIdAsItsOwnBibtexSpellsIt() {
-    String id = "rvi:338679cd5bb8#latency/raft-n3-none-1024/append.response.p50";
+    String id = "rvi:b68fe605ce79#latency/raft-n3-group-1024/append.response.p50";
     String bibtex = cite(id);
     List<String> spellings =
         Pattern.compile("@misc\\{(.*),|howpublished = \\{(.*)},")
@@ -108,12 +108,12 @@ final class HintsTest {
 
   @Test
   void shouldExportTheBundleOfAFigure() {
-    String id = "rvi:338679cd5bb8#latency/raft-n3-none-1024/append.response.p50";
+    String id = "rvi:b68fe605ce79#latency/raft-n3-group-1024/append.response.p50";
     Typed export = Typed.rvi("export", "-o", "../results", "--format", "csv", id);
 
     assertThat(export.code()).as(export.err()).isZero();
     assertThat(export.out()).contains("append.response.p50");
-    assertThat(export.err()).contains("the whole bundle rvi:338679cd5bb8");
+    assertThat(export.err()).contains("the whole bundle rvi:b68fe605ce79");
   }
 
   private static String cite(String id) {

@@ -58,7 +58,7 @@ final class JmhBundleTest {
     assertThat(succeed("verify", bundle.directory().toString())).contains(bundle.id());
     assertThat(succeed("cite", id))
         .contains(id, "1 trial on 1 cluster", "relative to isr (averaged over forks)")
-        .contains("all nodes shared one JVM")
+        .contains("all nodes in one JVM", "(do not cite)")
         .doesNotContain("Seconds=");
     assertThat(succeed("show", bundle.id(), "--all")).contains("Median latency (10 appends/s)");
     assertThat(Reports.markdown(bundle))
@@ -97,7 +97,8 @@ final class JmhBundleTest {
             ("OpenLoopLatency -p backend=memory -p replicas=1 -p floorSeconds=0 -f 1 -c " + file)
                 + (" -p rawDir=" + temp.resolve("raw") + " -prof jfr:dir=" + recordings));
 
-    assertThat(bundle(run).read("config/command.txt")).contains("-prof jfr:dir=", "seconds=1");
+    assertThat(bundle(run).read("config/command.txt"))
+        .contains("-prof 'jfr:dir=<hidden>'", "seconds=1");
     try (Stream<Path> directories = Files.list(recordings)) {
       assertThat(directories)
           .singleElement()
@@ -263,8 +264,7 @@ final class JmhBundleTest {
     assertThat(Json.parse(bundle.read("env/environment.json")).at("/jvm/vendor").asString())
         .isEqualTo("Other");
     assertThat(bundle.read("config/command.txt"))
-        .containsPattern("-jvm \\$LOCAL-\\w+/java ")
-        .contains("-prof gc", "-jvmArgsAppend -Xss2m");
+        .contains("-jvm '<hidden>'", "-prof gc", "-jvmArgsAppend -Xss2m");
     String key = BundleText.key(bundle);
     for (String id : List.of(key, key + "#jmh/memory-n1-none-1024/AppendLatency.p50")) {
       assertThat(succeed("cite", id)).contains("by Other", "-prof gc", "-jvmArgsAppend -Xss2m");
@@ -284,7 +284,7 @@ final class JmhBundleTest {
     String line =
         "jmh "
             + options
-            + " -p topology=embedded -p dataDir="
+            + " -p flush=none -p topology=embedded -p dataDir="
             + temp.resolve("data")
             + " -p output="
             + output();

@@ -60,7 +60,7 @@ final class JmhVerifyTest {
   @CsvSource({
     "FailuresTolerated -p resumeMaxMs=500 -p lossRecords=0 -wi 1, writesResumeAfter",
     "OpenLoopLatency -p seconds=1 -p warmUpSeconds=0 -p floorSeconds=0, p50",
-    "LatencyByReplicas -p seconds=1 -p warmUpSeconds=0 -bs 2, memory.n2.p50",
+    "LatencyByReplicas -p seconds=1 -p warmUpSeconds=0 -bs 2 -p flush=group, memory.n2.p50",
     "LatencyByReplicas -p seconds=1 -p warmUpSeconds=0 -p flush=none+group, memory.n2.group.p50"
   })
   void shouldRefuseANewScoreThatContradictsItsTrial(String benchmark, String label)

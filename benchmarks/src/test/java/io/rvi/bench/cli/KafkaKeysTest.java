@@ -114,7 +114,7 @@ final class KafkaKeysTest {
                         one.key(), one.text(), one.text(), false, one.origin().isUsers()))
             .toList();
     Conditions conditions =
-        new Conditions(new Conditions.Standing("", "", Validity.VALID, List.of()), facts, "");
+        new Conditions(new Conditions.Standing("", "", Validity.VALID, List.of()), facts, "", 0);
 
     assertThat(config.settingsOf("kafka").given())
         .containsEntry("request.timeout.ms", "30000")

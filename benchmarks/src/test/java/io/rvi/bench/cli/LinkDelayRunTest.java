@@ -23,7 +23,7 @@ final class LinkDelayRunTest {
     Path results = temp.resolve("results");
     String run =
         "run --preset designs -P experiment=latency -P backend=isr -P min.insync.replicas=1"
-            + " -P replicas=1,2,3 -P linkDelay=500us -P highRatePerSecond=0 -P repetitions=1"
+            + " -P flush=none,group -P replicas=1,2,3 -P linkDelay=500us -P highRatePerSecond=0 -P repetitions=1"
             + " -P latencyRepetitions=1 -P warmup=1s -P duration=1s"
             + (" -P failureDetection=5s -P flushReplicas=" + synced)
             + (" -P output=" + results + " -P work=" + temp.resolve("work"));

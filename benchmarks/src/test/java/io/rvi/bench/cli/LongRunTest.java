@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.FlawedBackends;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Step;
@@ -11,7 +12,6 @@ import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Export;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Json;
@@ -33,7 +33,7 @@ final class LongRunTest {
       "preset=smoke experiment=latency topology=embedded replicas=3 partitions=2 recordBytes=32"
           + " warmup=100ms saturation=0s failureDetection=5s ";
 
-  private static final String CELL = "memory-n3-none-32";
+  private static final String CELL = "memory-n3-group-32";
   private static final String RAW = "raw/" + CELL + "/f00/";
   private static final String CHART = "report/figures/latency-over-time";
 
@@ -68,7 +68,7 @@ final class LongRunTest {
     RunData cut =
         new RunData(
             RunFiles.plan(bundle),
-            RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)),
+            RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class),
             bundle.directory());
     assertThat(new RunReport(cut).check()).anyMatch(one -> one.startsWith(RAW + "latency.hlog"));
   }
@@ -107,7 +107,7 @@ final class LongRunTest {
 
   private static LoadFinding load(Bundle bundle) throws IOException {
     return Objects.requireNonNull(
-        RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).cells().get(0).load());
+        RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class).cells().get(0).load());
   }
 
   private Bundle run(int exitCode, String keys) throws IOException {

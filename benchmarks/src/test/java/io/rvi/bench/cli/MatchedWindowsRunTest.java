@@ -56,7 +56,7 @@ final class MatchedWindowsRunTest {
         .contains("isr is rvi's own implementation, not Kafka", "unlike Kafka 3.9", "(rvi default)")
         .contains(
             "each way, raised limits on requests in flight", "delay-50ms.added.protocol.theory")
-        .contains("slow/isr-n3-none-1024/delay-50ms-matched.p50.settled")
+        .contains("slow/isr-n3-group-1024/delay-50ms-matched.p50.settled")
         .doesNotContain("(default)");
     assertThat(bundle.figures())
         .filteredOn(figure -> figure.id().metric().equals("delay-50ms-matched.p50.settled"))
@@ -67,7 +67,7 @@ final class MatchedWindowsRunTest {
     assertThat(bundle.verify()).isEmpty();
     assertThat(new Rederivation(bundle).verify()).isEmpty();
 
-    String path = "raw/isr-n3-none-1024/f00/slow.csv.gz";
+    String path = "raw/isr-n3-group-1024/f00/slow.csv.gz";
     try (OutputStream raw =
         new GZIPOutputStream(Files.newOutputStream(bundle.directory().resolve(path)))) {
       raw.write("intended_ns,sent_ns,ended_ns,outcome\n0,0,1,committed\n".getBytes(UTF_8));

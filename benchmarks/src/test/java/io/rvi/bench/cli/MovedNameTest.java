@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.testing.Checkout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,9 @@ final class MovedNameTest {
 
   @Test
   void shouldCiteTheEarlierBundleAndSayThatItIsSuperseded() {
-    assertThat(rvi.run(0, "cite", "FailuresTolerated" + OLD_FIGURE, "-o", "../results"))
+    assertThat(
+            rvi.run(
+                0, "cite", "FailuresTolerated" + OLD_FIGURE, "-o", Checkout.released().toString()))
         .contains("rvi:40609f2d6d84" + OLD_FIGURE, "superseded by")
         .contains("published bundle 20270103T053615Z-3a9ae349")
         .doesNotContain("20270105T025610Z-39af2df4");
@@ -24,7 +27,12 @@ final class MovedNameTest {
 
   @Test
   void shouldNotLookBeyondABundleThatIsNamedByItsDigest() {
-    rvi.run(ExitCode.USAGE, "cite", "rvi:e4fd136f5115" + OLD_FIGURE, "-o", "../results");
+    rvi.run(
+        ExitCode.USAGE,
+        "cite",
+        "rvi:e4fd136f5115" + OLD_FIGURE,
+        "-o",
+        Checkout.released().toString());
 
     assertThat(rvi.errors()).contains("has no figure");
   }

@@ -26,6 +26,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +49,7 @@ final class OneMeaningTest {
           replicas: [1, 2] / min.insync.replicas: 2 / flush: none | isr skips replicas=1 | isr-n2-m2-none-1024 raft-n1-none-1024 raft-n2-none-1024
           backend: isr / replicas: [3, 5] / min.insync.replicas: [2, 4] / flush: none | isr skips replicas=3 | isr-n3-m2-none-1024 isr-n5-m2-none-1024 isr-n5-m4-none-1024
           replicas: 3 / min.insync.replicas: 4 / flush: none | isr skips replicas=3 | raft-n3-none-1024
-          backend: [isr, kafka] / replicas: 3 / flush: [none, group] | kafka skips flush=group | isr-n3-none-1024 isr-n3-group-1024 kafka-n3-none-1024
+          backend: [isr, ratis] / replicas: 3 / flush: [none, group] | ratis skips flush=none | isr-n3-none-1024 isr-n3-group-1024 ratis-n3-group-1024
           backend: raft / replicas: 3 / flush: none / recordBytes: [1KiB, 2MiB] | raft skips recordBytes=2097152 | raft-n3-none-1024
           """)
   void shouldSkipTheSameCellsEverywhere(String yaml, String note, String cells) throws IOException {
@@ -83,6 +84,7 @@ final class OneMeaningTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldSayBelowTheTableWhatWasLeftOut() throws IOException {
     Deviations found = planned(write("replicas: [1, 3] / min.insync.replicas: 2")).deviations();
     ReportData data = StoredReport.data(Bundle.open(Checkout.bundle("20261229T040646Z-398d9547")));

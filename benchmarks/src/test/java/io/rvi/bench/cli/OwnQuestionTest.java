@@ -35,7 +35,10 @@ final class OwnQuestionTest {
   void shouldMeasureOnlyTheUsersDesigns(String preset) {
     assertThat(cells(plan("--verbose --preset " + preset + " " + MINE)))
         .containsOnly(
-            "isr-n3-m2-each-4096", "isr-n5-m2-each-4096", "raft-n3-each-4096", "raft-n5-each-4096");
+            "isr-n3-m2-group-4096",
+            "isr-n5-m2-group-4096",
+            "raft-n3-group-4096",
+            "raft-n5-group-4096");
   }
 
   @ParameterizedTest
@@ -96,11 +99,11 @@ final class OwnQuestionTest {
     "failureDetection=600ms, true",
     "seed=2, false"
   })
-  void shouldCrashTheFsyncCellsOnceAKeyOfTheDesignIsGiven(String property, boolean crashes) {
+  void shouldCrashTheCellsWithoutFsyncOnceAKeyOfTheDesignIsGiven(String property, boolean crashes) {
     Plan plan = planned(property);
 
     assertThat(plan.cells())
-        .filteredOn(cell -> cell.flush() == Flush.GROUP)
+        .filteredOn(cell -> cell.flush() == Flush.NONE)
         .extracting(Cell::crashes)
         .containsOnly(crashes);
   }
@@ -113,7 +116,7 @@ final class OwnQuestionTest {
         .startsWith("This run takes ")
         .containsSubsequence(
             "failures survived can be cited", "times cannot be cited", "Citable times take", MINE);
-    assertThat(plan.lines()).hasSizeLessThan(10);
+    assertThat(plan).doesNotContain("  1. ");
     assertThat(plan(MINE).out()).contains("  1. ").doesNotContain("Expected:");
   }
 
@@ -179,7 +182,7 @@ final class OwnQuestionTest {
     assertThat(citable.out().lines().filter(line -> line.matches(" +\\d+\\. .*outage.*")))
         .map(line -> line.replaceFirst(".*?(\\w+-n\\d[\\w-]*-1024).*", "$1"))
         .containsOnly(
-            "isr-n3-none-1024", "isr-n5-none-1024", "raft-n3-none-1024", "raft-n5-none-1024");
+            "isr-n3-group-1024", "isr-n5-group-1024", "raft-n3-group-1024", "raft-n5-group-1024");
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.FloorFinding;
-import io.rvi.bench.report.RunJson;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.ResultId;
@@ -35,6 +35,7 @@ final class PairedRunTest {
             temp.resolve("run.yaml"),
             """
     preset: smoke
+    flush: none
     experiment: latency
     backend: isr, memory
     replicas: 3
@@ -60,7 +61,7 @@ final class PairedRunTest {
 
     Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("out")).directories().get(0));
     shell.run(ExitCode.FINE, "verify", bundle.directory());
-    Findings findings = RunJson.findings(bundle.read(RunJson.FINDINGS_PATH));
+    Findings findings = RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class);
     assertThat(findings.floors())
         .hasSize(4)
         .extracting(FloorFinding::pacedOperations)

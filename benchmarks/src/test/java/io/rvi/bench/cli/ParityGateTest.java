@@ -131,12 +131,7 @@ final class ParityGateTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "seed=1, 1, 8",
-    "replicationWindow=4, 4, 4",
-    "isr.replica.fetch.in.flight=2, 2, 8",
-    "raft.raft.grpc.server.leader.outstanding.appends.max=32, 1, 32"
-  })
+  @CsvSource({"seed=1, 1, 8", "replicationWindow=4, 4, 4", "isr.replica.fetch.in.flight=2, 2, 8"})
   void shouldStateEachReplicationWindowWithoutDegradingTheRun(
       String property, String isr, String raft) {
     RunConfig config =
@@ -150,17 +145,12 @@ final class ParityGateTest {
     // The config command must show the derived values, which it reads from the settings that the
     // nodes receive.
     assertThat(rvi(Map.of(), "config", "-P", property)).isEqualTo(ExitCode.FINE);
-    assertThat(out.toString(UTF_8))
-        .contains(
-            "replica.fetch.in.flight: " + isr + "\n", "outstanding.appends.max: " + raft + "\n");
+    assertThat(out.toString(UTF_8)).contains("replica.fetch.in.flight: " + isr + "\n");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "isr.replica.fetch.in.flight",
-    "raft.raft.grpc.server.leader.outstanding.appends.max"
-  })
-  void shouldRefuseAnOwnWindowThatContradictsTheCommonOne(String key) {
+  @Test
+  void shouldRefuseAnOwnWindowThatContradictsTheCommonOne() {
+    String key = "isr.replica.fetch.in.flight";
     assertThat(rvi(Map.of(), "plan", "-PreplicationWindow=4", "-P", key + "=4"))
         .isEqualTo(ExitCode.FINE);
     assertThat(rvi(Map.of(), "plan", "-PreplicationWindow=4", "-P", key + "=2"))
@@ -210,7 +200,6 @@ final class ParityGateTest {
     assertThat(bundle.read("plan.json")).contains(DIFFERENCE);
     assertThat(bundle.read("report/" + ReportFiles.HTML)).contains("PREVIEW", stamp);
     assertThat(bundle.read("report/" + ReportFiles.MARKDOWN)).contains("DEGRADED PAIR");
-    assertThat(bundle.read("report/" + ReportFiles.DECISION_RECORD)).contains("DEGRADED PAIR");
     assertThat(bundle.files("report/figures"))
         .filteredOn(file -> file.endsWith(".svg"))
         .isNotEmpty()

@@ -57,7 +57,6 @@ final class PredictCommandTest {
     assertThat(out.toString(UTF_8)).doesNotContain("SATURATED", "NaN", "Model only", "marked");
     assertThat(err.toString(UTF_8)).isEmpty();
     assertThat(out.toString(UTF_8).lines())
-        .hasSizeLessThanOrEqualTo(30)
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
   }
 

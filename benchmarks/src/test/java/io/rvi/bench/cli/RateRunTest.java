@@ -8,6 +8,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.experiments.rate.RateAnalysis;
@@ -150,7 +151,6 @@ final class RateRunTest {
             "RVI_FAILURE_DETECTION", "100ms",
             "RVI_WARMUP", "200ms",
             "RVI_FLUSH", "none",
-            "RVI_JMH", "false",
             "RVI_OUTPUT", temp.resolve("results").toString(),
             "RVI_WORK", temp.resolve("work").toString());
     List<String> arguments = new ArrayList<>(List.of(command));
@@ -160,7 +160,7 @@ final class RateRunTest {
 
   private static RunVerdict judged(List<RateFinding> sweeps) {
     Shape shape = new Shape(100, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
-    Plan plan = Plan.of("test", 1, 1, shape, List.of(), null);
+    Plan plan = Plans.of("test", 1, 1, shape, List.of(), null);
     Findings found =
         new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), sweeps, true);
     RunVerdict verdict = new RunVerdict();

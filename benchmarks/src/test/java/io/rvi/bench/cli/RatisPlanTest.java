@@ -34,7 +34,7 @@ final class RatisPlanTest {
 
   @Test
   void shouldPairBothWithFsyncAndSayWhatRatisSkips() {
-    assertThat(shell.run(ExitCode.FINE, "plan", "-Pbackend=raft,ratis"))
+    assertThat(shell.run(ExitCode.FINE, "plan", "-Pbackend=raft,ratis", "-Pflush=group,none"))
         .contains("raft-n3-group", "ratis-n3-group")
         .doesNotContain("ratis-n3-none");
     assertThat(shell.errors())

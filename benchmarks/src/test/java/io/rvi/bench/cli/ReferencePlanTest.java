@@ -10,18 +10,20 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.SharedClusters;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.jmh.JmhCommand;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.report.RunJson;
 import io.rvi.spi.Settings;
 import io.rvi.spi.server.ServerBackend;
 import java.io.ByteArrayOutputStream;
@@ -62,7 +64,6 @@ final class ReferencePlanTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "kafka | flush=group | kafka skips flush=group | none or each",
         "etcd | flush=each | etcd skips flush=each | none or group",
         "zookeeper | topology=embedded | zookeeper skips topology=embedded | topology=processes",
         "mysql | flush=group | mysql skips flush=group | only in memory; use flush none",
@@ -77,11 +78,11 @@ final class ReferencePlanTest {
 
   @Test
   void shouldRunTheOthersInAFlushClassThatOneLacks() {
-    assertThat(plan(ExitCode.FINE, "backend=isr,kafka", "flush=none,group", "replicas=3"))
-        .contains("isr-n3-group", "kafka-n3-none")
-        .doesNotContain("kafka-n3-group");
+    assertThat(plan(ExitCode.FINE, "backend=isr,kafka,etcd", "flush=none,each", "replicas=3"))
+        .contains("isr-n3-each", "etcd-n3-none")
+        .doesNotContain("etcd-n3-each");
     assertThat(shell.errors())
-        .contains("kafka skips flush=group", "kafka skips machine failures")
+        .contains("etcd skips flush=each", "kafka skips machine failures")
         .doesNotContain("kafka skips disk losses");
   }
 
@@ -173,10 +174,10 @@ final class ReferencePlanTest {
   @Test
   void shouldReplanTheSameStepsFromTheStoredTraitsAlone() {
     String stored =
-        RunJson.write(planned("backend=etcd", "experiment=latency,outage", "replicas=1,3"))
+        RunFiles.write(planned("backend=etcd", "experiment=latency,outage", "replicas=1,3"))
             .replace("etcd", "absent");
 
-    assertThat(RunJson.write(RunJson.plan(stored))).isEqualTo(stored);
+    assertThat(RunFiles.write(Plans.withSteps(stored))).isEqualTo(stored);
   }
 
   @Test
@@ -185,8 +186,8 @@ final class ReferencePlanTest {
     PlannedRun others =
         PlanDraft.plan(config("preset=reference", "backend=isr,raft,kafka,etcd,zookeeper"));
 
-    assertThat(PlannedRun.total(others.times())).isLessThan(Duration.ofMinutes(90));
-    assertThat(PlannedRun.total(run.times())).isLessThan(Duration.ofMinutes(110));
+    assertThat(Plans.time(others.times())).isLessThan(Duration.ofMinutes(90));
+    assertThat(Plans.time(run.times())).isLessThan(Duration.ofMinutes(110));
     assertThat(run.plan().predictions())
         .filteredOn(one -> one.metric().equals("leader-kill.p50"))
         .map(one -> one.cell().replaceFirst("-.*", ""))
@@ -312,23 +313,23 @@ final class ReferencePlanTest {
   }
 
   @Test
-  void shouldKeepTheExecutablesDirectoryOutOfTheBundle(@TempDir Path temp) throws IOException {
+  void shouldKeepTheExecutablesPathOutOfTheBundle(@TempDir Path temp) throws IOException {
     Path executable = Files.createFile(temp.resolve("my-etcd"));
     PlannedRun run = PlanDraft.plan(config("backend=etcd", "etcd.executable=" + executable));
 
-    assertThat(run.withoutDirectories(RunJson.write(run.plan())))
-        .contains("\"my-etcd\"")
-        .doesNotContain(temp.toString());
+    assertThat(StoredSettings.inJson(RunFiles.write(run.plan())))
+        .contains("<hidden>")
+        .doesNotContain("my-etcd", temp.toString());
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "AppendLatency -p backend=kafka -p flush=group | kafka cannot run flush=group",
+        "AppendLatency -p backend=mysql | mysql cannot run flush=group",
         "AppendLatency -p backend=etcd -p topology=embedded | use topology=processes",
         "Failover -p backend=etcd -p event=LEADER_ISOLATED | LEADER_ISOLATED cannot happen",
-        "Failover -p backend=mysql -p event=LEADER_STOP | LEADER_STOP cannot happen",
+        "Failover -p backend=mysql -p flush=none -p event=LEADER_STOP | LEADER_STOP cannot happen",
         "ReadLatency -p backend=kafka -p consistency=LINEARIZABLE | use -p consistency=COMMITTED",
       })
   void shouldRefuseTheSameUnderJmh(String arguments, String complaint) throws IOException {
@@ -339,7 +340,7 @@ final class ReferencePlanTest {
   private static String jmh(int exitCode, String... arguments) throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(text, true, StandardCharsets.UTF_8);
-    assertThat(new JmhCommand(stream, stream).run(List.of(arguments), Map.of()))
+    assertThat(new JmhCommand(stream, stream, 0, "./rvi").run(List.of(arguments), Map.of()))
         .as("%s", text)
         .isEqualTo(exitCode);
     return text.toString(StandardCharsets.UTF_8);

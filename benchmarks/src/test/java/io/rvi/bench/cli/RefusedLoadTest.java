@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.ErrorCode;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.FlawedBackends.FillsUp;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.samples.Timeline;
 import io.rvi.bench.load.Outcome;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Validity;
@@ -55,7 +55,7 @@ final class RefusedLoadTest {
     long committed = load.counts().of(Outcome.COMMITTED);
     List<Timeline.Latency> drawn =
         RunFiles.read(
-                bundle.read("raw/fills-up-n3-none-32/f00/latency" + Timeline.EXTENSION),
+                bundle.read("raw/fills-up-n3-group-32/f00/latency" + Timeline.EXTENSION),
                 Timeline.class)
             .points()
             .stream()
@@ -115,7 +115,7 @@ final class RefusedLoadTest {
   private LoadFinding assertRefused(Bundle bundle, String error) throws IOException {
     LoadFinding load =
         Objects.requireNonNull(
-            RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).cells().get(0).load());
+            RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class).cells().get(0).load());
     assertThat(load.openLoopRefusal().orElseThrow().code()).isEqualTo(ErrorCode.STORAGE);
     assertThat(load.saturated()).isTrue();
     assertThat(bundle.validity()).isEqualTo(Validity.DEGRADED);

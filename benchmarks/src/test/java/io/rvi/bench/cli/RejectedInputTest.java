@@ -41,8 +41,11 @@ final class RejectedInputTest {
           work: ~                                | 1 | needs a value
           pendingBytes: 8Mb                      | 1 | bytes, not bits
           ```yaml / seed: 1 / ```                | 1 | code fence
-          jmh: no / seed:\u00a01                 | 2 | no-break space
-          raft.grpc.message.size.max: 1MB        | 1 | must be at least
+          crashes: no / seed:\u00a01                 | 2 | no-break space
+          raft.server.log.write.buffer.size: 1MB | 1 | must be at least
+          raft.transport: grpc                   | 1 | backend=ratis
+          raft.grpc.message.size.max: 64MB       | 1 | backend=ratis
+          raft: /   appender.eager: false        | 2 | backend=ratis
           work: ~ann/data                        | 1 | write the full path
           raft: / \tlinger: 1ms                  | 2 | replace the tab
           seed: 1 / --- / seed: 2                | 3 | one document per file
@@ -51,7 +54,7 @@ final class RejectedInputTest {
           linger: 1ms / linger.ms: 2             | 2 | is given twice
           seed: 1 / name: {{ cluster }}          | 2 | unfilled template placeholder
           zookeeper: {{ host }}:2181             | 1 | unfilled template placeholder
-          seed: 1 / {% if big %} / jmh: no       | 2 | unfilled template placeholder
+          seed: 1 / {% if big %} / crashes: no       | 2 | unfilled template placeholder
           work: *ssd                             | 1 | &ssd
           isr: &a {raft: *a}                     | 1 | &a
           seed: 1 / latencyReplicas: 4           | 2 | must be among replicas
@@ -95,7 +98,7 @@ final class RejectedInputTest {
             "replicas?",
             "ratePerSecond?",
             "recordBytes?",
-            "none",
+            "group",
             "seed?",
             "raft?");
     assertThat(rvi("predict", write("mttf: 5 / messageSize: 1")).errors(3)).hasSize(2);

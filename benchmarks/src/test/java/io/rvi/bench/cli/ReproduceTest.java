@@ -38,7 +38,7 @@ final class ReproduceTest {
     assertThat(Question.ofReadme().stream().mapToInt(Question::fastMinutes).sum())
         .isBetween(1, 120);
     assertThat(Files.readString(Checkout.ROOT.resolve("README.md")))
-        .contains("took " + minutes + " minutes");
+        .containsPattern("\\b" + minutes + "\\s+min");
   }
 
   @Test

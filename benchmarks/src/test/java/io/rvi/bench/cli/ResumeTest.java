@@ -8,16 +8,17 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.Interruptions.Interruption;
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.lab.internal.host.Digests;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Sha256;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.testing.Reports;
 import java.io.IOException;
@@ -78,7 +79,7 @@ final class ResumeTest {
     Path bundle = bundles().get(0);
 
     kill(first, random.nextInt(300));
-    Map<String, String> early = hashes(bundle, "raw/memory-n1-none-1024/f00/crash");
+    Map<String, String> early = hashes(bundle, "raw/memory-n1-group-1024/f00/crash");
     assertRefusesAnotherRun(bundle);
     for (int kill = 0; kill < 2; kill++) {
       // A resumed run first adds a journal line for the interruption, and then one line per
@@ -95,7 +96,7 @@ final class ResumeTest {
 
     shell.run(ExitCode.FINE, "verify", bundle);
     assertEachTrialRanOnce(bundle);
-    assertThat(hashes(bundle, "raw/memory-n1-none-1024/f00/crash")).isNotEmpty().isEqualTo(early);
+    assertThat(hashes(bundle, "raw/memory-n1-group-1024/f00/crash")).isNotEmpty().isEqualTo(early);
     assertThat(bundle.resolve("raw/unfinished.csv")).doesNotExist();
     assertThat(journalFile()).doesNotExist();
     assertThat(interruptions(bundle))
@@ -176,7 +177,7 @@ final class ResumeTest {
     shell.run(ExitCode.FINE, "run", "--resume", bundle);
 
     shell.run(ExitCode.FINE, "verify", bundle);
-    assertThat(bundle.resolve("config/input.yaml")).content(UTF_8).contains("work: $LOCAL-");
+    assertThat(bundle.resolve("config/input.yaml")).content(UTF_8).contains("# work: <hidden>");
     assertThat(results()).isDirectoryNotContaining("glob:**/resume-*");
     try (Stream<Path> files = Files.walk(bundle)) {
       assertThat(files.filter(Files::isRegularFile))
@@ -286,8 +287,8 @@ final class ResumeTest {
 
   private static void assertEachTrialRanOnce(Path bundle) throws IOException {
     Bundle opened = Bundle.open(bundle);
-    Plan plan = RunJson.plan(opened.read(RunJson.PLAN_PATH));
-    Findings findings = RunJson.findings(opened.read(RunJson.FINDINGS_PATH));
+    Plan plan = Plans.withSteps(opened.read(RunFiles.PLAN));
+    Findings findings = RunFiles.read(opened.read(RunFiles.FINDINGS), Findings.class);
 
     assertThat(findings.complete()).isTrue();
     assertThat(findings.floors()).extracting(FloorFinding::fork).containsExactly(0, 1);
@@ -330,14 +331,14 @@ final class ResumeTest {
   }
 
   private static List<Interruption> interruptions(Path bundle) throws IOException {
-    return RunJson.read(Bundle.open(bundle).read(Interruptions.PATH), Interruptions.class)
+    return RunFiles.read(Bundle.open(bundle).read(Interruptions.PATH), Interruptions.class)
         .interruptions();
   }
 
   private static Map<String, String> hashes(Path bundle, String prefix) throws IOException {
     Map<String, String> hashes = new TreeMap<>();
     for (String path : Bundle.open(bundle).files(prefix)) {
-      hashes.put(path, Sha256.of(bundle.resolve(path)));
+      hashes.put(path, Digests.sha256(bundle.resolve(path)));
     }
     return hashes;
   }

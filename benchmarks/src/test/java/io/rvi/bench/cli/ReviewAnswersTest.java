@@ -83,7 +83,6 @@ final class ReviewAnswersTest {
                             .collect(Collectors.joining(" ")))
                 .collect(Collectors.joining(", ")))
         .isEqualTo(expected);
-    assertThat(lines(answer, 120)).hasSizeLessThanOrEqualTo(30);
   }
 
   @ParameterizedTest

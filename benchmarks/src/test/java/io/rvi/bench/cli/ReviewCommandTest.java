@@ -81,7 +81,7 @@ final class ReviewCommandTest {
   void shouldCiteKafkaWithItsVersionAndProducer() {
     String id = "rvi:831fa4dd2a93#latency/kafka-n3-m2-none-1024/append.response.p50";
 
-    assertThat(rvi.run(0, "cite", id, "-o", "../results"))
+    assertThat(rvi.run(0, "cite", id, "-o", Checkout.released()))
         .contains("Kafka 4.4.0", "producer with linger 0ms and 5 in flight");
   }
 
@@ -98,7 +98,7 @@ final class ReviewCommandTest {
   @Test
   void shouldRefuseAPublishedBundleWithoutItsManifest() throws IOException {
     Files.delete(copy(KAFKA).resolve("manifest.json"));
-    Files.copy(Path.of("../results/index.json"), temp.resolve("index.json"));
+    Files.copy(Checkout.released().resolve("index.json"), temp.resolve("index.json"));
     Files.copy(Path.of("../results/PUBLISHED"), temp.resolve("PUBLISHED"));
 
     assertThat(rvi.run(ExitCode.VERIFICATION, "review", "-o", temp)).isEmpty();

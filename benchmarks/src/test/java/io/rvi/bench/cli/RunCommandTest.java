@@ -63,17 +63,10 @@ final class RunCommandTest {
   }
 
   @Test
-  @Tag("clusters")
-  void shouldKeepTheJsonOfWhatJmhDrove() throws Exception {
-    assertThat(run("-P", "jmh=true")).as(err.toString(UTF_8)).isEqualTo(ExitCode.FINE);
+  void shouldNameTheJmhCommandForTheKeyJmh() throws Exception {
+    assertThat(run("-P", "jmh=true")).isEqualTo(ExitCode.CONFIGURATION);
 
-    assertThat(err.toString(UTF_8)).contains("memory-n1-none-1024 under jmh: append, closed loop");
-    Bundle bundle = onlyBundle();
-    JsonNode result = Json.parse(bundle.read("raw/memory-n1-none-1024/f00/jmh.json")).get(0);
-    assertThat(result.path("benchmark").asString()).endsWith(".AppendLatency.append");
-    assertThat(result.path("params").path("backend").asString()).isEqualTo("memory");
-    assertThat(result.path("primaryMetric").path("score").asDouble()).isPositive();
-    assertThat(bundle.verify()).isEmpty();
+    assertThat(err.toString(UTF_8)).contains("rvi jmh AppendLatency");
   }
 
   private void shouldNameTheFileOfEveryFlippedByte(Bundle bundle) throws IOException {

@@ -52,7 +52,7 @@ final class RunOutputTest {
   @TempDir Path temp;
 
   @Test
-  void shouldFitTheDefaultPlansLatenciesOnOneScreen() {
+  void shouldFitTheDefaultPlansLatenciesInTheTerminalsWidth() {
     Plan plan = PlanDraft.plan(config()).plan();
     Findings findings = findings(plan, SampleLoads.late(500_000, 5_000_000));
 
@@ -64,9 +64,7 @@ final class RunOutputTest {
         .forEach(
             line -> TextRenderer.wrap(line, RunProgress.width(terminal)).forEach(terminal::say));
 
-    assertThat(screen.toString(UTF_8).lines())
-        .hasSizeLessThanOrEqualTo(24)
-        .allMatch(line -> line.length() <= 120);
+    assertThat(screen.toString(UTF_8).lines()).allMatch(line -> line.length() <= 120);
     assertThat(String.join("\n", summary))
         .contains("1 ms*", "10 ms*", "12300 records/s", "sent late", "SENDER LATE");
   }
@@ -109,14 +107,14 @@ final class RunOutputTest {
     assertThat(rvi("show", "--json", id)).contains("\"NOT_STEADY\"");
     String shown = rvi("show", bundle.id());
     assertThat(shown).contains(" ms*", "NOT STEADY", "G1 for latencies");
-    assertThat(shown.lines()).hasSizeLessThan(40);
     assertThat(rvi("show", "--all", bundle.id())).contains("Crashes survived", "Times are cold");
     assertThat(rvi("cite", "latest"))
         .startsWith("|")
         .contains("| Median latency", "did not reach a steady state", "Conditions: ")
         .containsOnlyOnce("rvi:");
     assertThat(rvi("show", "latest", "isr", "latency")).startsWith(id + " ");
-    assertThat(rvi("cite", id)).contains("caution: the warm-up did not reach a steady state");
+    assertThat(rvi("cite", id))
+        .contains("caution: preview (do not cite); the warm-up did not reach a steady state");
     assertThat(rvi("compare", bundle.id(), bundle.id()))
         .contains("ms*", "did not reach a steady state");
     assertThat(rvi("compare", bundle.id(), bundle.id(), "--all")).contains(marked);

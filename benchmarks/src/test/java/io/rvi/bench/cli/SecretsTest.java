@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.internal.ResumeFile;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that secrets never appear in a message or a stored file. In these fixtures, " / " starts a
+ * Checks that secrets never appear in a message or a resume file. In these fixtures, " / " starts a
  * new line.
  */
 final class SecretsTest {
@@ -94,11 +95,11 @@ final class SecretsTest {
         "replicas: [1, 3] / # ssl.key.password=hunter2",
         "isr: /  storage: /   boot: /    token: boot-id # token=hunter2"
       })
-  void shouldStoreAnEquivalentFileWithoutTheSecret(String yaml) throws IOException {
+  void shouldResumeFromAnEquivalentFileWithoutTheSecret(String yaml) throws IOException {
     Path file = write(yaml);
     String plan = shell.run(ExitCode.FINE, "plan", "--json", "-c", file);
 
-    Files.write(file, ConfigFile.read(file).withoutSecrets().bytes());
+    Files.write(file, ResumeFile.of(ConfigFile.read(file)));
 
     assertThat(Files.readString(file)).doesNotContain(SECRET);
     assertThat(shell.run(ExitCode.FINE, "plan", "--json", "-c", file)).isEqualTo(plan);
@@ -118,14 +119,6 @@ final class SecretsTest {
         .doesNotContain(SECRET);
   }
 
-  @Test
-  void shouldStoreAFileWithoutSecretsAsItIs() throws IOException {
-    Path file = write("# It takes no password. / replicas: 3");
-
-    assertThat(new String(ConfigFile.read(file).withoutSecrets().bytes(), UTF_8))
-        .isEqualTo(Files.readString(file));
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -138,8 +131,7 @@ final class SecretsTest {
 
     assertThat(shell.run(ExitCode.FINE, "config", "-c", file))
         .contains("isr.storage.boot.token: boot-id");
-    assertThat(new String(ConfigFile.read(file).withoutSecrets().bytes(), UTF_8))
-        .isEqualTo(Files.readString(file));
+    assertThat(new String(ResumeFile.of(ConfigFile.read(file)), UTF_8)).contains("boot-id");
   }
 
   @Test
@@ -151,9 +143,6 @@ final class SecretsTest {
         .contains("isr.storage.boot.token: boot-id");
     assertThat(withVariable.run(ExitCode.FINE, "config"))
         .contains("isr.storage.boot.token: boot-id");
-    assertThat(shell.run(ExitCode.FINE, "plan", "--json", option))
-        .contains("boot-id")
-        .doesNotContain(Secrets.HIDDEN);
     assertThat(Secrets.isKey("RVI_ISR_STORAGE_BOOT_TOKEN")).isFalse();
     assertThat(Secrets.isKey("RVI_OWN_TOKEN")).isTrue();
   }

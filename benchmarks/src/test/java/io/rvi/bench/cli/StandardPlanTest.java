@@ -7,6 +7,7 @@ import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class StandardPlanTest {
   private static final List<String> DESIGNS =
-      List.of("isr-n3-none-1024", "isr-n3-m2-none-1024", "raft-n3-none-1024");
+      List.of("isr-n3-group-1024", "isr-n3-m2-group-1024", "raft-n3-group-1024");
 
   private static PlannedRun run(String... properties) {
     return PlanDraft.plan(
@@ -63,7 +64,7 @@ final class StandardPlanTest {
     assertThat(names(Objects.requireNonNull(plan.rate()).cells())).isEqualTo(DESIGNS);
     assertThat(names(Objects.requireNonNull(plan.durability()).cells()))
         .containsAll(DESIGNS)
-        .contains("isr-n3-m2-group-1024");
+        .contains("isr-n3-m2-none-1024", "raft-n3-none-1024");
     List<String> restarts = outageCells(plan, OutageEvent.ROLLING_RESTART);
     assertThat(restarts).hasSameElementsAs(DESIGNS);
     assertThat(LoadFigures.hasInterval(restarts.size() / DESIGNS.size(), 2)).isTrue();
@@ -77,8 +78,8 @@ final class StandardPlanTest {
   void shouldGiveEachMinorOutageEventFiveTrials(OutageEvent event) {
     List<String> trials = outageCells(planned("preset=standard"), event);
 
-    assertThat(trials).filteredOn("isr-n3-none-1024"::equals).hasSize(5);
-    assertThat(trials).isSubsetOf("isr-n3-none-1024", "raft-n3-none-1024");
+    assertThat(trials).filteredOn("isr-n3-group-1024"::equals).hasSize(5);
+    assertThat(trials).isSubsetOf("isr-n3-group-1024", "raft-n3-group-1024");
     assertThat(outageCells(planned("preset=standard", "outageEvents=none"), event)).isEmpty();
   }
 
@@ -96,24 +97,24 @@ final class StandardPlanTest {
     assertThat(run("preset=brief").trials())
         .map(Trial::name)
         .containsExactly("latency-isr-raft", "crashes");
-    for (String key : List.of("topology=processes", "experiment=tolerance", "lossRecords=5")) {
+    for (String key : List.of("topology=processes", "experiment=tolerance")) {
       assertThat(run("preset=brief", key).trials())
           .as(key)
           .filteredOn(trial -> trial.task().isEarly())
-          .hasSize(8);
+          .hasSize(key.startsWith("topology") ? 12 : 8);
     }
   }
 
   @Test
-  void shouldLoadButNotCrashTheFsyncCellsOfThePlainRun() {
+  void shouldLoadButNotCrashTheCellsWithoutFsyncOfThePlainRun() {
     PlannedRun run = run();
 
-    assertThat(Objects.requireNonNull(run.plan().load()).cells()).contains("raft-n3-group-1024");
+    assertThat(Objects.requireNonNull(run.plan().load()).cells()).contains("isr-n3-none-1024");
     assertThat(run.trials())
         .filteredOn(trial -> trial.step() instanceof Step.CellStep)
         .map(Trial::name)
         .hasSize(8)
-        .allMatch(name -> name.endsWith("-none-1024"));
+        .allMatch(name -> name.endsWith("-group-1024"));
     assertThat(planned("flush=none,group", "latencyInOneJvm=true").cells()).allMatch(Cell::crashes);
   }
 
@@ -122,7 +123,7 @@ final class StandardPlanTest {
     assertThat(planned("preset=standard").steps())
         .filteredOn(Step.OutageStep.class::isInstance)
         .map(step -> step.name() + "/" + step.fork())
-        .contains("outage-raft-n3-none-1024/3")
+        .contains("outage-raft-n3-group-1024/3")
         .doesNotHaveDuplicates();
   }
 
@@ -239,7 +240,9 @@ final class StandardPlanTest {
         .map(Cell::backend)
         .containsExactlyInAnyOrder("raft", "etcd", "etcd");
     assertThat(
-            plan.cells().stream().map(new SharedClusters(plan.withRules(7))::clusterOf).distinct())
+            plan.cells().stream()
+                .map(new SharedClusters(Plans.withRules(plan, 7))::clusterOf)
+                .distinct())
         .hasSize(4);
   }
 
@@ -248,15 +251,15 @@ final class StandardPlanTest {
       strings = {"NONE", "LEADER_KILL", "FOLLOWER_KILL", "LEADER_PAUSED", "LEADER_ISOLATED"})
   void shouldKeepTheReleasedEventsOfPresetReference(OutageEvent event) {
     assertThat(outageCells(planned("preset=reference"), event))
-        .contains("isr-n3-none-1024", "raft-n3-none-1024", "kafka-n3-none-1024");
+        .contains("isr-n3-group-1024", "raft-n3-group-1024", "kafka-n3-group-1024");
   }
 
   @Test
   void shouldKillKafkaAtMinIsrTwoInPresetReference() {
     Plan plan = planned("preset=reference");
 
-    assertThat(names(plan.cells())).contains("kafka-n3-m2-none-1024");
-    assertThat(outageCells(plan, OutageEvent.FOLLOWER_KILL)).contains("kafka-n3-m2-none-1024");
+    assertThat(names(plan.cells())).contains("kafka-n3-m2-group-1024");
+    assertThat(outageCells(plan, OutageEvent.FOLLOWER_KILL)).contains("kafka-n3-m2-group-1024");
     assertThat(DecisionTables.isPreview(plan)).isFalse();
   }
 }

@@ -13,8 +13,8 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.report.FirstScreen;
-import io.rvi.bench.internal.engine.ConfigJson;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Bundle;
@@ -90,15 +90,15 @@ final class StatedSettingsTest {
           "deploymentTrials=7",
           "roundTrips=7ms",
           "distanceFollower=7ms",
-          "distanceMatchedWindows=true",
-          "jmh=true");
+          "distanceMatchedWindows=true");
 
   /**
    * The keys that the tables report from the measured trials and cells, not from the configuration.
-   * {@link #shouldStateTheLoadAsMeasured} tests these keys.
+   * {@link #shouldStateTheLoadAsMeasured} tests these keys, and {@code PairedRunTest} the first.
    */
   private static final Set<String> AS_MEASURED =
       Set.of(
+          "latencyInOneJvm",
           "recordBytes",
           "ratePerSecond",
           "outageRatePerSecond",
@@ -191,7 +191,7 @@ final class StatedSettingsTest {
           case "0" -> "1";
           default -> key.text().matches("\\d+m?s") ? "17ms" : "17";
         };
-    return new Assignment(key.key(), value, new Origin(Origin.Kind.FILE, "mine.yaml"), "");
+    return new Assignment(key.key(), value, new Origin(Origin.Kind.FILE, "mine.yaml"), "", true);
   }
 
   private static RunConfig read(List<String> more) {
@@ -202,7 +202,7 @@ final class StatedSettingsTest {
   /** Returns the table that {@code cite} would print if the run had stored the given settings. */
   private static String table(ReportData run, RunConfig config, List<Assignment> settings) {
     Conditions conditions =
-        Conditions.of(run.conditions().standing(), ConfigJson.writePublic(settings), "{}");
+        Conditions.of(run.conditions().standing(), StoredSettings.resolved(settings), "{}");
     List<Cell> cells =
         run.cells().stream()
             .map(

@@ -154,6 +154,73 @@ final class SupersededBundleTest {
         .containsExactly(warm.directory(), latest.directory());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"cite", "show", "show latency", "verify", "report", "review"})
+  void shouldNameTheCurrentSuccessorAndTheRestoringCommandOfARemovedBundle(String command)
+      throws IOException {
+    rvi(0, "index --supersede", cold.id(), "--by", warm.id());
+    removeBoth();
+
+    for (Object name : List.of(cold.id(), key(cold), cold.directory())) {
+      rvi(2, command, name);
+      assertThat(shell.errors())
+          .contains(note, "git restore --source=0123abcd results/" + cold.id());
+    }
+  }
+
+  @Test
+  void shouldExplainAFigureOfARemovedBundle() throws IOException {
+    removeBoth();
+
+    rvi(2, "cite", key(warm) + "#" + LATENCY);
+    assertThat(shell.errors()).contains(note, "results/" + warm.id());
+    rvi(0, "cite", "test#" + LATENCY);
+    rvi(0, "show test latency");
+    assertThat(shell.errors()).doesNotContain("git restore");
+  }
+
+  @Test
+  void shouldKeepTheSameIndexWhileBundlesAreRemovedAndRestored() throws IOException {
+    removeBoth();
+    String listed = Files.readString(index);
+    assertThat(listed).contains("\"version\" : 3", key(cold), key(warm));
+    rvi(0, "index");
+    assertThat(new BundleIndex(shelf).verify()).isEmpty();
+    assertThat(rvi(0, "show")).contains(key(latest)).doesNotContain(key(cold));
+
+    Files.move(elsewhere.resolve(warm.id()), warm.directory());
+
+    assertThat(new BundleIndex(shelf).verify()).isEmpty();
+    assertThat(rvi(0, "cite", key(warm) + "#" + LATENCY)).contains("1.5 ms", note);
+    rvi(0, "index --in-history 4567abcd:other");
+    assertThat(index).hasContent(listed);
+  }
+
+  @Test
+  void shouldForgetTheHistoryOfAReinstatedBundle() throws IOException {
+    rvi(0, "index --in-history 0123abcd:results");
+    rvi(0, "index --reinstate", warm.id());
+
+    assertThat(Json.parse(Files.readString(index)).findValuesAsString("path"))
+        .containsExactly("results/" + cold.id());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"HEAD:results", "0123abcd", "0123abcd:a;b", "0123abcd:/results"})
+  void shouldRefuseAPlaceInHistoryThatWouldNotRestoreABundle(String place) throws IOException {
+    String before = Files.readString(index);
+
+    rvi(2, "index --in-history", place);
+    assertThat(index).hasContent(before);
+  }
+
+  private void removeBoth() throws IOException {
+    rvi(0, "index --in-history 0123abcd:results/");
+    for (Bundle bundle : List.of(cold, warm)) {
+      Files.move(bundle.directory(), elsewhere.resolve(bundle.id()));
+    }
+  }
+
   private Path moveAside(Bundle bundle) throws IOException {
     return Files.move(
         bundle.directory(),

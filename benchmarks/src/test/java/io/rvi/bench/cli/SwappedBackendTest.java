@@ -33,7 +33,7 @@ final class SwappedBackendTest {
     PlannedRun run = plan("replicas=3");
 
     assertThat(cells(run))
-        .containsOnly("isr-n3-m2-each-4096", "kafka-n3-m2-each-4096", "raft-n3-each-4096");
+        .containsOnly("isr-n3-m2-group-4096", "kafka-n3-m2-group-4096", "raft-n3-group-4096");
     assertThat(run.notes()).noneMatch(note -> note.contains("differ"));
   }
 
@@ -70,10 +70,7 @@ final class SwappedBackendTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "flush=group, kafka skips flush=group, use flush none or each",
-    "topology=embedded, kafka skips topology=embedded, use topology=processes"
-  })
+  @CsvSource({"topology=embedded, kafka skips topology=embedded, use topology=processes"})
   void shouldLeaveOutANamedBackendThatCannotRun(String property, String reason, String remedy) {
     PlannedRun run = plan(property);
 
@@ -103,16 +100,16 @@ final class SwappedBackendTest {
             "preset=standard",
             "experiment=" + experiment,
             "replicas=3",
-            "durabilityFlush=each",
+            "durabilityFlush=group",
             "min.insync.replicas=3,2");
 
     assertThat(cells(run))
         .containsOnly(
-            "isr-n3-m2-each-4096",
-            "isr-n3-m3-each-4096",
-            "kafka-n3-m2-each-4096",
-            "kafka-n3-m3-each-4096",
-            "raft-n3-each-4096");
+            "isr-n3-m2-group-4096",
+            "isr-n3-m3-group-4096",
+            "kafka-n3-m2-group-4096",
+            "kafka-n3-m3-group-4096",
+            "raft-n3-group-4096");
     assertThat(run.notes()).noneMatch(note -> note.contains("only at"));
   }
 

@@ -46,23 +46,23 @@ final class TrialsRunTest {
     assertThat(bundle.verify()).isEmpty();
     assertThat(new Rederivation(bundle).verify()).isEmpty();
     assertThat(bundle.read("derived/tolerance.csv"))
-        .contains("memory-n3-none-1024,memory,3,1,2,1,1,1,1,2,2,2,true,1,1,0,0,");
+        .contains("memory-n3-group-1024,memory,3,1,2,1,1,1,1,2,2,2,true,1,1,0,0,");
     assertThat(bundle.read("derived/outages.csv"))
-        .contains("memory-n3-none-1024,leader-kill,100,1");
+        .contains("memory-n3-group-1024,leader-kill,100,1");
     assertThat(bundle.read("derived/outage-overheads.csv"))
-        .containsPattern("memory-n3-none-1024,leader-kill,.*,leader timeout,100");
+        .containsPattern("memory-n3-group-1024,leader-kill,.*,leader timeout,100");
     // The in-memory backend sends nothing over links, so neither a link delay nor a link cut has
     // any effect.
     assertThat(bundle.read("derived/slow.csv"))
-        .contains("memory-n3-none-1024,delay-1ms,DELAY,1,1,0,1,2,")
-        .contains("memory-n3-none-1024,link-cut,LINK_CUT,1000,1,0,1,0,");
+        .contains("memory-n3-group-1024,delay-1ms,DELAY,1,1,0,1,2,")
+        .contains("memory-n3-group-1024,link-cut,LINK_CUT,1000,1,0,1,0,");
     JsonNode claims = Json.parse(bundle.read("derived/claims.json")).path("claims");
     assertThat(claims.findValuesAsString("id")).contains("C01", "C04", "C19", "C33", "C39");
 
     shouldNoticeAcknowledgementsThatDoNotCarryTheFindings(
-        bundle, "raw/outage-memory-n3-none-1024/f00/outage.csv.gz");
+        bundle, "raw/outage-memory-n3-group-1024/f00/outage.csv.gz");
     shouldNoticeAcknowledgementsThatDoNotCarryTheFindings(
-        bundle, "raw/slow-memory-n3-none-1024/f00/slow.csv.gz");
+        bundle, "raw/slow-memory-n3-group-1024/f00/slow.csv.gz");
   }
 
   @Test

@@ -9,12 +9,13 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.FlawedBackends;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.SharedClusters;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Export;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.CitedFigure;
@@ -36,7 +37,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("slow")
 final class WorkloadRunTest {
-  private static final String CELL = "memory-n3-none-1024";
+  private static final String CELL = "memory-n3-group-1024";
   private static final String WORKLOAD = "6 partitions, 2 producers, 3 consumers";
   private static final String COMMON =
       "preset=smoke backend=memory topology=embedded replicas=3 experiment=latency warmup=100ms"
@@ -84,7 +85,7 @@ final class WorkloadRunTest {
 
   @Test
   void shouldCheckEndToEndFindingsAgainstTheirRawFiles() throws IOException {
-    String findings = bundle.read(RunJson.FINDINGS_PATH);
+    String findings = bundle.read(RunFiles.FINDINGS);
 
     assertThat(check(findings.replaceAll("(?s)(\"endToEnd\" : \\{.*?\"valueNs\" : )", "$11")))
         .satisfiesExactly(
@@ -115,11 +116,11 @@ final class WorkloadRunTest {
 
   @Test
   void shouldApplyNeitherTheBaselineNorTheClaims() throws IOException {
-    assertThat(RunJson.plan(bundle.read(RunJson.PLAN_PATH)).steps())
+    assertThat(Plans.withSteps(bundle.read(RunFiles.PLAN)).steps())
         .noneMatch(Step.FloorStep.class::isInstance);
     assertThat(figure(bundle, "floor/" + CELL + "/floor.response.p50").note())
         .contains("only to one partition");
-    assertThat(RunJson.read(bundle.read("derived/claims.json"), Claims.class).claims())
+    assertThat(RunFiles.read(bundle.read("derived/claims.json"), Claims.class).claims())
         .filteredOn(claim -> claim.id().matches("C(15|16|18|28|40)"))
         .hasSize(5)
         .allMatch(claim -> claim.status() == Claims.Status.NOT_RUN)
@@ -143,7 +144,7 @@ final class WorkloadRunTest {
     // The backend acknowledges every tenth append without storing it.
     assertThat(received.counts().total()).isEqualTo(load.counts().total());
     assertThat(received.p99().atLeast()).isTrue();
-    assertThat(figure(lossy, "latency/" + backend + "-n3-none-1024/end-to-end.unreceived").value())
+    assertThat(figure(lossy, "latency/" + backend + "-n3-group-1024/end-to-end.unreceived").value())
         .isBetween(300.0, (double) load.counts().total());
     assertThat(lossy.reasons()).anyMatch(reason -> reason.contains("missed records"));
     assertThat(shell.run(0, "compare", bundle.directory(), lossy.directory()))
@@ -168,21 +169,23 @@ final class WorkloadRunTest {
   void shouldPoolShortRepetitionsAndVerifyTheirSlowestTimes() throws IOException {
     rvi(shell, "run", "short", "repetitions=3 ratePerSecond=1200");
     Bundle pooled = bundle("short");
-    String findings = pooled.read(RunJson.FINDINGS_PATH);
+    String findings = pooled.read(RunFiles.FINDINGS);
     RunData edited =
         new RunData(
-            RunJson.plan(pooled.read(RunJson.PLAN_PATH)),
-            RunJson.findings(findings.replaceFirst("(\"responseNs\" : \\[\\s*)", "$11")),
+            Plans.withSteps(pooled.read(RunFiles.PLAN)),
+            RunFiles.read(
+                findings.replaceFirst("(\"responseNs\" : \\[\\s*)", "$11"), Findings.class),
             pooled.directory());
 
     shell.run(0, "verify", pooled.directory());
     assertThat(new RunReport(edited).check()).singleElement().asString().contains("slowest times");
-    Findings sliced = RunJson.findings(findings.replaceFirst("(\"slowestNs\" : \\[\\s*)", "$11"));
+    Findings sliced =
+        RunFiles.read(findings.replaceFirst("(\"slowestNs\" : \\[\\s*)", "$11"), Findings.class);
     assertThat(new RunReport(new RunData(edited.plan(), sliced, pooled.directory())).check())
         .singleElement()
         .asString()
         .contains("slices");
-    assertThat(bundle.read(RunJson.FINDINGS_PATH)).doesNotContain("\"slowest\"");
+    assertThat(bundle.read(RunFiles.FINDINGS)).doesNotContain("\"slowest\"");
     // Also accept a missed rate, because a stall of the machine can make a load fall behind.
     for (String metric : List.of("p98", "p99")) {
       assertThat(figure(pooled, "latency/" + CELL + "/append.response." + metric).note())
@@ -198,19 +201,19 @@ final class WorkloadRunTest {
   }
 
   private List<Cell> clusters(String keys) {
-    Plan plan = RunJson.plan(rvi(shell, "plan --json", "unused", keys));
+    Plan plan = Plans.withSteps(rvi(shell, "plan --json", "unused", keys));
     return plan.cells().stream().map(new SharedClusters(plan)::clusterOf).distinct().toList();
   }
 
   private static List<String> check(String text) throws IOException {
-    Plan plan = RunJson.plan(bundle.read(RunJson.PLAN_PATH));
-    Findings findings = RunJson.findings(text);
+    Plan plan = Plans.withSteps(bundle.read(RunFiles.PLAN));
+    Findings findings = RunFiles.read(text, Findings.class);
     return new RunReport(new RunData(plan, findings, bundle.directory())).check();
   }
 
   private static LoadFinding load(Bundle of) throws IOException {
     return Objects.requireNonNull(
-        RunJson.findings(of.read(RunJson.FINDINGS_PATH)).cells().get(0).load());
+        RunFiles.read(of.read(RunFiles.FINDINGS), Findings.class).cells().get(0).load());
   }
 
   private static CitedFigure figure(Bundle of, String id) throws IOException {

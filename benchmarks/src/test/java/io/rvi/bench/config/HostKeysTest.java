@@ -3,12 +3,13 @@ package io.rvi.bench.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.HostRoles;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.report.RunJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +46,8 @@ final class HostKeysTest {
     Plan local = PlanDraft.plan(read(run)).plan();
     Plan remote = PlanDraft.plan(read(run + " topology=hosts hosts=a,b,c,d,e")).plan();
 
-    assertThat(RunJson.write(remote).replace("\"HOSTS\"", "\"PROCESSES\""))
-        .isEqualTo(RunJson.write(local));
+    assertThat(RunFiles.write(remote).replace("\"HOSTS\"", "\"PROCESSES\""))
+        .isEqualTo(RunFiles.write(local));
   }
 
   @Test
@@ -55,14 +56,14 @@ final class HostKeysTest {
     RunConfig config = read(run);
     HostRoles roles = new HostRoles(PlanDraft.plan(config), 5);
 
-    assertThat(config.load().linkDelay()).isEmpty();
+    assertThat(CellKeys.linkDelay(config)).isEmpty();
     assertThat(roles.used()).isEqualTo(3);
     assertThat(IntStream.range(0, 3).mapToObj(roles::of))
         .containsExactly(
             "node 1; ZooKeeper of isr-n3",
             "node 2; ZooKeeper of isr-n3",
             "node 3; ZooKeeper of isr-n3");
-    assertThat(read(run + " linkDelay=2ms").load().linkDelay()).contains("2ms");
+    assertThat(CellKeys.linkDelay(read(run + " linkDelay=2ms"))).contains("2ms");
   }
 
   @Test

@@ -32,10 +32,10 @@ final class WorkloadFileTest {
     RunConfig config = read(Files.readString(EXAMPLE), "preset=standard");
 
     assertThat(WorkloadKeys.layout(config)).isEqualTo(new Layout(6, 2, 2));
-    assertThat(config.load().recordBytes()).isEqualTo(512);
-    assertThat(config.load().ratePerSecond()).isEqualTo(150);
-    assertThat(config.load().duration()).isEqualTo(Duration.ofMinutes(1));
-    assertThat(config.load().warmupMax()).isPositive();
+    assertThat(config.recordSizes().get(0)).isEqualTo(512);
+    assertThat(config.value(RunKeys.RATE_PER_SECOND)).isEqualTo(150);
+    assertThat(config.value(RunKeys.DURATION)).isEqualTo(Duration.ofMinutes(1));
+    assertThat(config.value(RunKeys.WARMUP_MAX)).isPositive();
     assertThat(config.origin(WorkloadKeys.PARTITIONS).toString()).endsWith("load.yaml");
     assertThat(notes).isEmpty();
   }
@@ -49,7 +49,7 @@ final class WorkloadFileTest {
             "ratePerSecond=100");
 
     assertThat(WorkloadKeys.layout(config)).isEqualTo(new Layout(3, 1, 3));
-    assertThat(config.load().ratePerSecond()).isEqualTo(100);
+    assertThat(config.value(RunKeys.RATE_PER_SECOND)).isEqualTo(100);
     assertThat(notes)
         .satisfiesExactly(
             note -> assertThat(note).endsWith("line 1): overridden by partitions"),
@@ -65,8 +65,8 @@ final class WorkloadFileTest {
                 + "warmupDurationMinutes: 2");
 
     assertThat(WorkloadKeys.layout(config)).isEqualTo(new Layout(12, 6, 3));
-    assertThat(config.load().warmup()).isEqualTo(Duration.ofMinutes(2));
-    assertThat(config.load().warmupMax()).isZero();
+    assertThat(config.value(RunKeys.WARMUP)).isEqualTo(Duration.ofMinutes(2));
+    assertThat(config.value(RunKeys.WARMUP_MAX)).isZero();
     assertThat(notes).singleElement().asString().startsWith("topics (");
   }
 
@@ -101,9 +101,9 @@ final class WorkloadFileTest {
                 .formatted(rate, warmUpMinutes, minutes),
             "experiment=deployment");
 
-    assertThat(config.load().ratePerSecond()).isEqualTo(rate);
-    assertThat(config.load().warmup()).hasSeconds(warmUpSeconds);
-    assertThat(config.load().duration()).hasSeconds(seconds);
+    assertThat(config.value(RunKeys.RATE_PER_SECOND)).isEqualTo(rate);
+    assertThat(config.value(RunKeys.WARMUP)).hasSeconds(warmUpSeconds);
+    assertThat(config.value(RunKeys.DURATION)).hasSeconds(seconds);
     assertThat(config.deviations())
         .hasSize(reduced)
         .allMatch(one -> one.kind() == Deviations.Kind.REDUCED);
@@ -125,9 +125,9 @@ final class WorkloadFileTest {
     RunConfig config =
         read("producerRate: 1000000\nwarmupDurationMinutes: 5\ntestDurationMinutes: 1440");
 
-    assertThat(config.load().ratePerSecond()).isEqualTo(1_000_000);
-    assertThat(config.load().warmup()).hasMinutes(5);
-    assertThat(config.load().duration()).hasHours(24);
+    assertThat(config.value(RunKeys.RATE_PER_SECOND)).isEqualTo(1_000_000);
+    assertThat(config.value(RunKeys.WARMUP)).hasMinutes(5);
+    assertThat(config.value(RunKeys.DURATION)).hasHours(24);
     assertThat(notes).isEmpty();
   }
 

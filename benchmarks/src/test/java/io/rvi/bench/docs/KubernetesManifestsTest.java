@@ -83,8 +83,11 @@ final class KubernetesManifestsTest {
     return read(file).at("/spec/template");
   }
 
-  private static JsonNode read(String file) throws IOException {
-    String text = Files.readString(Path.of("kubernetes", file));
+  static JsonNode read(String file) throws IOException {
+    return parse(Files.readString(Path.of("kubernetes", file)));
+  }
+
+  static JsonNode parse(String text) {
     return JsonMapper.shared()
         .valueToTree(new Load(LoadSettings.builder().build()).loadFromString(text));
   }

@@ -30,7 +30,7 @@ public record Page(Path file, String text) {
   public static final Path ROOT = Checkout.ROOT;
 
   private static final List<String> TOP_PAGES =
-      List.of("README.md", "CONTRIBUTING.md", "results/README.md");
+      List.of("CHANGELOG.md", "CONTRIBUTING.md", "results/README.md");
   private static final List<String> MODULES =
       List.of("common-api", "isr-impl", "raft-impl", "reference-impl", "benchmarks");
 
@@ -43,13 +43,20 @@ public record Page(Path file, String text) {
   }
 
   static List<Page> ofCheckout(Path root) throws IOException {
-    List<Page> pages = below(root.resolve("docs"), ".md");
+    List<Page> pages = manualOf(root);
     for (String name : TOP_PAGES) {
       pages.add(read(root.resolve(name)));
     }
     for (String module : MODULES) {
       pages.add(read(root.resolve(module).resolve("README.md")));
     }
+    return pages;
+  }
+
+  /** Returns the README and the pages under {@code docs} of a checkout. */
+  public static List<Page> manualOf(Path root) throws IOException {
+    List<Page> pages = below(root.resolve("docs"), ".md");
+    pages.add(read(root.resolve("README.md")));
     return pages;
   }
 
@@ -86,7 +93,8 @@ public record Page(Path file, String text) {
     return pages;
   }
 
-  static Page read(Path file) throws IOException {
+  /** Reads a page. */
+  public static Page read(Path file) throws IOException {
     return new Page(file, Files.readString(file));
   }
 
@@ -127,6 +135,14 @@ public record Page(Path file, String text) {
         nodes(Code.class).map(Code::getLiteral),
         nodes(FencedCodeBlock.class)
             .flatMap(block -> block.getLiteral().replace("\\\n", " ").lines()));
+  }
+
+  /** Returns the code blocks in a language, such as {@code java}. */
+  public List<String> blocks(String language) {
+    return nodes(FencedCodeBlock.class)
+        .filter(block -> language.equals(block.getInfo()))
+        .map(FencedCodeBlock::getLiteral)
+        .toList();
   }
 
   private <T extends Node> Stream<T> nodes(Class<T> type) {

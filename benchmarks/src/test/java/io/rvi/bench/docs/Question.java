@@ -1,7 +1,9 @@
 package io.rvi.bench.docs;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
@@ -13,6 +15,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One line of the script that repeats the published results.
@@ -66,6 +70,15 @@ public record Question(
   public Bundle bundle() throws IOException, NoSuchBundleException {
     return new BundleShelf(Checkout.RESULTS)
         .find(Objects.requireNonNull(bundles().get(name), name));
+  }
+
+  /** Parses a plan, and drops the trait that bundles before rules 20 do not record. */
+  public static ObjectNode parsePlan(String json) {
+    ObjectNode plan = (ObjectNode) Json.parse(json);
+    String trait = Cell.Trait.NO_GROUP_COMMIT.name();
+    plan.findValues("traits")
+        .forEach(all -> ((ArrayNode) all).removeIf(one -> one.asString().equals(trait)));
+    return plan;
   }
 
   private static Map<String, String> bundles() throws IOException {

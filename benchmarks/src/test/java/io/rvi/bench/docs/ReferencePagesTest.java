@@ -8,8 +8,10 @@ import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.ClaimJudge;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.BundleShelf;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +62,7 @@ final class ReferencePagesTest {
 
       Latency and throughput
       latencyReplicas latencyRepetitions latencyRounds latencyBaseline latencyInOneJvm
-      highRatePerSecond arrivals linkDelay saturation jmh
+      highRatePerSecond arrivals linkDelay saturation
 
       Crashes, disk losses and custom faults
       crashes resumeMax lossRecords colocatedReplicas faults
@@ -116,8 +118,10 @@ final class ReferencePagesTest {
     // Any plan works here, because every run lists all claims (the common statements about the two
     // protocols that reports judge).
     BundleShelf shelf = new BundleShelf(Page.ROOT.resolve("results"));
-    Plan plan = RunJson.plan(shelf.find("rvi:560f7540229d").read(RunJson.PLAN_PATH));
-    Claims claims = Claims.of(plan, new Findings(List.of(), List.of(), List.of(), false));
+    Plan plan = RunFiles.plan(shelf.find("rvi:b68fe605ce79").read(RunFiles.PLAN));
+    Claims claims =
+        ClaimJudge.of(
+            new RunData(plan, new Findings(List.of(), List.of(), List.of(), false), null));
 
     String rows =
         claims.claims().stream()

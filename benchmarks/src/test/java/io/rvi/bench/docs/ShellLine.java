@@ -10,9 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * An {@code rvi} command as a shell reads it. Running the jar directly counts as {@code rvi jmh}.
- * {@code .ci/compat} compiles this file without the libraries of the tests.
  */
-public record ShellLine(Map<String, String> environment, List<String> arguments) {
+record ShellLine(Map<String, String> environment, List<String> arguments) {
   private static final String WORD = "(?:'[^']*'|\"[^\"]*\"|[^\\s'\"#|&;<>()]|(?<=\\S)#)+";
   private static final Pattern COMMAND =
       Pattern.compile(
@@ -21,7 +20,7 @@ public record ShellLine(Map<String, String> environment, List<String> arguments)
               + ")+)");
 
   /** Returns the commands in one line of code. */
-  public static Stream<ShellLine> in(String code) {
+  static Stream<ShellLine> in(String code) {
     return COMMAND.matcher(code).results().map(ShellLine::of);
   }
 

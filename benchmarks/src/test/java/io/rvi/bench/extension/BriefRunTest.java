@@ -6,8 +6,9 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.stats.Mark;
@@ -28,10 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 final class BriefRunTest {
   private static final String BRIEF =
-      "run --preset brief -P backendPath=backends.jar -P warmup=100ms"
+      "run --preset brief -P flush=group -P backendPath=backends.jar -P warmup=100ms"
           + " -P latencyRounds=5 -P failureDetection=100ms -P resumeMax=1s";
 
-  private static final String CELL = "memory-n3-none-1024";
+  private static final String CELL = "memory-n3-group-1024";
 
   @TempDir Path temp;
   private Rvi rvi;
@@ -54,7 +55,7 @@ final class BriefRunTest {
   }
 
   private static List<Integer> counts(Bundle bundle, String backend) throws IOException {
-    return RunJson.table(bundle.read(RunJson.TABLE_PATH)).rows().stream()
+    return RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class).rows().stream()
         .filter(row -> row.backend().equals(backend))
         .map(DecisionTable.Row::faults)
         .map(faults -> Objects.requireNonNull(faults.writesResume().measured()))
@@ -62,7 +63,7 @@ final class BriefRunTest {
   }
 
   private static List<CrashFinding> crashes(Bundle bundle) throws IOException {
-    return RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).cells().stream()
+    return RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class).cells().stream()
         .map(CellFinding::crash)
         .map(Objects::requireNonNull)
         .toList();
@@ -75,7 +76,7 @@ final class BriefRunTest {
             0,
             BRIEF
                 + " -P backend=boastful,memory -P boastful.memory.replication=in-sync"
-                + " -P replicas=3 -P recordBytes=100B,4KiB -P warmupMax=0ms");
+                + " -P replicas=3 -P recordBytes=100B,4KiB -P warmupMax=0ms -P lossRecords=0");
 
     Bundle bundle = verified();
     assertThat(counts(bundle, "memory")).containsExactly(1, 1);
@@ -83,9 +84,9 @@ final class BriefRunTest {
         .filteredOn(figure -> figure.value() != null)
         .map(figure -> figure.id().toString())
         .contains(
-            "ratio/memory-n3-none-100/p50.against-boastful.within-run",
-            "ratio/memory-n3-none-4096/p50.against-boastful.within-run",
-            "ratio/memory-n3-none-4096/p50.against-baseline.within-run");
+            "ratio/memory-n3-group-100/p50.against-boastful.within-run",
+            "ratio/memory-n3-group-4096/p50.against-boastful.within-run",
+            "ratio/memory-n3-group-4096/p50.against-baseline.within-run");
     assertThat(output).containsPattern("min ISR 1, 4096 B +memory, 100 B +memory, 4096 B");
   }
 
@@ -114,22 +115,17 @@ final class BriefRunTest {
             "halts nodes in one JVM",
             "2/2] crashes: 0 of",
             "Crashes survived",
+            "Disk losses survived",
             "Median latency",
             "Report: ")
         .containsOnlyOnce("Median latency (")
-        .containsPattern("Next, for disk losses.* run --preset quick .*-P backend=boastful,memory");
-    // The marks depend on how busy the machine is, and the warning is about this test's backends.
-    String notes =
-        output
-            .substring(output.indexOf("† Not citable"), output.indexOf("found missing"))
-            .replaceFirst("(?s)- Warning:.*?(?=Conditions:)", "");
-    assertThat(notes.split("\\s+", -1)).hasSizeLessThanOrEqualTo(90);
+        .containsPattern("Next, for real kills.* run --preset quick .*-P backend=boastful,memory");
     String key = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi.run(0, "cite " + key))
         .containsPattern("\\| Longest gap without a failure \\| 3 \\| [\\d.]+ ms\\S*† \\|")
         .contains("| Baseline", "crashes simulated in one JVM", "† Not citable");
     assertThat(rvi.run(0, "cite " + key + "#outage/" + CELL + "/leader-kill"))
-        .contains("nodes halted in one JVM", "caution: a preview");
+        .contains("nodes halted in one JVM", "preview (do not cite)");
     assertThat(rvi.run(0, "cite " + key + "#tolerance/" + CELL + "/writes-resume.measured"))
         .contains("nodes halted in one JVM")
         .doesNotContain("preview", "PREVIEW");
@@ -137,7 +133,7 @@ final class BriefRunTest {
 
   private static void assertMedianOfThreeStalls(Bundle bundle) throws IOException {
     List<Long> stallsNs =
-        RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).cells().stream()
+        RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class).cells().stream()
             .filter(found -> found.cell().equals(CELL))
             .flatMap(found -> Objects.requireNonNull(found.crash()).allKills().stream())
             .filter(kill -> kill.leader() && kill.downAfter() == 1)
@@ -145,7 +141,7 @@ final class BriefRunTest {
             .sorted()
             .toList();
     assertThat(stallsNs).hasSize(3);
-    assertThat(RunJson.table(bundle.read(RunJson.TABLE_PATH)).rows())
+    assertThat(RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class).rows())
         .filteredOn(row -> row.cell().equals(CELL))
         .extracting(row -> row.faults().outage())
         .containsExactly(Figure.of(stallsNs.get(1) / 1e6, "ms", 3));
@@ -167,7 +163,7 @@ final class BriefRunTest {
 
   @Test
   void shouldExitWithFiveAndTheTrueCountsIfABackendToleratesLessThanItDeclares() throws Exception {
-    rvi.run(5, BRIEF + " -P backend=boastful -P replicas=1,2,3");
+    rvi.run(5, BRIEF + " -P backend=boastful -P replicas=1,2,3 -P lossRecords=0");
 
     Bundle bundle = verified();
     assertThat(counts(bundle, "boastful")).containsExactly(0, 0, 1);

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.testing.Reports;
@@ -38,11 +39,11 @@ final class CrashEvidenceTest {
   private record Run(String output, Bundle bundle) {
     CrashFinding crash() throws IOException {
       return Objects.requireNonNull(
-          RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).cells().get(0).crash());
+          RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class).cells().get(0).crash());
     }
 
     DecisionTable.Faults faults() throws IOException {
-      return RunJson.table(bundle.read(RunJson.TABLE_PATH)).rows().get(0).faults();
+      return RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class).rows().get(0).faults();
     }
   }
 

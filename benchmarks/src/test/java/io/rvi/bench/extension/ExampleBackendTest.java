@@ -3,7 +3,8 @@ package io.rvi.bench.extension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.Page;
-import io.rvi.bench.report.RunJson;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.stored.RunFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +56,7 @@ final class ExampleBackendTest {
   void shouldMeasureTheExampleInAProcessOfItsOwn() throws Exception {
     rvi.run(0, measure);
 
-    assertThat(RunJson.table(rvi.bundle().read(RunJson.TABLE_PATH)).rows())
+    assertThat(RunFiles.read(rvi.bundle().read(RunFiles.TABLE), DecisionTable.class).rows())
         .filteredOn(row -> row.backend().equals("solo"))
         .singleElement()
         .satisfies(

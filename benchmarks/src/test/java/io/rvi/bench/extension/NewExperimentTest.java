@@ -25,7 +25,7 @@ final class NewExperimentTest {
   private static final String OPTIONS =
       " -P experiment=first-append -P firstAppends=7 -P backend=memory -P topology=embedded"
           + " -P replicas=1,3";
-  private static final String FIGURE = "first-append/memory-n3-none-1024/length";
+  private static final String FIGURE = "first-append/memory-n3-group-1024/length";
 
   @TempDir Path temp;
 
@@ -36,7 +36,7 @@ final class NewExperimentTest {
 
     assertThat(rvi.run(0, "plan --verbose" + OPTIONS))
         .contains(
-            "1. memory-n1-none-1024 and memory-n3-none-1024 under first-append, repetition 1, 7 appends")
+            "1. memory-n1-group-1024 and memory-n3-group-1024 under first-append, repetition 1, 7 appends")
         .contains("length = 1 records");
     assertThat(
             rvi.run(

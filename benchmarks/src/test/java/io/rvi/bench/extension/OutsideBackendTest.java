@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.report.RunJson;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.lab.internal.host.Digests;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Sha256;
 import io.rvi.spi.LogBackend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +48,7 @@ final class OutsideBackendTest {
         temp.resolve("run.yaml"),
         """
     preset: smoke
+    flush: none
     backendPath: lib/outside.jar
     backend: [undeclared, declared]
     experiment: [latency, tolerance, outage]
@@ -62,7 +63,8 @@ final class OutsideBackendTest {
     assertThat(rvi.run(0, "run -c run.yaml")).contains("undeclared declares no protocol");
 
     Bundle bundle = rvi.bundle();
-    List<DecisionTable.Row> rows = RunJson.table(bundle.read(RunJson.TABLE_PATH)).rows();
+    List<DecisionTable.Row> rows =
+        RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class).rows();
     assertThat(rows)
         .extracting(DecisionTable.Row::backend)
         .containsExactly("declared", "undeclared");
@@ -73,14 +75,14 @@ final class OutsideBackendTest {
             new DecisionTable.Tolerance(DecisionTable.Tolerance.NO_THEORY, 2, 1, ""));
     assertThat(rows.get(0).load().floorP50().value()).isPositive();
     assertThat(rows.get(1).load().floorP50().value()).isNull();
-    assertThat(RunJson.plan(bundle.read(RunJson.PLAN_PATH)).predictions())
+    assertThat(RunFiles.plan(bundle.read(RunFiles.PLAN)).predictions())
         .extracting(Prediction::cell)
         .containsOnly("declared-n3-none-1024");
     assertThat(bundle.read("derived/claims.json"))
         .contains("declared-n3")
         .doesNotContain("undeclared", "REFUTED");
     assertThat(bundle.read("config/backends.json"))
-        .contains(Sha256.of(jar), "IN_SYNC_SET", "UNDECLARED", "its client is throttled")
+        .contains(Digests.sha256(jar), "IN_SYNC_SET", "UNDECLARED", "its client is throttled")
         .doesNotContain(temp.toString());
 
     assertThat(bundle.read("report/report.html")).contains("backendPath=outside.jar");

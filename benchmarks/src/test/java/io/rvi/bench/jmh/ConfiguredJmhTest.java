@@ -43,7 +43,7 @@ final class ConfiguredJmhTest {
           Map.entry("preset", "standard"),
           Map.entry("backend", "raft"),
           Map.entry("allow", "linger"),
-          Map.entry("flush", "group"),
+          Map.entry("flush", "each"),
           Map.entry("workload", "src/main/resources/examples/workload.yaml"),
           Map.entry("topology", "embedded"),
           Map.entry("zookeeper", "localhost:2181"),
@@ -56,7 +56,6 @@ final class ConfiguredJmhTest {
           Map.entry("durabilityFlush", "group"),
           Map.entry("durabilityEvents", "all"),
           Map.entry("isr.truncation", "high-watermark"),
-          Map.entry("raft.raft.transport", "grpc"),
           Map.entry("deployments", "raft/group"),
           Map.entry("faults", "[{fault: kill, at: 2s, for: 3s, aim: leader}]"));
 
@@ -120,6 +119,7 @@ final class ConfiguredJmhTest {
     }
     // Skip this backend setting, because the run's "flush" key replaces it.
     keys.remove(CommonSettings.FLUSH.key());
+    keys.remove("raft.raft.transport"); // It has only one value.
 
     assertPassedOrReported(keys, "FailuresTolerated");
   }

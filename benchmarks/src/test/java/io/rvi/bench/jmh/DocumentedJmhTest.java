@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.DocumentedCommand;
 import io.rvi.bench.docs.Question;
+import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.JmhPlan;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
@@ -11,10 +12,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Checks that the JMH commands in the manual can be parsed, and that their benchmarks and
@@ -53,8 +58,17 @@ final class DocumentedJmhTest {
         new JmhSettings(options, selection, null).planned(List.of(), work).files();
 
     Bundle bundle = question.bundle();
-    assertThat(files)
-        .containsEntry(JmhPlan.FILE, bundle.read("config/" + JmhPlan.FILE))
-        .containsEntry(RunFiles.COMMAND, bundle.read("config/" + RunFiles.COMMAND));
+    assertThat(measurements(files.get(JmhPlan.FILE)))
+        .isEqualTo(measurements(bundle.read("config/" + JmhPlan.FILE)));
+    assertThat(files.getOrDefault(RunFiles.COMMAND, "").strip().split(" ", -1))
+        .containsSubsequence(bundle.read("config/" + RunFiles.COMMAND).strip().split(" ", -1));
+  }
+
+  /** Returns a plan without how its cells were chosen, which follows the release's defaults. */
+  private static JsonNode measurements(@Nullable String json) {
+    ObjectNode plan = Question.parsePlan(Objects.requireNonNull(json));
+    plan.remove("changedParameters");
+    plan.findValues("params").forEach(one -> ((ObjectNode) one).remove(Combination.DEPLOYMENTS));
+    return plan;
   }
 }

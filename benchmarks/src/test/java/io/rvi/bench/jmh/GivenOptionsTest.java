@@ -30,8 +30,8 @@ final class GivenOptionsTest {
           bs             | 2              | true  | true
           opi            | 2              | true  | true
           prof           | stack:lines=3  | true  | true
-          jvmArgs        | -Xint -Da=b    | true  | true
-          jvmArgsPrepend | "-Da=b c"      | true  | true
+          jvmArgs        | -Xint -Xss2m   | true  | true
+          jvmArgsPrepend | "-Dsun.a=1, 2" | true  | true
           jvmArgsAppend  | -Xmx1g         | true  | true
           gc             | true           | true  | true
           wm             | BULK           | true  | true
@@ -71,17 +71,10 @@ final class GivenOptionsTest {
     assertThat(given.cited())
         .containsExactly(
             "-jvm Java 25.0.3 by Vendor",
-            "-jvmArgs -javaagent:~/a.jar -Djavax.net.ssl.keyStorePassword=HIDDEN");
+            "-jvmArgs -javaagent:<hidden> -Djavax.net.ssl.keyStorePassword=<hidden>");
     assertThat(given.arguments())
-        .startsWith("-jvm", "~/jdk/bin/java")
+        .startsWith("-jvm", "<hidden>")
         .noneMatch(word -> word.contains("1234"));
-  }
-
-  @Test
-  void shouldHideThePropertiesThatAreSecretAsKeys() throws Exception {
-    GivenOptions given = given(null, "-jvmArgs", "-Dapi.key=a=b -Dtoken.count=3 -Dsecret");
-
-    assertThat(given.cited()).containsExactly("-jvmArgs -Dapi.key=HIDDEN -Dtoken.count=3 -Dsecret");
   }
 
   @Test

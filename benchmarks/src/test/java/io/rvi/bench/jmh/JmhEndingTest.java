@@ -230,7 +230,7 @@ final class JmhEndingTest {
 
   private int run(String line, boolean writesBundle) throws IOException {
     PrintStream stream = new PrintStream(output, true, UTF_8);
-    JmhCommand command = new JmhCommand(stream, stream);
+    JmhCommand command = new JmhCommand(stream, stream, 0, "./rvi");
     return writesBundle
         ? command.runWithBundle(
             arguments(line + " -p output=" + temp.resolve("results")), Map.of(), "test")

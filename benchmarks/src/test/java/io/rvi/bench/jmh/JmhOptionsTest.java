@@ -279,15 +279,16 @@ final class JmhOptionsTest {
   }
 
   @Test
-  void shouldSelectOpenLoopLatencyUnlessABenchmarkIsNamedOrListed() throws Exception {
-    assertThat(new JmhOptions(List.of("-f", "3")).getIncludes()).containsExactly("OpenLoopLatency");
+  void shouldSelectLatencyByReplicasUnlessABenchmarkIsNamedOrListed() throws Exception {
+    assertThat(new JmhOptions(List.of("-f", "3")).getIncludes())
+        .containsExactly("LatencyByReplicas");
     assertThat(new JmhOptions(List.of("Read")).getIncludes()).containsExactly("Read");
     assertThat(new JmhOptions(List.of("-lp")).getIncludes()).isEmpty();
   }
 
   @Test
   void shouldSetParametersFromAWorkloadFileUnlessTheyAreExplicit() throws Exception {
-    String workload = "-p workload=src/main/resources/examples/workload.yaml";
+    String workload = "OpenLoopLatency -p workload=src/main/resources/examples/workload.yaml";
 
     JmhOptions options =
         options("backend: isr\nproducers: 3", Map.of(), workload + " -p ratePerSecond=30000");
@@ -307,11 +308,12 @@ final class JmhOptionsTest {
     options("partitions: 4", Map.of(), "AppendLatency ReadLatency");
 
     assertThat(warnings).containsExactly("partitions: not used by ReadLatency");
-    options("consumers: 2", Map.of(), "-p partitions=1,4");
+    options("consumers: 2", Map.of(), "OpenLoopLatency -p partitions=1,4");
     assertThat(warnings).anyMatch(one -> one.startsWith("OpenLoopLatency skips consumers=2"));
-    assertThatThrownBy(() -> options("consumers: 2", Map.of(), "-p partitions=1"))
+    assertThatThrownBy(() -> options("consumers: 2", Map.of(), "OpenLoopLatency -p partitions=1"))
         .hasMessageContaining("2 exceeds partitions, 1");
-    assertThatThrownBy(() -> options("", Map.of(), "-p partitions=4 -p operation=read"))
+    assertThatThrownBy(
+            () -> options("", Map.of(), "OpenLoopLatency -p partitions=4 -p operation=read"))
         .hasMessageContaining("apply only to append");
   }
 
@@ -322,7 +324,7 @@ final class JmhOptionsTest {
     "OpenLoopLatency -p ratePerSecond=200000 -p partitions=50, lower ratePerSecond",
     "OpenLoopLatency -p ratePerSecond=200000 -p settings=batchBytes=1KiB, lower ratePerSecond",
     "'LatencyByReplicas -p replicas=1,3,5 -p ratePerSecond=1000 -p seconds=7200', raise nodeHeap",
-    "SaturationAgainstFloor -p seconds=3600, lower seconds",
+    "SaturationAgainstFloor -p seconds=3600 -p settings=log.retention.bytes=0B, lower seconds",
     "AppendThroughput -i 60 -r 60, lower -i",
     "AppendLatency -i 100000 -r 60 -p topology=embedded, -jvmArgs"
   })

@@ -53,7 +53,7 @@ final class JmhSetupTest {
                 one.name()
                     + one.cells().stream().map(cell -> cell.backend() + cell.replicas()).toList())
         .containsExactlyInAnyOrder(
-            "LatencyByReplicas[raft3, isr3, raft1, isr1]",
+            "LatencyByReplicas[raft3, isr3, raft1, isr1, isr3, isr1]",
             "AppendLatency[raft3]",
             "AppendLatency[raft1]",
             "AppendLatency[isr3]",
@@ -114,6 +114,21 @@ final class JmhSetupTest {
   }
 
   @Test
+  void shouldLimitTheSaturatedLogUnlessTheUserSetsItsRetention() throws Exception {
+    String line = "SaturationAgainstFloor -p backend=isr";
+
+    assertThat(combinations(options(line)).get(0).cells().get(0).settings())
+        .containsEntry("log.retention.bytes", "64MiB");
+    assertThat(
+            combinations(options(line + " -p settings=log.retention.bytes=0B"))
+                .get(0)
+                .cells()
+                .get(0)
+                .settings())
+        .containsEntry("log.retention.bytes", "0B");
+  }
+
+  @Test
   void shouldRefuseJoinedFlushClassesForOtherBenchmarks() {
     assertThatThrownBy(() -> options("LatencyByReplicas FailuresTolerated -p flush=none+group"))
         .hasMessageContaining("separate them with commas");
@@ -135,7 +150,11 @@ final class JmhSetupTest {
     assertThat(combinations(options).get(0).cells())
         .filteredOn(cell -> cell.backend().equals("isr"))
         .map(Cell::name)
-        .containsExactly("isr-n3-m2-none-1024", "isr-n2-m2-none-1024");
+        .containsExactly(
+            "isr-n3-m2-group-1024",
+            "isr-n2-m2-group-1024",
+            "isr-n3-m2-none-1024",
+            "isr-n2-m2-none-1024");
     assertThat(new JmhSettings(options, new Selection(options), null).parity().differences())
         .isEmpty();
   }

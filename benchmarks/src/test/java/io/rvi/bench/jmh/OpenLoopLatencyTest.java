@@ -72,7 +72,29 @@ final class OpenLoopLatencyTest {
     OutcomeCounts none = new OutcomeCounts(Map.of());
     LoadFinding load =
         new LoadFinding(
-            100, 90, fast, failed, fast, 1, 1, none, isSaturated, false, false, 0, none, null);
+            100,
+            90,
+            fast,
+            failed,
+            fast,
+            1,
+            1,
+            none,
+            isSaturated,
+            false,
+            false,
+            0,
+            none,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
 
     assertThatThrownBy(() -> OpenLoopLatency.requireFigures(load)).hasMessageContaining(why);
   }
@@ -82,7 +104,9 @@ final class OpenLoopLatencyTest {
     Percentile fast = new Percentile(0.5, 1, false, true, 1_000);
     OutcomeCounts none = new OutcomeCounts(Map.of());
     LoadFinding load =
-        new LoadFinding(100, 99, fast, fast, fast, 1, 1, none, false, false, false, 0, none, null)
+        new LoadFinding(
+                100, 99, fast, fast, fast, 1, 1, none, false, false, false, 0, none, null, null,
+                null, null, null, null, null, null, null, null)
             .stoppedBy(new LoadFinding.Refusal(ErrorCode.STORAGE, "the disk is full", false));
 
     assertThatThrownBy(() -> OpenLoopLatency.requireFigures(load))

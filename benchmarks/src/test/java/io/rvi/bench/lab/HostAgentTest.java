@@ -44,6 +44,7 @@ final class HostAgentTest {
                 work.toString(),
                 "127.0.0.1",
                 "false",
+                "",
                 "")
             .redirectErrorStream(true)
             .start();

@@ -2,6 +2,7 @@ package io.rvi.bench.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.docs.Page;
 import io.rvi.bench.lab.internal.host.PortPool;
 import java.io.IOException;
 import java.io.StringReader;
@@ -11,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Tag;
@@ -173,10 +172,6 @@ final class JavaExampleTest {
   }
 
   private static String block(String page, String language) throws IOException {
-    Matcher block =
-        Pattern.compile("(?s)```" + language + "\n(.*?)```")
-            .matcher(Files.readString(Path.of("..", page)));
-    assertThat(block.find()).as("a %s block in %s", language, page).isTrue();
-    return block.group(1);
+    return Page.read(Page.ROOT.resolve(page)).blocks(language).get(0);
   }
 }

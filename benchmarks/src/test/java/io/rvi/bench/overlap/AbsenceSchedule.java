@@ -30,7 +30,7 @@ final class AbsenceSchedule {
   static final int ROUNDS_APART = 4;
 
   /**
-   * How long the absent node stays down. This is long enough for gRPC's default reconnect backoff
+   * How long the absent node stays down. This is long enough for an exponential reconnect backoff
    * to grow to about half a minute.
    */
   static final int ABSENCE_SECONDS = 50;

@@ -91,7 +91,6 @@ final class OverlappingFaultsTest {
       settings.put("log.segment.bytes", Layout.SEGMENT_BYTES + "B");
     } else if (backend.equals("raft")) {
       settings.put("raft.server.log.segment.size.max", Layout.SEGMENT_BYTES + "B");
-      settings.put("raft.transport", System.getProperty("campaign.transport", "tcp"));
     }
     return ClusterSpec.of(backend, Layout.NODES.size(), Topology.PROCESSES)
         .withWiring(Wiring.PROXIED)

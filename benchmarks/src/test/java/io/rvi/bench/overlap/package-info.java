@@ -18,9 +18,8 @@
  * <p>The system property {@code campaign.rollbacks} sets the number of scenes in which a node is
  * restored from a backup. Six of them cover every kind of fault that accompanies the restore. With
  * {@code campaign.faults=0}, only those scenes run. The campaign runs with fsync unless you set
- * {@code campaign.flush=none}, and Raft uses TCP unless you set {@code campaign.transport=grpc}.
- * With {@code campaign.retention=16KiB}, replicas delete old records, and the campaign fails unless
- * every partition does so.
+ * {@code campaign.flush=none}. With {@code campaign.retention=16KiB}, replicas delete old records,
+ * and the campaign fails unless every partition does so.
  */
 @NullMarked
 package io.rvi.bench.overlap;

@@ -24,6 +24,7 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.result.CitedFigure;
@@ -168,7 +169,8 @@ final class NetworkFindingsTest {
         List.of(
             new Conditions.Fact(Distance.KEY, "2ms, 20ms"),
             new Conditions.Fact(Distance.FOLLOWER_KEY, "40ms")),
-        "./rvi run");
+        "./rvi run",
+        0);
   }
 
   private RunData run(long isrMs, long matchedMs, long kafkaMs, long raftMs) throws IOException {
@@ -216,6 +218,6 @@ final class NetworkFindingsTest {
     Path directory = bundle.resolve(RawCheck.directory(design.cell(), finding.fork()));
     Files.writeString(
         Files.createDirectories(directory).resolve(DistanceFinding.file(design.windows())),
-        RunJson.write(finding));
+        RunFiles.write(finding));
   }
 }

@@ -9,7 +9,6 @@ import io.rvi.bench.internal.tools.review.Review;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
-import io.rvi.bench.stats.Mark;
 import java.awt.geom.Line2D;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,13 +56,12 @@ final class PublishedReviewTest {
   }
 
   @Test
-  void shouldMarkTheStarvedPointsInTheChartOfASweep() throws IOException {
+  void shouldLeaveTheStarvedPointsOutOfTheChartOfASweep() throws IOException {
     String chart =
         PublishedReview.ofOverloadedSweep().indexCharts().getOrDefault("reports/rates.svg", "");
 
-    assertThat(StarvedTimes.of(PublishedReview.overloadedSweep()).shownIn(chart))
-        .hasSizeGreaterThan(1)
-        .contains(Mark.CPU_STARVED.label());
+    assertThat(StarvedTimes.of(PublishedReview.overloadedSweep()).shownIn(chart)).isEmpty();
+    assertThat(chart).contains("overloaded the CPUs");
   }
 
   @Test
@@ -131,14 +129,14 @@ final class PublishedReviewTest {
         .containsSubsequence(
             "Highest offered rate that every cluster completed | 48000 records/s",
             "| 24000 records/s",
-            "12000 records/s | 1000 records/s | none |",
-            "Clusters within the p99 limit (1000 appends/s) | 5 of 5 | 5 of 5 | 3 of 5",
+            "none | 12000 records/s | 1000 records/s |",
+            "Clusters within the p99 limit (1000 appends/s) | 3 of 5 | 5 of 5 | 5 of 5",
             "Median latency at 12000 appends/s",
             "p99 latency at 12000 appends/s",
-            "Clusters that could not keep up (48000 appends/s) | 0 of 5 | 2 of 5 | 0 of 5")
+            "Clusters that could not keep up (48000 appends/s) | 0 of 5 | 0 of 5 | 2 of 5")
         .doesNotContain("failures under");
     assertThat(PublishedReview.ofOverloadedSweep().indexCharts().get("reports/rates.svg"))
-        .contains("rate/raft-n3-group-1024/48000.p99", "rate/kafka-n3-m2-none-1024/24000.p50")
+        .contains("rate/isr-n3-m2-none-1024/48000.p99", "rate/kafka-n3-m2-none-1024/24000.p50")
         .doesNotContain("rate/kafka-n3-m2-none-1024/48000");
   }
 

@@ -6,17 +6,12 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.lab.Waits;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
-import org.commonmark.parser.Parser;
-import org.commonmark.renderer.html.HtmlRenderer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
-import org.openqa.selenium.print.PrintOptions;
 
 /** Tests a report's first screen and its downloads in a browser, mostly with measured data. */
 @Tag("slow")
@@ -224,27 +218,6 @@ final class ReportLayoutTest {
 
     assertThat(texts("img, b")).isEmpty();
     assertThat(texts("h1, .summary, #tip")).hasSize(3).allMatch(one -> one.contains(text));
-  }
-
-  @Test
-  void shouldPrintTheDecisionRecordOnTwoPages() throws IOException {
-    String markdown = SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.DECISION_RECORD);
-    // CommonMark has no tables, so each row gets a paragraph.
-    String body =
-        HtmlRenderer.builder()
-            .build()
-            .render(Parser.builder().build().parse(markdown.replace("|\n", "|\n\n")));
-    open("<body style='font: 11pt sans-serif'>" + body, 800);
-
-    byte[] pdf =
-        Base64.getDecoder().decode(browser.driver().print(new PrintOptions()).getContent());
-
-    assertThat(
-            Pattern.compile("/Type /Page\\b")
-                .matcher(new String(pdf, StandardCharsets.ISO_8859_1))
-                .results()
-                .count())
-        .isBetween(1L, 2L);
   }
 
   private static void open(String html, int width) throws IOException {

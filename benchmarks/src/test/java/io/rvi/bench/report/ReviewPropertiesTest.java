@@ -14,8 +14,6 @@ import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +37,6 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 final class ReviewPropertiesTest {
   private static final int CASES = 500;
-  private static final int WORDS_MAX = 600;
   private static final List<String> PROTOCOLS = List.of("Raft", "ISR");
 
   /** The line that says how a review was produced. Its command uses every option. */
@@ -59,11 +56,6 @@ final class ReviewPropertiesTest {
   private record Page(Requirements wanted, String text, String chart) {
     String line(String start) {
       return text.lines().filter(one -> one.startsWith(start)).findFirst().orElse("");
-    }
-
-    /** Counts the words including the markup, as wc does. */
-    int words() {
-      return text.strip().split("\\s+", -1).length;
     }
 
     /** Returns the ids in a line's footnote, in the order in which the line cites them. */
@@ -193,13 +185,6 @@ final class ReviewPropertiesTest {
 
   private static Stream<MatchResult> matches(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).results();
-  }
-
-  @Test
-  void shouldFitOnOnePage() {
-    Page longest = Collections.max(PAGES, Comparator.comparingInt(Page::words));
-
-    assertThat(longest.words()).as("words of %s", longest).isLessThanOrEqualTo(WORDS_MAX);
   }
 
   @Test

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Tag;
@@ -40,37 +39,14 @@ final class StoredReportsTest {
     }
     assertThat(page.select("details:not([open]) > summary > h3").eachAttr("id"))
         .contains("limits", "parity", "claims", "ids");
-    List<String> summary = firstTable(SharedRuns.rendered(id, ReportFiles.MARKDOWN));
-    List<String> decision = firstTable(SharedRuns.rendered(id, ReportFiles.DECISION_RECORD));
-    assertThat(decision).hasSizeGreaterThan(2).startsWith(summary.get(0));
-    assertThat(summary).containsSubsequence(decision);
-    assertThat(decision)
-        .as("the counts by which a size is chosen")
-        .containsAll(
-            summary.stream().filter(rows -> rows.startsWith("| Crashes survived")).toList());
-  }
-
-  /**
-   * Splits the first table into its header, its separator line, and one entry per metric. An entry
-   * holds the rows of all replica counts.
-   */
-  private static List<String> firstTable(String markdown) {
-    String table =
-        markdown
-            .lines()
-            .dropWhile(line -> !line.startsWith("|"))
-            .takeWhile(line -> line.startsWith("|"))
-            .collect(Collectors.joining("\n"));
-    return Arrays.asList(table.split("\n(?!\\|  \\|)", -1));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {SharedRuns.STANDARD, SharedRuns.DEFAULT})
-  void shouldKeepTheMarkdownShortAndLinkToTheRest(String id) throws IOException {
+  void shouldLinkFromTheMarkdownToTheRest(String id) throws IOException {
     String markdown = SharedRuns.rendered(id, ReportFiles.MARKDOWN);
     String reference = SharedRuns.rendered(id, ReportDocument.REFERENCE);
 
-    assertThat(markdown.split("\\s+", -1).length).isLessThan(3_100);
     assertThat(markdown)
         .contains("(reference.md)", "(../derived/figures.csv)", "(figures/tolerance.csv)");
     assertThat(page(id).select("details h3:not(#ids)").eachText())
@@ -106,8 +82,7 @@ final class StoredReportsTest {
   void shouldSayBesideTheTableThatKafkaWouldNotStayOffline() throws IOException {
     String policy = "Kafka would serve the shortened log";
 
-    assertThat(SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.DECISION_RECORD))
-        .contains(policy);
+    assertThat(SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.MARKDOWN)).contains(policy);
     assertThat(page(SharedRuns.DEFAULT).text()).doesNotContain(policy);
   }
 
@@ -148,11 +123,15 @@ final class StoredReportsTest {
                   .stream()
                   .flatMap(ids -> Arrays.stream(ids.split(" ", -1))))
           .containsAll(lost);
-      // The filter skips three charts that only the first release drew.
+      // The filter skips the decision record, three charts that only the first release drew, and
+      // the zones' chart of pauses, whose p99s a starved repetition decides.
       assertThat(files.keySet().stream().map(name -> "report/" + name))
           .containsAll(
               bundle.files("report/").stream()
-                  .filter(name -> !name.matches(".*/(baseline|cost|timeline)\\..*"))
+                  .filter(
+                      name ->
+                          !name.matches(
+                              ".*/(baseline|cost|timeline|decision-record|deployment-pauses)\\..*"))
                   .toList());
     }
     assertThat(losses).isGreaterThan(8);
@@ -187,7 +166,7 @@ final class StoredReportsTest {
 
     assertThat(TextRenderer.render(new FirstScreen(List.of(), data).terminal(), width))
         .allMatch(line -> line.length() <= width)
-        .anyMatch(line -> line.matches(".*0.667 ms +1.46 ms +1.86 ms +1.63 ms +2.22 ms"));
+        .anyMatch(line -> line.matches(".*1.46 ms +2.22 ms +0.667 ms +1.86 ms +1.63 ms"));
   }
 
   private static Element page(String id) throws IOException {

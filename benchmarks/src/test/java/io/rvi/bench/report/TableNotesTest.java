@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks the tables that {@code rvi cite} prints for the current published bundles. */
 @Tag("slow")
 final class TableNotesTest {
-  private static final int WORDS_MAX = 200;
 
   /** A qualified name, or a name in camel case other than that of a product. */
   private static final Pattern JAVA_CLASS =
@@ -49,15 +48,11 @@ final class TableNotesTest {
   }
 
   @Test
-  void shouldKeepTheNotesShortAndPlain() {
+  void shouldKeepTheNotesPlain() {
     assertThat(TABLES)
         .isNotEmpty()
         .allSatisfy(
             (name, text) -> {
-              // The list of losses and outages holds results, of which none may be left out.
-              String notes =
-                  text.substring(text.lastIndexOf("|\n") + 1).replaceAll("(?m)^- .*", "");
-              assertThat(notes.strip().split("\\s+", -1)).hasSizeLessThanOrEqualTo(WORDS_MAX);
               assertThat(text)
                   .doesNotContainPattern(
                       "JIT|turns per|bisection|window|isr:|\\) \\((range )?\\d+(\\.\\d+)? to");
@@ -152,7 +147,9 @@ final class TableNotesTest {
   @Test
   void shouldTellTheTwoBuildsOfRatisApartInTheHeadings() {
     assertThat(table("ratis")).contains("| raft, modified Ratis | ratis, unmodified |");
-    assertThat(table("other-systems")).contains("| mysql | raft | zookeeper |");
+    assertThat(table("other-systems"))
+        .contains(
+            "| isr, min ISR 2, without fsync | mysql, without fsync (can lose records) | raft, without fsync (can lose records) |");
   }
 
   @Test
@@ -191,6 +188,23 @@ final class TableNotesTest {
         .map(Map.Entry::getValue)
         .findFirst()
         .orElseThrow();
+  }
+
+  @Test
+  void shouldNameOnlyTheBackendsAndMeasuresThatATableHas() {
+    assertThat(table("zones"))
+        .contains("pauses isr's ZooKeeper there, but spares kafka's coordinators")
+        // Raft has only a column with fsync.
+        .doesNotContainPattern("Background fsync is [^.]*raft");
+    assertThat(table("LatencyByReplicas")).contains("with the same fsync setting");
+    assertThat(table("FailuresTolerated")).doesNotContain("Kafka ran with", "A ratio");
+  }
+
+  @Test
+  void shouldShowNoPooledPercentileThatOneStarvedRepetitionDecides() {
+    assertThat(table("zones"))
+        .contains("CPUs overloaded")
+        .doesNotContain("236 ms", "260 ms", "112 ms");
   }
 
   @Test

@@ -2,8 +2,8 @@ package io.rvi.bench.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -16,8 +16,6 @@ import tools.jackson.databind.JsonNode;
 /** Checks each published citation against its id and its run's parity sheet. */
 @Tag("slow")
 final class CitedConditionsTest {
-  private static final Path RESULTS = Path.of("../results");
-  private static final BundleShelf SHELF = new BundleShelf(RESULTS);
 
   private static final Pattern DESIGN =
       Pattern.compile(
@@ -27,17 +25,14 @@ final class CitedConditionsTest {
   @Test
   void shouldNameOnlyTheSystemTransportAndFsyncOfEachFigure() throws IOException {
     int checked = 0;
-    for (Path directory : SHELF.directories()) {
-      Bundle bundle = Bundle.open(directory);
-      if (bundle.isComplete()
-          && new BundleIndex(RESULTS).published().orElseThrow().contains(bundle.id())) {
-        FigureBasis basis = new FigureBasis(bundle);
-        JsonNode parity = Json.parse(bundle.read("config/parity.json"));
-        for (CitedFigure figure : bundle.figures()) {
-          if (!basis.subject(figure).isEmpty() || figure.forks() > 0) {
-            check(figure.id(), basis.citation(figure), parity);
-            checked++;
-          }
+    for (String id : new BundleIndex(Checkout.RESULTS).published().orElseThrow()) {
+      Bundle bundle = Bundle.open(Checkout.bundle(id));
+      FigureBasis basis = new FigureBasis(bundle);
+      JsonNode parity = Json.parse(bundle.read("config/parity.json"));
+      for (CitedFigure figure : bundle.figures()) {
+        if (!basis.subject(figure).isEmpty() || figure.forks() > 0) {
+          check(figure.id(), basis.citation(figure), parity);
+          checked++;
         }
       }
     }
@@ -92,7 +87,7 @@ final class CitedConditionsTest {
           rvi:25d3670868ee | slow/raft-n3-none-1024/delay-5ms.p50.settled.against-isr | a slow follower (delay-5ms)
           """)
   void shouldBeTrueWithoutTheId(String key, String id, String words) throws Exception {
-    Bundle bundle = SHELF.find(key);
+    Bundle bundle = new BundleShelf(Checkout.released()).find(key);
     CitedFigure figure =
         bundle.figures().stream()
             .filter(one -> one.id().equals(FigureId.parse(id)))

@@ -56,11 +56,18 @@ final class CitedResultsTest {
   @Test
   void shouldHoldEveryFigureThatIsCited() throws Exception {
     for (Map.Entry<String, Set<String>> cited : citations().entrySet()) {
+      if (cited.getValue().isEmpty() && isInHistory(cited.getKey())) {
+        continue;
+      }
       Bundle bundle = shelf.find(cited.getKey());
       assertThat(bundle.figures().stream().map(figure -> figure.id().toString()))
           .as(cited.getKey())
           .containsAll(cited.getValue());
     }
+  }
+
+  private boolean isInHistory(String key) throws BundleException {
+    return shelf.index().explainRemoved(key).isPresent();
   }
 
   @Test
@@ -78,15 +85,15 @@ final class CitedResultsTest {
 
   @Test
   void shouldBeSmallEnoughToBeCloned() throws Exception {
-    for (String cited : citations().keySet()) {
-      Bundle bundle = shelf.find(cited);
+    for (Question question : Question.published()) {
+      Bundle bundle = question.bundle();
       long bytes = 0;
       for (String path : BundleFile.list(bundle.directory())) {
         long size = Files.size(bundle.directory().resolve(path));
         assertThat(size).as(path).isLessThan(path.endsWith(".html") ? PAGE_MAX : FILE_MAX);
         bytes += size;
       }
-      assertThat(bytes).as(cited).isLessThan(BUNDLE_MAX);
+      assertThat(bytes).as(question.name()).isLessThan(BUNDLE_MAX);
     }
   }
 }

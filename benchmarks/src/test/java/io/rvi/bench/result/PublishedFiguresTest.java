@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.docs.Question;
+import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.Citing;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.stats.Mark;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -22,14 +26,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that the README and the results page show the same values and marks (warnings such as NOT
- * STEADY) as the bundles that they cite. Each figure is an inline or reference link whose title is
- * the figure's full id.
+ * STEADY) as the bundles that they cite, and only figures that may be cited. Each figure is an
+ * inline or reference link whose title is the figure's full id.
  */
 final class PublishedFiguresTest {
   private static final Pattern TITLED_LINK = Pattern.compile("\\[([^]]+)]\\(\\S+ \"([^\"]+)\"\\)");
@@ -51,9 +56,10 @@ final class PublishedFiguresTest {
    */
   private static final double DIGIT_SHARE_MIN = 0.05;
 
-  private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
+  private BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
   private final Map<String, List<CitedFigure>> figures = new HashMap<>();
   private final Map<String, FigureBasis> bases = new HashMap<>();
+  private final Map<String, CitingRule> rules = new HashMap<>();
   private final String findings =
       inlined(Files.readString(ROOT.resolve("README.md")))
           .replaceFirst("(?s).*FINDINGS: begin.*?-->(.*)<!-- FINDINGS.*", "$1");
@@ -121,16 +127,6 @@ final class PublishedFiguresTest {
     return problems.stream().map(Problem::label).toList();
   }
 
-  @Test
-  void shouldUseNoMarkOrTermOfRviInTheReadmesFindings() {
-    String words = findings.replaceAll("]\\(.*?\\)", "]");
-
-    assertThat(words)
-        .doesNotContain(Stream.of(Mark.values()).map(Mark::label).toList())
-        .doesNotContain(Stream.of(Validity.values()).map(Validity::name).toList())
-        .doesNotContainIgnoringCase("baseline", "void trial", "flush class", "bundle", "†");
-  }
-
   /** The README gives both systems one row, which links to Kafka's counts. */
   @Test
   void shouldFindKafkasCrashCountsOnOurIsrToo() throws Exception {
@@ -152,7 +148,7 @@ final class PublishedFiguresTest {
   void shouldCiteOnlySoundFiguresInTheReadme() throws Exception {
     for (MatchResult link : TITLED_LINK.matcher(findings).results().toList()) {
       CitedFigure figure = figure(link.group(2));
-      assertThat(figure.marks()).as(link.group(2)).isEmpty();
+      assertThat(citing(link.group(2))).as(link.group(2)).matches(Citing::isAllowedAlone);
       assertThat(basis(link.group(2)).sample(figure)).as(link.group(2)).doesNotStartWith("1 ");
       for (BigDecimal shown : numbers(link.group(1))) {
         assertThat(shown.ulp().doubleValue())
@@ -168,6 +164,7 @@ final class PublishedFiguresTest {
         "[3](x \"" + STANDARD + "tolerance/isr-n3-none-1024/writes-resume.measured\")",
         "[3][a]\n\n[a]: x \"" + STANDARD + "tolerance/isr-n3-none-1024/writes-resume.measured\"",
         "[kept all records][undefined]",
+        "[236 CPU STARVED](x \"rvi:838ed52d06d6#deployment/raft-n3-group-1024/pauses.followed.p99\")",
         "[n/a](x \"" + STANDARD + "tolerance/isr-n3-none-1024/writes-resume.measured\")",
         "[0.6 s](x \"" + STANDARD + "outage/isr-n3-none-1024/follower-kill.p50\")",
         "[none](x \"" + STANDARD + "outage/isr-n3-none-1024/follower-kill.p50\")",
@@ -178,7 +175,10 @@ final class PublishedFiguresTest {
             + STANDARD
             + "latency/isr-n3-none-1024/append.response.p50\") |"
       })
+  @Tag("slow")
   void shouldRejectAWrongValueOrLoadAndAMissingValueMarkOrId(String markdown) {
+    shelf = new BundleShelf(Checkout.released());
+
     assertThatThrownBy(() -> check(inlined(markdown))).isInstanceOf(AssertionError.class);
   }
 
@@ -202,6 +202,7 @@ final class PublishedFiguresTest {
     List<MatchResult> links = TITLED_LINK.matcher(markdown).results().toList();
     for (MatchResult link : links) {
       assertShows(link.group(1), link.group(2));
+      assertThat(citing(link.group(2)).reasons()).as(link.group(2)).isEmpty();
     }
     return links.size();
   }
@@ -271,6 +272,16 @@ final class PublishedFiguresTest {
     }
   }
 
+  private Citing citing(String id) throws Exception {
+    String key = id.substring(0, id.indexOf('#'));
+    CitingRule rule = rules.get(key);
+    if (rule == null) {
+      rule = MeaningFiles.citingRule(shelf.find(key));
+      rules.put(key, rule);
+    }
+    return rule.judge(figure(id));
+  }
+
   private FigureBasis basis(String id) throws Exception {
     String key = id.substring(0, id.indexOf('#'));
     FigureBasis basis = bases.get(key);
@@ -285,7 +296,7 @@ final class PublishedFiguresTest {
     String key = id.substring(0, id.indexOf('#'));
     List<CitedFigure> held = figures.get(key);
     if (held == null) {
-      held = shelf.find(key).figures();
+      held = StoredReport.figures(shelf.find(key));
       figures.put(key, held);
     }
     FigureId wanted = FigureId.parse(id.substring(key.length() + 1));

@@ -114,7 +114,7 @@ final class SuitesTest {
   void shouldFindInheritedAndNestedTestsWithAllTheirTags() {
     assertThat(suitesOfClass("IsrContractTest")).containsExactly(Suite.VERIFY);
     assertThat(suitesOfClass("RaftContractTest")).containsExactly(Suite.VERIFY);
-    assertThat(suitesOfClass("GrpcContractTest")).containsExactly("gate");
+    assertThat(suitesOfClass("LogCloseTest")).containsExactly("gate");
     assertThat(suitesOfClass("RaftFaultsTest")).containsExactly("faults");
     assertThat(suitesOfClass("RunCommandTest")).containsOnly(Suite.VERIFY, "harness");
     assertThat(suitesOfClass("ProcessesKafkaContractTest")).containsOnly("reference", "nightly");

@@ -22,7 +22,6 @@ final class OutgoingBatch {
   private final long payloadBytes;
   private final ByteBuf bytes;
   private long firstSequence;
-  private int producerEpoch;
 
   /** The number of the latest attempt. The client no longer waits for replies to earlier ones. */
   private int attempt;
@@ -71,8 +70,8 @@ final class OutgoingBatch {
     }
     OutgoingBatch batch = new OutgoingBatch(appends, payloadBytes, bytes);
     batch.firstSequence = sequence.take(appends.size());
-    batch.producerEpoch = sequence.epoch();
-    writer.finish(sequence.producerId(), batch.producerEpoch, batch.firstSequence);
+
+    writer.finish(sequence.producerId(), sequence.epoch(), batch.firstSequence);
     assert target.position() - start == size;
     bytes.writerIndex(size);
     return batch;
@@ -84,14 +83,9 @@ final class OutgoingBatch {
       throw new IllegalStateException("a batch that may be stored keeps its place");
     }
     firstSequence = sequence.take(appends.size());
-    producerEpoch = sequence.epoch();
     ByteBuffer target = bytes.internalNioBuffer(0, bytes.readableBytes());
     BatchWriter.identify(
-        target, target.position(), sequence.producerId(), producerEpoch, firstSequence);
-  }
-
-  int producerEpoch() {
-    return producerEpoch;
+        target, target.position(), sequence.producerId(), sequence.epoch(), firstSequence);
   }
 
   /** Returns a retained view of the batch's bytes for one attempt. Sending the view releases it. */

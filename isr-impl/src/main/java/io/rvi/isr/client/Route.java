@@ -7,6 +7,5 @@ import java.util.UUID;
  * A partition's leader, as far as the client knows.
  *
  * @param leader the link to the leader
- * @param epoch the leader's epoch
  */
-record Route(UUID topicId, Link leader, long epoch) {}
+record Route(UUID topicId, Link leader) {}

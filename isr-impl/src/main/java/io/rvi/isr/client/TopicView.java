@@ -116,7 +116,7 @@ final class TopicView {
     PartitionMetadata known = partitions.get(partition);
     UUID id = topicId;
     Link link = known == null ? null : nodes.link(known.leader());
-    return link == null || id == null || known == null ? null : new Route(id, link, known.epoch());
+    return link == null || id == null ? null : new Route(id, link);
   }
 
   /**

@@ -89,7 +89,6 @@ public final class Coordination {
             paths,
             spec.node(),
             spec.storageId().toString(),
-            spec.cleanStop(),
             loopExecutor,
             new RegistrationEvents());
     this.controllerElection =

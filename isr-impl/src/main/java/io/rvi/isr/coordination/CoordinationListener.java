@@ -32,7 +32,7 @@ public interface CoordinationListener {
   void lost();
 
   /** Reports the nodes that are currently registered. */
-  void liveNodes(List<LiveNode> nodes);
+  void liveNodes(List<Member> nodes);
 
   /** Reports the current controller, or null if there is none. */
   void controller(@Nullable NodeId node);
@@ -66,12 +66,4 @@ public interface CoordinationListener {
 
   /** This node cannot take part in the cluster, for example because another node uses its id. */
   void refused(String message);
-
-  /**
-   * A registered node.
-   *
-   * @param member the node with its storage id and incarnation
-   * @param cleanStop whether the node's previous process stopped gracefully
-   */
-  record LiveNode(Member member, boolean cleanStop) {}
 }

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param connectString the ensemble's addresses; the node connects to no others
  * @param clusterId the cluster id in the data directory, or null if the directory is new
  * @param storageId the id of the node's storage, which this process has locked
- * @param cleanStop whether the previous process on this storage stopped gracefully
  * @param sessionTimeout the session timeout to request; the node refuses to join if ZooKeeper
  *     grants a longer one
  * @param startTimeout how long connecting and registering may take
@@ -23,7 +22,6 @@ public record CoordinationSpec(
     @Nullable UUID clusterId,
     NodeId node,
     UUID storageId,
-    boolean cleanStop,
     Duration sessionTimeout,
     Duration startTimeout) {
   public CoordinationSpec {

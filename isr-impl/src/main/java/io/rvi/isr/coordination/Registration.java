@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Registration {
   static final String STORAGE_ID = "storageId";
-  static final String CLEAN_STOP = "cleanStop";
+
   static final String NONCE = "nonce";
 
   private final String path;
   private final NodeId node;
   private final String storageId;
-  private final boolean cleanStop;
+
   private final LoopExecutor loopExecutor;
   private final Listener listener;
   private final Set<Long> deadSessions = new HashSet<>();
@@ -52,16 +52,12 @@ final class Registration {
   }
 
   Registration(
-      Paths paths,
-      NodeId node,
-      String storageId,
-      boolean cleanStop,
-      LoopExecutor loopExecutor,
-      Listener listener) {
+      Paths paths, NodeId node, String storageId, LoopExecutor loopExecutor, Listener listener) {
+
     this.path = paths.node(node);
     this.node = node;
     this.storageId = storageId;
-    this.cleanStop = cleanStop;
+
     this.loopExecutor = loopExecutor;
     this.listener = listener;
   }
@@ -210,10 +206,6 @@ final class Registration {
   }
 
   private byte[] content(Session by) {
-    return Fields.at(path)
-        .with(STORAGE_ID, storageId)
-        .with(CLEAN_STOP, cleanStop)
-        .with(NONCE, by)
-        .bytes();
+    return Fields.at(path).with(STORAGE_ID, storageId).with(NONCE, by).bytes();
   }
 }

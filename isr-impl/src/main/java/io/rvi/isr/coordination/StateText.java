@@ -144,16 +144,13 @@ final class StateText {
     return new TopicAssignment(name, UUID.fromString(fields.text(TOPIC_ID)), replicas);
   }
 
-  static CoordinationListener.LiveNode liveNode(ZNode node) {
+  static Member liveNode(ZNode node) {
     Fields fields = Fields.of(node);
     String number = node.path().substring(node.path().lastIndexOf('/') + 1);
-    Member member =
-        new Member(
-            new NodeId(Integer.parseInt(number)),
-            UUID.fromString(fields.text(Registration.STORAGE_ID)),
-            node.czxid());
-    return new CoordinationListener.LiveNode(
-        member, Boolean.parseBoolean(fields.text(Registration.CLEAN_STOP)));
+    return new Member(
+        new NodeId(Integer.parseInt(number)),
+        UUID.fromString(fields.text(Registration.STORAGE_ID)),
+        node.czxid());
   }
 
   private static String members(List<Member> members) {

@@ -1,5 +1,6 @@
 package io.rvi.isr.log;
 
+import io.rvi.spi.internal.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,13 +130,15 @@ public final class StorageDirectory {
     try {
       disk.createDirectories(path);
       DirectoryContents.of(path).requireOurs(); // Check first: locking may create a file.
-      DirectoryLock lock = DirectoryLock.take(path, tenant.process());
+      DirectoryLock lock = DirectoryLock.take(path);
       try {
         return new StorageDirectory(disk, path, lock, tenant);
       } catch (IOException e) {
-        lock.release();
+        lock.close();
         throw e;
       }
+    } catch (DirectoryLock.InUse e) {
+      throw inUse(e, tenant.process() + " needs one of its own");
     } catch (LogFailure e) {
       throw e;
     } catch (IOException e) {
@@ -150,7 +153,15 @@ public final class StorageDirectory {
    * @throws LogFailure if a node is using it; the message names that node
    */
   public static void requireUnused(Path path) throws IOException {
-    DirectoryLock.requireFree(path);
+    try {
+      DirectoryLock.requireFree(path);
+    } catch (DirectoryLock.InUse e) {
+      throw inUse(e, "stop it first");
+    }
+  }
+
+  private static LogFailure inUse(DirectoryLock.InUse cause, String remedy) {
+    return new LogFailure(LogFailure.Kind.NOT_OURS, cause.getMessage() + "; " + remedy, null);
   }
 
   private @Nullable StorageIdentity readIdentity(boolean blank) throws IOException {
@@ -365,10 +376,6 @@ public final class StorageDirectory {
 
   /** Releases the directory without writing the clean-stop marker, as a killed process would. */
   public void abandon() {
-    try {
-      lock.release();
-    } catch (IOException e) {
-      warnings.add("cannot close " + path.resolve(DirectoryLock.FILE) + ": " + e.getMessage());
-    }
+    lock.close();
   }
 }

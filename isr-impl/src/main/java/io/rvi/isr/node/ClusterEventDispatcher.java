@@ -88,8 +88,8 @@ final class ClusterEventDispatcher implements CoordinationListener {
   }
 
   @Override
-  public void liveNodes(List<LiveNode> nodes) {
-    view.live(nodes.stream().map(LiveNode::member).toList());
+  public void liveNodes(List<Member> nodes) {
+    view.live(nodes);
     if (controllerRunner != null) {
       controllerRunner.liveNodesChanged();
     }

@@ -167,7 +167,6 @@ final class NodeRuntime {
         opened.clusterId(),
         spec.id(),
         opened.storageId(),
-        opened.cleanStop(),
         settings.sessionTimeout(),
         settings.startTimeout());
   }

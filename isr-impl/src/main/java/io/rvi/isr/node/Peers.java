@@ -52,11 +52,6 @@ final class Peers {
     links.values().forEach(Link::dial);
   }
 
-  /** Closes the links permanently. Pending requests are reported as lost. */
-  void close() {
-    links.values().forEach(link -> link.close("the node is stopping"));
-  }
-
   /**
    * Sends a request. If the request is lost or times out, the connection is dropped and the next
    * request reconnects. Reconnecting helps because, after a network partition heals, a new

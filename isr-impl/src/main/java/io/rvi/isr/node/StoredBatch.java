@@ -51,8 +51,8 @@ record StoredBatch(ByteBuffer bytes, int position, BatchHeader header, boolean p
     return header.recordCount();
   }
 
-  @Override
-  public int sizeBytes() {
+  /** The size of the batch in the log. */
+  int sizeBytes() {
     return header.bytes();
   }
 

@@ -78,9 +78,7 @@ final class AcceptedMetadata {
     return new ReplicaStatus(
         role,
         epoch(),
-        state == null ? null : state.leader(),
         leader == null ? inSync : leader.isrState().committed(),
-        metadata == null ? List.of() : metadata.replicas(),
         log.highWatermark(),
         log.durableOffset(),
         log.logEnd(),

@@ -192,7 +192,7 @@ public final class ControllerCore {
           out.add(new ControllerEffect.UncleanElection(control.partition(), current.state()));
         }
         long id = next.nonce().number();
-        control.begin(new PartitionControl.Write(id, current.version(), next));
+        control.begin(new PartitionControl.Write(current.version(), next));
         stateWrites.put(id, control.partition());
         out.add(new ControllerEffect.WriteState(id, control.partition(), current.version(), next));
       }

@@ -51,11 +51,6 @@ public final class Effects {
     return Collections.unmodifiableList(acknowledge);
   }
 
-  /** Whether the turn produced no effects. */
-  public boolean isEmpty() {
-    return persist.isEmpty() && send.isEmpty() && acknowledge.isEmpty();
-  }
-
   /**
    * Whether the shell should run another turn in a millisecond, even if no event arrives. If the
    * shell runs no such turn, the delayed work happens on the next tick.

@@ -75,10 +75,6 @@ final class FollowerState {
     return leaderMember;
   }
 
-  long epoch() {
-    return epoch;
-  }
-
   /**
    * Applies a response if it is the next one expected and starts at the log end (R3).
    *

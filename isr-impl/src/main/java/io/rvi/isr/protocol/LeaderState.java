@@ -53,7 +53,7 @@ final class LeaderState {
     prefix = new PrefixRule(log, config, epoch);
     assigned = metadata.replicas();
     appends = new PendingAppends(epoch);
-    reads = new WaitingReads(epoch);
+    reads = new WaitingReads();
     beganMs = nowMs;
     lastTickMs = nowMs;
     followers = new Followers(replica.self().node(), metadata, config, nowMs);
@@ -67,10 +67,6 @@ final class LeaderState {
 
   boolean isServing() {
     return serving;
-  }
-
-  long epoch() {
-    return epoch;
   }
 
   IsrState isrState() {
@@ -238,7 +234,7 @@ final class LeaderState {
   }
 
   private void failRead(ReplicaEvent.Read read, ReadError error, Effects out) {
-    WaitingReads.respond(read, error, log.highWatermark(), epoch, out);
+    WaitingReads.respond(read, error, log.highWatermark(), out);
   }
 
   void proposalAnswered(ReplicaEvent.ProposalAnswered answered, long nowMs, Effects out) {

@@ -64,7 +64,7 @@ final class PartitionControl {
   private record Replacement(long epoch, long committed, long atMs, int repeats) {}
 
   /** A compare-and-set in flight. */
-  record Write(long writeId, int expectedVersion, PartitionState state) {}
+  record Write(int expectedVersion, PartitionState state) {}
 
   private record Sent(long incarnation, int version, long sentMs, boolean acknowledged) {}
 

@@ -113,15 +113,6 @@ public final class ProducerState {
     return entries;
   }
 
-  /** Returns an independent copy with the same size limits. */
-  public ProducerState copy() {
-    ProducerState copy = new ProducerState(committedBatchesMax, producersMax);
-    for (Entry entry : entries()) {
-      copy.append(entry, entry.baseOffset, 0);
-    }
-    return copy;
-  }
-
   private void forgetSilentProducers(long highWatermark) {
     if (producers.size() <= producersMax) {
       return;
@@ -138,10 +129,6 @@ public final class ProducerState {
   public record Entry(
       long producerId, int producerEpoch, long firstSequence, int count, long baseOffset)
       implements RecordBatch {
-    @Override
-    public int sizeBytes() {
-      return 0;
-    }
 
     @Override
     public long epoch() {

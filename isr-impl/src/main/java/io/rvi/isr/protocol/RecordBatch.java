@@ -16,9 +16,6 @@ public interface RecordBatch {
   /** The number of records, 1 or more. Each record occupies one offset. */
   int count();
 
-  /** The size of the batch in the log. */
-  int sizeBytes();
-
   /** The offset of the first record, or -1 if no leader has appended the batch yet. */
   long baseOffset();
 

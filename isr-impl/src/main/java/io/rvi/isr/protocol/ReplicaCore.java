@@ -260,11 +260,6 @@ public final class ReplicaCore {
     return log.epochs().entries();
   }
 
-  /** A copy of the producer state: the remembered batches, in offset order. */
-  public List<ProducerState.Entry> producers() {
-    return log.producers().entries();
-  }
-
   private void produce(ReplicaEvent.Produce produce, Effects out) {
     if (leader != null) {
       leader.produce(produce, out);
@@ -300,7 +295,7 @@ public final class ReplicaCore {
       leader.read(read, out);
     } else {
       ReadError error = haltReason == null ? ReadError.NOT_LEADER : ReadError.STORAGE;
-      WaitingReads.respond(read, error, log.highWatermark(), Math.max(0, metadata.epoch()), out);
+      WaitingReads.respond(read, error, log.highWatermark(), out);
     }
   }
 

@@ -141,15 +141,9 @@ public sealed interface ReplicaEffect {
    * of whole batches, starting with the one that contains {@code fromOffset}.
    *
    * @param highWatermark no record at or above this offset may be sent
-   * @param epoch the responding leader's epoch, or the newest epoch that a non-leader knows
    */
   record AnswerRead(
-      long requestId,
-      ReadError error,
-      long fromOffset,
-      long highWatermark,
-      int maxBytes,
-      long epoch)
+      long requestId, ReadError error, long fromOffset, long highWatermark, int maxBytes)
       implements Acknowledge {}
 
   /**

@@ -1,17 +1,13 @@
 package io.rvi.isr.protocol;
 
-import io.rvi.api.NodeId;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot of a replica's status.
  *
  * @param leaderEpoch the newest epoch that the replica knows, or -1 if it has not received metadata
  *     yet
- * @param leader the leader of that epoch, if known
  * @param inSync the last known ISR, without pending proposals
- * @param replicas the last known assignment
  * @param highWatermark {@code 0 <= highWatermark <= logEnd}
  * @param durableOffset {@code 0 <= durableOffset <= logEnd}
  * @param logEnd the offset after the last record
@@ -20,9 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record ReplicaStatus(
     Role role,
     long leaderEpoch,
-    @Nullable NodeId leader,
     List<Member> inSync,
-    List<NodeId> replicas,
     long highWatermark,
     long durableOffset,
     long logEnd,

@@ -20,13 +20,8 @@ final class WaitingReads {
   private static final long UNCONFIRMED_IS_FINE = 0;
 
   private final List<Waiting> waiting = new ArrayList<>();
-  private final long epoch;
 
   private record Waiting(ReplicaEvent.Read read, long round) {}
-
-  WaitingReads(long epoch) {
-    this.epoch = epoch;
-  }
 
   int size() {
     return waiting.size();
@@ -65,15 +60,10 @@ final class WaitingReads {
     waiting.clear();
   }
 
-  private void respond(ReplicaEvent.Read read, ReadError error, long highWatermark, Effects out) {
-    respond(read, error, highWatermark, epoch, out);
-  }
-
-  static void respond(
-      ReplicaEvent.Read read, ReadError error, long highWatermark, long epoch, Effects out) {
+  static void respond(ReplicaEvent.Read read, ReadError error, long highWatermark, Effects out) {
     out.add(
         new ReplicaEffect.AnswerRead(
-            read.requestId(), error, read.fromOffset(), highWatermark, read.maxBytes(), epoch));
+            read.requestId(), error, read.fromOffset(), highWatermark, read.maxBytes()));
   }
 
   /**

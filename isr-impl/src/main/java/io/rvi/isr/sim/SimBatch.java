@@ -6,15 +6,9 @@ import io.rvi.isr.protocol.RecordBatch;
 record SimBatch(
     long baseOffset, long epoch, int count, long producerId, long firstSequence, int producerEpoch)
     implements RecordBatch {
-  private static final int RECORD_BYTES = 100;
 
   static SimBatch of(long producerId, long firstSequence, int count) {
     return new SimBatch(-1, -1, count, producerId, firstSequence, 0);
-  }
-
-  @Override
-  public int sizeBytes() {
-    return count * RECORD_BYTES;
   }
 
   SimBatch at(long offset, long leaderEpoch) {

@@ -213,7 +213,11 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
-    end("the connection was closed", false);
+    end(
+        connection == null
+            ? "the connection was closed in the handshake; check that all nodes and clients have the same release"
+            : "the connection was closed",
+        false);
   }
 
   @Override

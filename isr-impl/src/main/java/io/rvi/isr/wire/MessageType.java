@@ -42,18 +42,13 @@ public enum MessageType {
   /** {@link ReplicaMessage.FetchReply}. */
   FETCH_REPLY(33, ReplicaMessage.FetchReply::decode),
   /** {@link ReplicaMessage.StateRequest}. */
-  STATE_REQUEST(34, in -> ReplicaMessage.StateRequest.decode(in, false)),
+  STATE_REQUEST(42, ReplicaMessage.StateRequest::decode),
   /** {@link ReplicaMessage.ChangeNotice}. */
   CHANGE_NOTICE(36, ReplicaMessage.ChangeNotice::decode),
   /** {@link ReplicaMessage.LeaveRequest}. */
   LEAVE_REQUEST(38, ReplicaMessage.LeaveRequest::decode),
   /** {@link ReplicaMessage.Report}. */
-  REPORT(40, ReplicaMessage.Report::decode),
-  /**
-   * A {@link ReplicaMessage.StateRequest} that also carries the optional fields {@code prefix} and
-   * {@code restored} of each {@code PartitionState}.
-   */
-  STATE_REQUEST_2(42, in -> ReplicaMessage.StateRequest.decode(in, true));
+  REPORT(40, ReplicaMessage.Report::decode);
 
   private static final int CODE_MAX = 127;
   private static final @Nullable MessageType[] BY_CODE = new MessageType[CODE_MAX + 1];

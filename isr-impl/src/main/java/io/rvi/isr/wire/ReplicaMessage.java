@@ -136,23 +136,16 @@ public sealed interface ReplicaMessage extends Message {
 
     @Override
     public MessageType type() {
-      boolean extended =
-          states.stream()
-              .map(metadata -> metadata.current().state())
-              .anyMatch(state -> state.prefix() != null || state.restored() != null);
-      return extended ? MessageType.STATE_REQUEST_2 : MessageType.STATE_REQUEST;
+      return MessageType.STATE_REQUEST;
     }
 
     @Override
     public void encode(ByteBuf out) {
-      boolean extended = type() == MessageType.STATE_REQUEST_2;
-      Fields.writeList(out, states, (to, state) -> Values.writeMetadata(to, state, extended));
+      Fields.writeList(out, states, Values::writeMetadata);
     }
 
-    static StateRequest decode(ByteBuf in, boolean extended) throws WireFormatException {
-      return new StateRequest(
-          Fields.readList(
-              in, Values.METADATA_BYTES_MIN, from -> Values.readMetadata(from, extended)));
+    static StateRequest decode(ByteBuf in) throws WireFormatException {
+      return new StateRequest(Fields.readList(in, Values.METADATA_BYTES_MIN, Values::readMetadata));
     }
   }
 

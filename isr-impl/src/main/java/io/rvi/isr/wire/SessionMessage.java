@@ -10,8 +10,17 @@ public sealed interface SessionMessage extends Message {
    * @param cluster the name of the sender's cluster
    * @param node the sender's node id, or 0 for a client
    * @param name the client id or node name, for log messages
+   * @param protocol the version of the sender's set of messages
    */
-  record Hello(String cluster, int node, String name) implements SessionMessage {
+  record Hello(String cluster, int node, String name, int protocol) implements SessionMessage {
+    /** The version of the messages that this release sends, and the only one that it accepts. */
+    static final int PROTOCOL = 2;
+
+    /** Creates this release's greeting. */
+    public Hello(String cluster, int node, String name) {
+      this(cluster, node, name, PROTOCOL);
+    }
+
     @Override
     public MessageType type() {
       return MessageType.HELLO;
@@ -22,10 +31,16 @@ public sealed interface SessionMessage extends Message {
       Fields.writeText(out, cluster);
       out.writeInt(node);
       Fields.writeText(out, name);
+      out.writeInt(protocol);
     }
 
     static Hello decode(ByteBuf in) throws WireFormatException {
-      return new Hello(Fields.readText(in), in.readInt(), Fields.readText(in));
+      // Version 1 lacks the last field. It is still decoded, so that its sender learns the remedy.
+      return new Hello(
+          Fields.readText(in),
+          in.readInt(),
+          Fields.readText(in),
+          in.isReadable() ? in.readInt() : 1);
     }
   }
 

@@ -281,6 +281,19 @@ public final class Transport implements AutoCloseable {
       if (!(frame.message() instanceof SessionMessage.Hello hello)) {
         throw new WireFormatException("a " + frame.type() + " before its Hello");
       }
+      if (hello.protocol() != SessionMessage.Hello.PROTOCOL) {
+        String detail =
+            hello.name()
+                + " speaks version "
+                + hello.protocol()
+                + " of the protocol, but node "
+                + node
+                + " speaks version "
+                + SessionMessage.Hello.PROTOCOL
+                + "; stop all nodes, and upgrade the nodes and the clients to the same release";
+        reply.send(new SessionMessage.Failure(WireError.UNSUPPORTED, 0, detail));
+        throw new WireFormatException("a Hello of another release: " + detail);
+      }
       if (!hello.cluster().equals(cluster)) {
         String detail =
             "node " + node + " belongs to cluster " + cluster + ", not to " + hello.cluster();

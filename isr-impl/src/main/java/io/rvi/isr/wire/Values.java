@@ -53,29 +53,28 @@ final class Values {
     return offset == -1 ? null : new OffsetAndEpoch(offset, epoch);
   }
 
-  /** Writes metadata; {@code extended} adds the fields of {@link MessageType#STATE_REQUEST_2}. */
-  static void writeMetadata(ByteBuf out, Metadata metadata, boolean extended) {
+  static void writeMetadata(ByteBuf out, Metadata metadata) {
     Fields.writeText(out, metadata.partition().topic());
     out.writeInt(metadata.partition().partition());
     out.writeLong(metadata.controllerEpoch());
     out.writeLong(metadata.incarnation());
     Fields.writeInts(out, metadata.replicas().stream().map(NodeId::value).toList());
     writeMembers(out, metadata.live());
-    writeState(out, metadata.current().state(), extended);
+    writeState(out, metadata.current().state());
     out.writeInt(metadata.current().version());
   }
 
-  static Metadata readMetadata(ByteBuf in, boolean extended) throws WireFormatException {
+  static Metadata readMetadata(ByteBuf in) throws WireFormatException {
     return new Metadata(
         new TopicPartition(Fields.readText(in), in.readInt()),
         in.readLong(),
         in.readLong(),
         readNodes(in),
         readMembers(in),
-        new VersionedState(readState(in, extended), in.readInt()));
+        new VersionedState(readState(in), in.readInt()));
   }
 
-  private static void writeState(ByteBuf out, PartitionState state, boolean extended) {
+  private static void writeState(ByteBuf out, PartitionState state) {
     Fields.writeUuid(out, state.topicId());
     out.writeInt(state.leader().value());
     out.writeLong(state.leaderEpoch());
@@ -88,13 +87,12 @@ final class Values {
     writeNodes(out, placement == null ? List.of() : placement.target());
     writeNodes(out, placement == null ? List.of() : placement.leaving());
     Fields.writeList(out, placement == null ? List.of() : placement.wishes(), ByteBuf::writeLong);
-    if (extended) {
-      CommonPrefix prefix = state.prefix();
-      writePosition(
-          out, prefix == null ? null : new OffsetAndEpoch(prefix.end(), prefix.lastEpoch()));
-      out.writeLong(prefix == null ? -1 : prefix.leaderEpoch());
-      writePosition(out, state.restored());
-    }
+
+    CommonPrefix prefix = state.prefix();
+    writePosition(
+        out, prefix == null ? null : new OffsetAndEpoch(prefix.end(), prefix.lastEpoch()));
+    out.writeLong(prefix == null ? -1 : prefix.leaderEpoch());
+    writePosition(out, state.restored());
   }
 
   private static @Nullable CommonPrefix readPrefix(ByteBuf in) {
@@ -111,7 +109,7 @@ final class Values {
     return Fields.readList(in, Integer.BYTES, from -> new NodeId(from.readInt()));
   }
 
-  private static PartitionState readState(ByteBuf in, boolean extended) throws WireFormatException {
+  private static PartitionState readState(ByteBuf in) throws WireFormatException {
     UUID topicId = Fields.readUuid(in);
     NodeId leader = new NodeId(in.readInt());
     long leaderEpoch = in.readLong();
@@ -131,7 +129,7 @@ final class Values {
         controllerEpoch,
         nonce,
         target.isEmpty() ? null : new Placement(target, leaving, wishes),
-        extended ? readPrefix(in) : null,
-        extended ? readPosition(in) : null);
+        readPrefix(in),
+        readPosition(in));
   }
 }

@@ -22,7 +22,8 @@
  * </table>
  *
  * <p>A connection begins with {@code Hello} from the connecting side and {@code Welcome} from the
- * listening side. Until this handshake completes, frames are limited to {@link
+ * listening side, which refuses a peer whose {@code Hello} names another version of the messages.
+ * Until this handshake completes, frames are limited to {@link
  * io.rvi.isr.wire.Frame#HELLO_BYTES_MAX} bytes. Requests may be pipelined. Replies may arrive in
  * any order, and are matched to requests by correlation id. A reply with an unknown id, such as a
  * late one, must be ignored. A {@code Done} with id 0 matches no request. It tells the peer that

@@ -61,7 +61,7 @@ class CoordinationTest {
       // then
       assertThat(again.incarnations).hasSize(1);
       assertThat(again.incarnations.get(0)).isGreaterThan(first);
-      assertThat(again.live.get(0).member())
+      assertThat(again.live.get(0))
           .isEqualTo(new Member(new NodeId(1), storage, again.incarnations.get(0)));
     }
   }
@@ -270,9 +270,7 @@ class CoordinationTest {
             () ->
                 observer.live.stream()
                     .anyMatch(
-                        found ->
-                            found.member().incarnation()
-                                == node.incarnations.get(registrations - 1)));
+                        found -> found.incarnation() == node.incarnations.get(registrations - 1)));
       }
       assertThat(node.session).contains("lost");
     }

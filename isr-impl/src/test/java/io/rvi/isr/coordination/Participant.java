@@ -1,6 +1,7 @@
 package io.rvi.isr.coordination;
 
 import io.rvi.api.NodeId;
+import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.PartitionState;
 import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
@@ -44,7 +45,7 @@ final class Participant implements CoordinationListener, AutoCloseable {
   final List<String> refusals = new CopyOnWriteArrayList<>();
   final Map<TopicPartition, VersionedState> states = new ConcurrentHashMap<>();
   final Map<String, TopicAssignment> topics = new ConcurrentHashMap<>();
-  volatile List<LiveNode> live = List.of();
+  volatile List<Member> live = List.of();
   private boolean ended;
 
   Participant(String connectString, int node, UUID storageId, @Nullable UUID clusterId) {
@@ -66,7 +67,6 @@ final class Participant implements CoordinationListener, AutoCloseable {
                 clusterId,
                 this.node,
                 storageId,
-                true,
                 sessionTimeout,
                 Duration.ofSeconds(8)),
             loop,
@@ -144,7 +144,7 @@ final class Participant implements CoordinationListener, AutoCloseable {
 
   List<NodeId> liveNodes() {
     List<NodeId> nodes = new ArrayList<>();
-    live.forEach(registered -> nodes.add(registered.member().node()));
+    live.forEach(registered -> nodes.add(registered.node()));
     return nodes;
   }
 
@@ -169,7 +169,7 @@ final class Participant implements CoordinationListener, AutoCloseable {
   }
 
   @Override
-  public void liveNodes(List<LiveNode> nodes) {
+  public void liveNodes(List<Member> nodes) {
     live = nodes;
   }
 

@@ -27,7 +27,7 @@ public final class StoredCluster {
     for (String id : zooKeeper.childrenOf(paths.nodes())) {
       ZNode node = read(paths.nodes() + "/" + id);
       if (node != null) {
-        live.add(StateText.liveNode(node).member());
+        live.add(StateText.liveNode(node));
       }
     }
     return live;

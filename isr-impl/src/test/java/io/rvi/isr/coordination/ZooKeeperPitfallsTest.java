@@ -154,7 +154,6 @@ class ZooKeeperPitfallsTest {
           () -> "seen in another life: " + observer.live,
           () ->
               observer.live.stream()
-                  .map(CoordinationListener.LiveNode::member)
                   .anyMatch(m -> m.node().value() == 1 && m.incarnation() > before));
     }
   }

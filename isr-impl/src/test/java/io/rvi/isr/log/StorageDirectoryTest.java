@@ -3,6 +3,8 @@ package io.rvi.isr.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.contract.internal.OtherProcess;
+import io.rvi.isr.IsrBackend;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -331,6 +333,22 @@ class StorageDirectoryTest {
         .hasMessageContaining("node 2 of cluster c");
     first.closeClean();
     assertThat(open("c", 1, "boot-1").cleanStop()).isTrue();
+  }
+
+  @Test
+  void shouldKeepOtherProcessesOutAfterARefusedOpenInThisOne() throws Exception {
+    // given
+    StorageDirectory running = open("c", 1, "boot-1");
+
+    // when
+    assertThatThrownBy(() -> open("c", 2, "boot-1")).hasMessageContaining("in use by node 1");
+    assertThatThrownBy(() -> new IsrBackend().readOffline(path, "t", 0))
+        .hasMessageContaining("in use by node 1");
+
+    // then
+    assertThat(OtherProcess.canLock(path.resolve("lock"))).isFalse();
+    running.closeClean();
+    assertThat(OtherProcess.canLock(path.resolve("lock"))).isTrue();
   }
 
   @ParameterizedTest

@@ -64,10 +64,6 @@ final class Fixtures {
 
   /** A batch with an offset and an epoch, as a leader sends it. */
   record Placed(long baseOffset, long epoch, int count) implements RecordBatch {
-    @Override
-    public int sizeBytes() {
-      return count;
-    }
 
     @Override
     public long producerId() {

@@ -226,7 +226,6 @@ final class LeaderTest {
 
     ProduceError error = leader.only(ReplicaEffect.AnswerProduce.class).error();
     assertThat(error).isEqualTo(ProduceError.EPOCH_CHANGED);
-    assertThat(error.outcomeKnown()).isFalse();
   }
 
   @Test

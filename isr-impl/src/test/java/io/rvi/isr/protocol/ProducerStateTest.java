@@ -82,14 +82,6 @@ final class ProducerStateTest {
         .containsExactly(1L, 1L, 3L);
   }
 
-  @Test
-  void shouldBeRebuiltFromItsEntries() {
-    producers.append(batch(7, 0, 3), 10, 0);
-    producers.append(batch(9, 0, 1), 13, 0);
-
-    assertThat(producers.copy().entries()).isEqualTo(producers.entries());
-  }
-
   private static RecordBatch batch(long producer, long firstSequence, int count) {
     return new ProducerState.Entry(producer, 0, firstSequence, count, -1);
   }

@@ -55,7 +55,6 @@ final class Messages {
         new ReplicaMessage.FetchReply(
             new FetchResponse(TOPIC, 7, 12, 34, 100, FetchError.NONE, null, 95, 6, List.of())),
         new ReplicaMessage.Report(new DurableReport(TOPIC, 7, TWO, 12, 34, 99)),
-        stateRequest(null, null),
         stateRequest(new CommonPrefix(60, 5, 9), new OffsetAndEpoch(70, 11)),
         new ReplicaMessage.ChangeNotice(TOPIC, 7),
         new ReplicaMessage.LeaveRequest(new NodeId(2), 88));

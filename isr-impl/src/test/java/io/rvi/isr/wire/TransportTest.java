@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -148,6 +149,26 @@ class TransportTest {
     Transport client = transport("client");
     End end = ask(client, link(client, "other", 1, TIMEOUT_NANOS), QUESTION, 0);
     assertThat(end.failure()).hasMessageContaining("cluster c").hasMessageContaining("other");
+  }
+
+  @Test
+  void shouldTellAPeerOfAnEarlierReleaseToUpgrade() throws Exception {
+    // The Hello that release 1.0.0 sends for the client "old" of the cluster "c".
+    byte[] hello =
+        HexFormat.of().parseHex("0000001c52560101000000000000000c50ea7ce20001630000000000036f6c64");
+    try (Socket socket = new Socket(address.host(), address.port())) {
+      socket.getOutputStream().write(hello);
+
+      ByteBuf reply = Unpooled.wrappedBuffer(socket.getInputStream().readAllBytes());
+
+      assertThat(
+              Frame.decode(reply, 0, Frame.totalBytes(reply, 0, Frame.HELLO_BYTES_MAX)).message())
+          .isInstanceOfSatisfying(
+              SessionMessage.Failure.class,
+              refusal ->
+                  assertThat(refusal.detail())
+                      .contains("old speaks version 1", "upgrade the nodes and the clients"));
+    }
   }
 
   @Test

@@ -139,10 +139,6 @@ final class LeaderTracker {
     return catalog;
   }
 
-  List<NodeId> replicas() {
-    return replicas;
-  }
-
   /**
    * Returns the cached leader, or searches for one. Concurrent callers share one search, which
    * fails with {@link ErrorCode#NO_LEADER} after the latest of their deadlines.
@@ -247,8 +243,7 @@ final class LeaderTracker {
   private String silence() {
     return "no leader responds among the replicas on "
         + replicas
-        + "; check that a majority is running"
-        + links.transportAdvice();
+        + "; check that a majority is running, and that the nodes and this client have the same release";
   }
 
   /** Asks the nodes why there is no leader. */

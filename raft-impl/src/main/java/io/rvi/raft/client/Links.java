@@ -1,17 +1,13 @@
 package io.rvi.raft.client;
 
 import io.rvi.api.NodeId;
-import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.link.NodeLink;
-import io.rvi.raft.link.internal.Dialer;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.spi.ClientSpec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import org.apache.ratis.conf.RaftProperties;
@@ -24,33 +20,15 @@ import org.apache.ratis.conf.RaftProperties;
 final class Links {
   private final ClientSpec spec;
   private final NetworkThread network;
-  private final Dialer dialer;
+  private final RaftProperties properties;
   private final Map<NodeId, NodeLink> shared = new HashMap<>();
   private final Set<NodeLink> open = new HashSet<>();
   private boolean closed;
 
   Links(ClientSpec spec) {
     this.spec = spec;
-    RaftProperties properties = RatisProperties.client(spec.settings());
+    this.properties = RatisProperties.client(spec.settings());
     this.network = new NetworkThread("raft-client-" + spec.clientId());
-    this.dialer = new Dialer(properties, network::retain);
-  }
-
-  /**
-   * Returns advice about the transport setting, to add to the error message when no node responds.
-   * The advice is empty unless this client is restricted to TCP, because every node serves gRPC.
-   */
-  String transportAdvice() {
-    return RaftSettings.requiredTransport(spec.settings())
-        .filter(own -> own == Transport.TCP)
-        .map(
-            own ->
-                ", and that the nodes use "
-                    + Transport.KEY
-                    + "="
-                    + own.text()
-                    + " as this client does")
-        .orElse("");
   }
 
   /** Returns the shared connection to a node, and replaces it first if it is broken. */
@@ -77,21 +55,15 @@ final class Links {
    */
   NodeLink forAppends(NodeId node) {
     NodeLink link = open(node);
-    if (spec.settings().get(RaftSettings.EAGER_APPENDER)) {
-      link.completeDirectly();
-    }
+    link.completeDirectly();
     return link;
   }
 
   /**
-   * Returns where appends are batched and sent. On TCP, a request must reach the network thread in
-   * any case, so batching there delays no append, and collects those that come while it wakes up.
-   * gRPC has threads of its own, so that would be a further handoff.
+   * Returns where appends are batched and sent. A request must reach the network thread in any
+   * case, so batching there delays no append, and collects those that come while it wakes up.
    */
   Executor sender() {
-    if (RaftSettings.requiredTransport(spec.settings()).equals(Optional.of(Transport.GRPC))) {
-      return Runnable::run;
-    }
     return task -> {
       if (network.loop().inEventLoop() || !network.submit(task)) {
         task.run();
@@ -105,7 +77,7 @@ final class Links {
       throw new IllegalStateException(
           "no address for node " + node + "; this client knows " + spec.nodes().keySet());
     }
-    NodeLink link = NodeLink.to(node, endpoint, dialer);
+    NodeLink link = NodeLink.to(node, endpoint, properties, network.retain());
     if (closed) {
       link.close();
     } else {

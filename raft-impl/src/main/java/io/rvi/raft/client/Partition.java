@@ -72,10 +72,7 @@ final class Partition implements ReplicatedLog {
         reply -> batch(fromOffset, reply));
   }
 
-  /**
-   * Finds the start offset by reading at an invalid offset. The error reply to such a read contains
-   * the start offset, whichever release the node runs.
-   */
+  /** Reads at an invalid offset, because that refusal has the start offset and no records. */
   @Override
   public CompletableFuture<Long> startOffset() {
     return ask(

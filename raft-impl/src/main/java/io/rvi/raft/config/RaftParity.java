@@ -1,7 +1,6 @@
 package io.rvi.raft.config;
 
 import io.rvi.api.Flush;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.tuning.RatisInternals;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
@@ -58,15 +57,10 @@ public final class RaftParity {
             + RatisProperties.attemptTimeout(settings).toMillis()
             + " ms");
     stated.put(ParityItem.ACK_POINT, "a majority of the replicas, the leader among them");
-    boolean isGrpc = RaftSettings.transportOfNewCluster(settings) == Transport.GRPC;
+    stated.put(ParityItem.TRANSPORT, "frames of its own over TCP, by Netty");
     stated.put(
-        ParityItem.TRANSPORT,
-        isGrpc
-            ? "gRPC over TCP, by Ratis with rvi's interceptors"
-            : "frames of its own over TCP, by Netty");
-    int window = CommonSettings.replicationWindow(settings, RaftSettings.APPENDS_IN_FLIGHT);
-    stated.put(ParityItem.REPLICATION_WINDOW, Integer.toString(window));
-    stated.put(ParityItem.IMPLEMENTATION, implementation(settings, isGrpc));
+        ParityItem.REPLICATION_WINDOW, Integer.toString(RaftSettings.replicationWindow(settings)));
+    stated.put(ParityItem.IMPLEMENTATION, implementation(settings));
     return stated;
   }
 
@@ -92,18 +86,14 @@ public final class RaftParity {
    * Lists the changes to Ratis that affect measured requests. The full list is in
    * raft-impl/README.md.
    */
-  private static String implementation(Settings settings, boolean isGrpc) {
+  private static String implementation(Settings settings) {
     return "Ratis "
         + RatisInternals.VERSION
-        + ", modified by rvi, on "
-        + (isGrpc ? "gRPC" : "framed TCP")
-        + ": its own client with batching, retries and deduplication, which"
-        + " lets more than 24 partitions take turns at an overloaded node; "
-        + (isGrpc
-            ? grpcChanges(settings)
-            : "its own TCP transport and appender in place of gRPC, which handle routine appends"
-                + " on the network thread and tell followers of commits in batches; above 24"
-                + " replicas per node, longer election timeouts after pauses")
+        + ", modified by rvi, on framed TCP: its own client with batching, retries and"
+        + " deduplication, which lets more than 24 partitions take turns at an overloaded node;"
+        + " its own TCP transport and appender in place of gRPC, which handle routine appends"
+        + " on the network thread and tell followers of commits in batches; above 24"
+        + " replicas per node, longer election timeouts after pauses"
         + "; a fence between appends and votes; a flush check before acknowledgements; its own"
         + " leadership check for linearizable reads; no metrics"
         + (settings.get(RaftSettings.BACKGROUND_FSYNC)
@@ -111,17 +101,6 @@ public final class RaftParity {
             : "; under flush none, no fsync after each write, so appends wait for one only when a segment closes")
         + ". docs/internals/raft.md also lists the changes to elections and recovery"
         + ". Settings marked \"rvi default\" may differ from Ratis's defaults";
-  }
-
-  private static String grpcChanges(Settings settings) {
-    boolean isEager = settings.get(RaftSettings.EAGER_APPENDER);
-    return "a gRPC appender that "
-        + (isEager ? "sends without Ratis's minimum wait and " : "")
-        + "resets its backoff when a follower responds"
-        + (isEager ? "; routine appends and replies handled without thread handoffs" : "")
-        + (settings.get(RaftSettings.SHARED_APPENDER)
-            ? "; with many partitions, shared heartbeats, paced retries, slower polls of a full stream and, above 24 replicas per node, longer election timeouts after pauses"
-            : "");
   }
 
   /**
@@ -177,7 +156,6 @@ public final class RaftParity {
         values.put(setting.key(), normalized(setting, text));
       }
     }
-    values.put(Transport.KEY, RaftSettings.transportOfNewCluster(settings).text());
     // A node derives the segment size separately for each partition that it opens.
     String segment = RaftSettings.SEGMENT_BYTES.key();
     values.put(segment, settings.given().getOrDefault(segment, "derived per partition"));

@@ -1,18 +1,14 @@
 package io.rvi.raft.config;
 
-import io.rvi.raft.link.internal.Transport;
-import io.rvi.raft.transport.PacedGrpc;
 import io.rvi.raft.tuning.UnsyncedWrites;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
-import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import io.rvi.spi.internal.RetentionLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * This backend's settings: the common ones, and Ratis's own keys under their upstream names. The
@@ -101,79 +97,25 @@ public final class RaftSettings {
           "raft.server.log.segment.cache.num.max",
           "1",
           "Maximum closed segments cached per group.");
-  static final Setting<Integer> MESSAGE_BYTES_MAX =
-      bytes(
-          "raft.grpc.message.size.max",
-          "64MiB",
-          "Maximum gRPC message size; must exceed the appender buffer by 1 MiB.");
-  static final Setting<Integer> APPENDS_IN_FLIGHT =
-      count(
-          "raft.grpc.server.leader.outstanding.appends.max",
-          "8",
-          "Maximum messages in flight per follower; replicationWindow also sets it.");
-
-  /**
-   * Whether appends use this backend's fast paths, such as skipping thread handoffs, in both nodes
-   * and clients.
-   */
-  public static final Setting<Boolean> EAGER_APPENDER =
-      flag(
-          PacedGrpc.EAGER_KEY,
-          "true",
-          "Whether appends skip thread handoffs, and wait-time.min when no entries are in flight."
-              + " Not a Ratis key.");
-
   static final Setting<Boolean> BACKGROUND_FSYNC =
       flag(
           UnsyncedWrites.KEEP_KEY,
           "false",
           "Whether flush=none queues an fsync after each write. Not a Ratis key.");
-  static final Setting<Boolean> SHARED_APPENDER =
-      flag(
-          PacedGrpc.SHARED_KEY,
-          "true",
-          "Whether many groups share heartbeats, pace retries and stretch timeouts. Not a Ratis key.");
 
-  /**
-   * The transport setting. Its default applies only to a new cluster, and only if no gRPC key is
-   * set. Use {@link #requiredTransport} to find out which transport, if any, the settings require.
-   */
-  static final Setting<Transport> TRANSPORT =
-      Setting.of(
-          Transport.KEY,
-          SettingType.oneOf(Transport.class),
+  private static final Setting<String> TRANSPORT =
+      new Setting<>(
+          "raft.transport",
+          SettingType.TEXT,
           "tcp",
-          "Transport between nodes and for clients, tcp or grpc. If it is not set, an existing cluster"
-              + " keeps its transport. Not a Ratis key.");
+          "Transport between nodes and for clients; only tcp. Not a Ratis key.",
+          name ->
+              name.equalsIgnoreCase("tcp")
+                  ? ""
+                  : "must be tcp; the backend raft no longer runs on gRPC, so remove the key, or measure"
+                      + " Ratis on gRPC with backend=ratis");
 
-  private static final Setting<Duration> APPENDER_WAIT =
-      duration(
-          "raft.server.log.appender.wait-time.min",
-          "1ms",
-          "Minimum gap between sends to a follower while entries are in flight.");
-
-  private static final Setting<Boolean> HEARTBEAT_CHANNEL =
-      flag(
-          "raft.grpc.server.heartbeat.channel",
-          "true",
-          "Whether heartbeats use a separate connection.");
-
-  private static final Setting<Integer> FLOW_CONTROL_WINDOW =
-      bytes("raft.grpc.flow.control.window", "1MiB", "gRPC flow control window.");
-
-  /**
-   * The keys that imply the gRPC transport when they are set, because the TCP transport would
-   * ignore them partly or completely.
-   */
-  private static final List<Setting<?>> GRPC_KEYS =
-      List.of(
-          MESSAGE_BYTES_MAX,
-          APPENDS_IN_FLIGHT,
-          HEARTBEAT_CHANNEL,
-          FLOW_CONTROL_WINDOW,
-          APPENDER_WAIT,
-          EAGER_APPENDER,
-          SHARED_APPENDER);
+  private static final int REPLICATION_WINDOW_DEFAULT = 8;
 
   /** The keys that are passed to Ratis unchanged. */
   private static final List<Setting<?>> PLAIN =
@@ -190,7 +132,6 @@ public final class RaftSettings {
               "raft.server.log.read.lock.enabled",
               "false",
               "Whether log reads take the log's lock."),
-          APPENDER_WAIT,
           count(
               "raft.server.log.queue.element-limit",
               "16384",
@@ -233,15 +174,10 @@ public final class RaftSettings {
               "raft.server.retrycache.expirytime",
               "5000ms",
               "How long Ratis caches replies. Deduplication does not depend on it."),
-          EAGER_APPENDER,
-          SHARED_APPENDER,
-          BACKGROUND_FSYNC,
-          HEARTBEAT_CHANNEL,
-          FLOW_CONTROL_WINDOW);
+          BACKGROUND_FSYNC);
 
   private static final List<Setting<?>> DERIVED =
       List.of(
-          TRANSPORT,
           TIMEOUT_MIN,
           TIMEOUT_MAX,
           REQUEST_TIMEOUT,
@@ -252,9 +188,7 @@ public final class RaftSettings {
           FORCE_SYNC_NUM,
           APPENDER_BYTES,
           WRITE_BUFFER_BYTES,
-          SEGMENT_BYTES,
-          MESSAGE_BYTES_MAX,
-          APPENDS_IN_FLIGHT);
+          SEGMENT_BYTES);
 
   private RaftSettings() {}
 
@@ -263,38 +197,16 @@ public final class RaftSettings {
     List<Setting<?>> all = new ArrayList<>(CommonSettings.all());
     all.add(RetentionLimits.BYTES);
     all.add(RetentionLimits.AGE);
+    all.add(TRANSPORT);
     all.addAll(DERIVED);
     all.addAll(PLAIN);
     return List.copyOf(all);
   }
 
-  /**
-   * Returns the transport that the settings name or imply, or empty if they leave the choice to the
-   * cluster.
-   *
-   * @throws SettingException if they select TCP and also set a gRPC key
-   */
-  public static Optional<Transport> requiredTransport(Settings settings) {
-    Optional<Setting<?>> grpcKey = GRPC_KEYS.stream().filter(settings::isSet).findFirst();
-    if (!settings.isSet(TRANSPORT)) {
-      return grpcKey.map(key -> Transport.GRPC);
-    }
-    if (grpcKey.isPresent() && settings.get(TRANSPORT) == Transport.TCP) {
-      throw new SettingException(
-          grpcKey.get().key(),
-          "applies only to gRPC, but " + Transport.KEY + " is tcp; remove one of the two keys");
-    }
-    return Optional.of(settings.get(TRANSPORT));
-  }
-
-  /** Returns a copy of the settings that requires the given transport. */
-  public static Settings requiring(Settings settings, Transport transport) {
-    return settings.with(TRANSPORT, transport);
-  }
-
-  /** The transport of a new cluster with these settings. */
-  static Transport transportOfNewCluster(Settings settings) {
-    return requiredTransport(settings).orElse(settings.get(TRANSPORT));
+  /** The maximum number of messages with entries that are in flight to one follower of a group. */
+  static int replicationWindow(Settings settings) {
+    int window = settings.get(CommonSettings.REPLICATION_WINDOW);
+    return window > 0 ? window : REPLICATION_WINDOW_DEFAULT;
   }
 
   /** The keys that are passed to Ratis unchanged. */

@@ -1,9 +1,7 @@
 package io.rvi.raft.config;
 
 import io.rvi.api.Flush;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.link.internal.tcp.Frame;
-import io.rvi.raft.transport.PacedGrpc;
 import io.rvi.raft.transport.internal.tcp.TcpTransport;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.spi.CommonSettings;
@@ -15,11 +13,7 @@ import io.rvi.spi.internal.RetentionLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServerConfigKeys;
 
 /** Translates settings into the Ratis configuration of a server or a client. */
@@ -56,8 +50,7 @@ public final class RatisProperties {
   private RatisProperties() {}
 
   /**
-   * Returns the configuration of a server. The configuration uses gRPC unless the settings require
-   * TCP, so a node must choose its transport before it calls this method.
+   * Returns the configuration of a server.
    *
    * @param nodes the cluster size
    * @param listen the address to bind
@@ -68,25 +61,17 @@ public final class RatisProperties {
     for (Setting<?> setting : RaftSettings.plain()) {
       put(properties, setting, settings.get(setting));
     }
-    requireRoom(properties, RaftSettings.WRITE_BUFFER_BYTES, Long.BYTES);
-    requireRoom(properties, RaftSettings.MESSAGE_BYTES_MAX, MIB);
+    requireRoomInWriteBuffer(properties);
+
     putTimeouts(properties, settings, nodes);
     putFlush(properties, settings);
     if (RetentionLimits.of(settings).isPresent()) {
       // By default, Ratis ignores a purge of fewer than 1,024 entries.
       RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     }
-    int window = CommonSettings.replicationWindow(settings, RaftSettings.APPENDS_IN_FLIGHT);
-    put(properties, RaftSettings.APPENDS_IN_FLIGHT, window);
     RaftServerConfigKeys.Log.setCorruptionPolicy(
         properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
-    if (Transport.requiredBy(properties).equals(Optional.of(Transport.TCP))) {
-      TcpTransport.select(properties, listen, window);
-    } else {
-      RaftConfigKeys.Rpc.setType(properties, new PacedGrpc());
-      GrpcConfigKeys.Server.setHost(properties, listen.host());
-      GrpcConfigKeys.Server.setPort(properties, listen.port());
-    }
+    TcpTransport.select(properties, listen, RaftSettings.replicationWindow(settings));
     return properties;
   }
 
@@ -137,7 +122,6 @@ public final class RatisProperties {
 
   private static RaftProperties common(Settings settings) {
     RaftProperties properties = new RaftProperties();
-    RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);
     int entry = largestEntry(settings);
     int appender =
         orDerived(settings, RaftSettings.APPENDER_BYTES, Math.max(APPENDER_BYTES_MIN, entry));
@@ -155,24 +139,17 @@ public final class RatisProperties {
         properties,
         RaftSettings.WRITE_BUFFER_BYTES,
         orDerived(settings, RaftSettings.WRITE_BUFFER_BYTES, appender + ENVELOPE_BYTES));
-    int message =
-        orDerived(settings, RaftSettings.MESSAGE_BYTES_MAX, Math.max(64 * MIB, appender + 2 * MIB));
-    put(properties, RaftSettings.MESSAGE_BYTES_MAX, message);
-    properties.setInt(Frame.BODY_BYTES_MAX_KEY, message);
-    RaftSettings.requiredTransport(settings)
-        .ifPresent(transport -> properties.set(Transport.KEY, transport.text()));
+    properties.setInt(Frame.BODY_BYTES_MAX_KEY, Math.max(64 * MIB, appender + 2 * MIB));
     return properties;
   }
 
-  /**
-   * Checks that a size setting exceeds the size of the appender's buffer by at least {@code margin}
-   * bytes. Ratis does not start otherwise.
-   */
-  private static void requireRoom(RaftProperties properties, Setting<Integer> size, int margin) {
+  /** Ratis does not start unless the writer's buffer holds the appender's and 8 more bytes. */
+  private static void requireRoomInWriteBuffer(RaftProperties properties) {
+    String writer = RaftSettings.WRITE_BUFFER_BYTES.key();
     String appender = RaftSettings.APPENDER_BYTES.key();
-    long least = properties.getLong(appender, 0L) + margin;
-    if (properties.getLong(size.key(), 0L) < least) {
-      throw new SettingException(size.key(), "must be at least " + least + "B to hold " + appender);
+    long least = properties.getLong(appender, 0L) + Long.BYTES;
+    if (properties.getLong(writer, 0L) < least) {
+      throw new SettingException(writer, "must be at least " + least + "B to hold " + appender);
     }
   }
 

@@ -1,19 +1,20 @@
 package io.rvi.raft.link;
 
 import io.rvi.api.NodeId;
-import io.rvi.raft.link.internal.ClientRpc;
-import io.rvi.raft.link.internal.Dialer;
+import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupListReply;
@@ -43,9 +44,8 @@ public final class NodeLink {
   private static final long ANY_INDEX = -1;
 
   private final RaftPeerId peer;
-  private final ClientRpc rpc;
-  private final Consumer<Throwable> onBreak;
-  private final ClientId clientId;
+  private final TcpRpc rpc;
+  private final ClientId clientId = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
 
   /** The ids of completed writes. The next write tells the server to drop their cached replies. */
@@ -53,11 +53,9 @@ public final class NodeLink {
 
   private volatile boolean broken;
 
-  private NodeLink(RaftPeerId peer, ClientId clientId, ClientRpc rpc, Consumer<Throwable> onBreak) {
+  private NodeLink(RaftPeerId peer, TcpRpc rpc) {
     this.peer = peer;
-    this.clientId = clientId;
     this.rpc = rpc;
-    this.onBreak = onBreak;
   }
 
   /**
@@ -66,19 +64,17 @@ public final class NodeLink {
    * @param properties the Ratis configuration of a client
    */
   public static NodeLink to(NodeId node, Endpoint endpoint, RaftProperties properties) {
-    return to(node, endpoint, new Dialer(properties, NetworkThread::shared));
+    return to(node, endpoint, properties, NetworkThread.shared());
   }
 
-  /**
-   * Creates a link that connects through the given dialer. The backend's client uses this method,
-   * because its dialer has a dedicated network thread.
-   */
-  public static NodeLink to(NodeId node, Endpoint endpoint, Dialer dialer) {
-    ClientId clientId = ClientId.randomId();
-    RaftPeer peer =
-        RaftPeer.newBuilder().setId(Names.peer(node)).setAddress(Addresses.of(endpoint)).build();
-    ClientRpc rpc = dialer.open(peer, endpoint, clientId);
-    return new NodeLink(peer.getId(), clientId, rpc, failure -> dialer.failed(endpoint, failure));
+  /** Creates a link that takes ownership of one reference to {@code network}. */
+  public static NodeLink to(
+      NodeId node, Endpoint endpoint, RaftProperties properties, NetworkThread network) {
+    Duration timeout =
+        Duration.ofNanos(
+            RaftClientConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.NANOSECONDS));
+    return new NodeLink(
+        Names.peer(node), new TcpRpc(network, endpoint, timeout, Frame.bodyBytesMax(properties)));
   }
 
   /**
@@ -172,7 +168,7 @@ public final class NodeLink {
     try {
       return rpc.administer(request);
     } catch (IOException e) {
-      markBroken(e);
+      broken = true;
       throw e;
     }
   }
@@ -181,13 +177,6 @@ public final class NodeLink {
   public void close() {
     broken = true;
     rpc.close();
-  }
-
-  private void markBroken(Throwable failure) {
-    if (!broken) {
-      broken = true;
-      onBreak.accept(failure);
-    }
   }
 
   private RaftClientRequest.Builder request(
@@ -205,7 +194,7 @@ public final class NodeLink {
         .whenComplete(
             (reply, failure) -> {
               if (failure != null) {
-                markBroken(failure);
+                broken = true;
               }
             });
   }

@@ -1,7 +1,6 @@
 /**
- * The connections over which clients and other nodes send requests to a node, on either transport.
- * The package also has the node addresses and a rate limiter for retries. Read {@link
- * io.rvi.raft.link.NodeLink} first.
+ * The connections over which clients and other nodes send requests to a node. The package also has
+ * the node addresses and a rate limiter for retries. Read {@link io.rvi.raft.link.NodeLink} first.
  */
 @NullMarked
 package io.rvi.raft.link;

@@ -93,10 +93,6 @@ public final class CatalogMachine extends BaseStateMachine {
     if (query instanceof Query.Origin origin) {
       return CompletableFuture.completedFuture(answer(catalog.origin(origin.topic())));
     }
-    if (query instanceof Query.Standings asked) {
-      return CompletableFuture.completedFuture(
-          Message.valueOf(asked.answer(group -> host.standing(RaftGroupId.valueOf(group)))));
-    }
     if (query instanceof Query.Obstacle asked) {
       return CompletableFuture.completedFuture(
           Message.valueOf(host.obstacle(RaftGroupId.valueOf(asked.group()))));

@@ -37,8 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Snapshot}, if there is one. Ratis applies entries on one thread and runs queries on others.
  *
  * <p>A query reports errors in its answer instead of failing, because {@code StateMachineException}
- * is the only failure that Ratis returns as a normal reply. On gRPC, any other failure closes the
- * whole stream, which fails the other requests on it too.
+ * is the only failure that Ratis returns as a normal reply.
  */
 public final class PartitionMachine extends BaseStateMachine {
   private final ReplicaHost host;

@@ -14,8 +14,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 /** Reads applied records out of the Raft log. */
 final class RecordReader {
   /**
-   * The maximum payload bytes in a reply, well below the message limit of either transport. Each
-   * reader thread holds its reply twice while it encodes it, so a small heap lowers the limit.
+   * The maximum payload bytes in a reply, well below the size limit of a frame. Each reader thread
+   * holds its reply twice while it encodes it, so a small heap lowers the limit.
    */
   static final int ANSWER_BYTES_MAX =
       (int) Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 128);

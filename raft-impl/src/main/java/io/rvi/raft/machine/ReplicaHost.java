@@ -1,7 +1,6 @@
 package io.rvi.raft.machine;
 
 import io.rvi.raft.wire.Query;
-import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Topic;
 import java.io.IOException;
 import java.util.Optional;
@@ -57,11 +56,6 @@ public interface ReplicaHost {
   /** Whether this node's replica of a group is fit to take over its leadership. */
   default boolean mayTakeOver(RaftGroupId group) {
     return true;
-  }
-
-  /** This node's answer to {@link Query.Standings} for one group. Must not block on the disk. */
-  default Standing standing(RaftGroupId group) {
-    return Standing.ABSENT;
   }
 
   /** This node's answer to {@link Query.Obstacle}. */

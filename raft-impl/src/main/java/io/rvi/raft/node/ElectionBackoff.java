@@ -1,7 +1,6 @@
 package io.rvi.raft.node;
 
 import io.rvi.raft.config.RatisProperties;
-import io.rvi.raft.transport.PacedGrpc;
 import io.rvi.raft.tuning.ElectionTimers;
 import java.util.List;
 import java.util.Map;
@@ -86,10 +85,7 @@ final class ElectionBackoff {
     // A node that knows no leader at all is cut off, not overloaded.
     boolean isConnected = groups.stream().anyMatch(group -> group.getInfo().getLeaderId() != null);
     int replicas = groups.size() - 1; // Excludes the catalog.
-    double factor =
-        properties.getBoolean(PacedGrpc.SHARED_KEY, true)
-            ? stretch.next(replicas, sleptMs, isConnected ? campaignsMs : List.of())
-            : 1;
+    double factor = stretch.next(replicas, sleptMs, isConnected ? campaignsMs : List.of());
     for (RaftServer.Division group : groups) {
       // Stretch the maximum timeout separately, because a leader steps down once it has had no
       // majority for that long.

@@ -4,6 +4,7 @@ import io.rvi.api.NodeId;
 import io.rvi.raft.storage.internal.LogHistory;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.wire.Names;
+import io.rvi.raft.wire.Query.CommitNotice;
 import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Standing.Role;
 import io.rvi.spi.CommonSettings;

@@ -4,8 +4,6 @@ import static io.rvi.raft.node.GroupRecovery.openFailure;
 
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
-import io.rvi.raft.link.Addresses;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.storage.LogDamage;
 import io.rvi.raft.storage.RefillMarker;
 import io.rvi.raft.tuning.internal.ReplicaCaches;
@@ -278,9 +276,7 @@ final class LocalReplicas {
     GroupManagementRequest request =
         GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false);
     manage(entry, request);
-    if (Transport.requiredBy(server.getProperties()).equals(Optional.of(Transport.TCP))) {
-      division(id).ifPresent(ReplicaCaches::bound);
-    }
+    division(id).ifPresent(ReplicaCaches::bound);
     division(id).ifPresent(committed::follow);
     register(entry.as(GroupEntry.State.CREATED));
   }
@@ -348,7 +344,7 @@ final class LocalReplicas {
     if (endpoint == null) {
       throw new IllegalStateException("no address for node " + node + "; peers " + spec.peers());
     }
-    return RaftPeer.newBuilder().setId(Names.peer(node)).setAddress(Addresses.of(endpoint)).build();
+    return RaftPeer.newBuilder().setId(Names.peer(node)).setAddress(endpoint.toString()).build();
   }
 
   private void requireNewestSegment(GroupEntry entry, Path home) throws StartException {

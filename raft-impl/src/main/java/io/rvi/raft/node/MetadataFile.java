@@ -20,7 +20,6 @@ enum MetadataFile {
   IDENTITY("raft .+ n\\d+"),
   NODES("n\\d+( n\\d+)*"),
   GROUPS("(planned|created|leaving) (catalog|\\S+/\\d{1,9}) [n\\d,]*"),
-  TRANSPORT("tcp|grpc"),
   MARK("\\d{1,18}");
 
   private final Pattern line;

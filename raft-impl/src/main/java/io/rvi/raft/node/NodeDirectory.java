@@ -1,8 +1,8 @@
 package io.rvi.raft.node;
 
 import io.rvi.api.NodeId;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.spi.StartException;
+import io.rvi.spi.internal.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +15,10 @@ import java.util.stream.Stream;
  * A node's data directory, locked for exclusive use and checked to belong to this node.
  *
  * <p>It holds {@code identity} (backend, cluster, node), {@code nodes} (the cluster's nodes),
- * {@code transport} (see {@link TransportChoice}), {@code lock}, {@code groups.list} (see {@link
- * GroupRegistry}), {@code groups} (a Ratis directory per group), {@code marks} (see {@link
- * NewestSegments}) and {@code none}, which stays empty.
+ * {@code lock}, {@code groups.list} (see {@link GroupRegistry}), {@code groups} (a Ratis directory
+ * per group), {@code marks} (see {@link NewestSegments}) and {@code none}, which stays empty. An
+ * older directory also has a file {@code transport}, which is ignored because the logs never
+ * depended on it.
  *
  * <p>The node list is fixed because a node recomputes replica placement from the list when it
  * replays the log of the catalog, the Raft group that holds the topic metadata. With a different
@@ -26,10 +27,10 @@ import java.util.stream.Stream;
 final class NodeDirectory implements AutoCloseable {
   private static final String IDENTITY = "identity";
   private static final String NODES = "nodes";
-  private static final String TRANSPORT = "transport";
 
   /** A directory that holds only these files still counts as empty. */
-  private static final Set<String> IGNORED = Set.of("lock", IDENTITY + ".new", "lost+found");
+  private static final Set<String> IGNORED =
+      Set.of(DirectoryLock.FILE, IDENTITY + ".new", "lost+found");
 
   private final Path root;
   private final DirectoryLock lock;
@@ -67,30 +68,6 @@ final class NodeDirectory implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the transport that the node last used. Earlier releases supported only gRPC and did not
-   * record the transport.
-   */
-  Transport transport() throws StartException {
-    Path file = root.resolve(TRANSPORT);
-    try {
-      boolean isTcp =
-          Files.exists(file)
-              && MetadataFile.TRANSPORT.read(file).strip().equals(Transport.TCP.text());
-      return isTcp ? Transport.TCP : Transport.GRPC;
-    } catch (IOException e) {
-      throw unusable(root, e);
-    }
-  }
-
-  void recordTransport(Transport transport) throws StartException {
-    try {
-      MetadataFile.replace(root.resolve(TRANSPORT), transport.text() + "\n");
-    } catch (IOException e) {
-      throw unusable(root, e);
-    }
-  }
-
   /** Where Ratis keeps the groups. */
   Path groups() {
     return groupsOf(root);
@@ -122,15 +99,14 @@ final class NodeDirectory implements AutoCloseable {
    *     names the directory
    */
   static void requireUnused(Path root) throws IOException {
-    if (!Files.exists(DirectoryLock.fileOf(root))) {
+    if (!Files.exists(root.resolve(DirectoryLock.FILE))) {
       throw new IOException("directory " + root + " does not belong to a raft node");
     }
-    DirectoryLock.takeExisting(root)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "directory " + root + " is in use by a running node; stop it first"))
-        .close();
+    try {
+      DirectoryLock.requireFree(root);
+    } catch (DirectoryLock.InUse e) {
+      throw new IOException(e.getMessage() + "; stop it first", e);
+    }
   }
 
   /** Where {@link NewestSegments} keeps its marker files. */
@@ -170,17 +146,10 @@ final class NodeDirectory implements AutoCloseable {
   private static NodeDirectory lock(Path root) throws StartException {
     try {
       Files.createDirectories(root);
-      return new NodeDirectory(
-          root,
-          DirectoryLock.take(root)
-              .orElseThrow(
-                  () ->
-                      new StartException(
-                          StartException.Kind.MACHINE,
-                          "data directory "
-                              + root
-                              + " is in use by another node; give each node its own",
-                          null)));
+      return new NodeDirectory(root, DirectoryLock.take(root));
+    } catch (DirectoryLock.InUse e) {
+      throw new StartException(
+          StartException.Kind.MACHINE, e.getMessage() + "; give each node its own", null);
     } catch (IOException e) {
       throw unusable(root, e);
     }

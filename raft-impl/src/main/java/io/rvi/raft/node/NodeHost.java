@@ -5,7 +5,6 @@ import io.rvi.raft.machine.ReplicaHost;
 import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.transport.LeadershipChecks;
-import io.rvi.raft.transport.OpenedGate;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.wire.Names;
 import io.rvi.raft.wire.Query;
@@ -18,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -52,10 +52,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
       ElectionGuard elections,
       UnreadableLogs unreadable,
       SoleVoters soleVoters,
-      Reconnector reconnector,
       FoundingGate founding,
-      OpenedGate opened,
-      TransportMismatch mismatch,
+      BooleanSupplier opened,
+      IncompatiblePeers incompatible,
       SilentPeers silent) {}
 
   NodeHost(
@@ -179,21 +178,22 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Answers a {@link Query.Standings} query, which asks for the state of this node's replicas,
-   * without going through a state machine. The catalog's state machine could answer too, but a full
-   * disk closes the catalog along with the other replicas.
+   * Answers a peer that compares its logs with this node's, without going through a state machine.
+   * The catalog's state machine could answer too, but a full disk closes the catalog along with the
+   * other replicas.
    */
   @Override
-  public Optional<ByteString> answer(ByteString query) {
-    if (!(Query.parse(query) instanceof Query.Standings asked)) {
-      return Optional.empty();
+  public Optional<ByteString> answer(ByteString bytes) {
+    Query query = Query.parse(bytes);
+    if (query instanceof Query.CommitNotice notice) {
+      parts.get().elections().receive(notice);
+      return Optional.of(ByteString.EMPTY);
     }
-    Optional<CommitNotice> notice = CommitNotice.from(asked);
-    notice.ifPresent(parts.get().elections()::receive);
-    return Optional.of(
-        notice.isPresent()
-            ? ByteString.EMPTY
-            : asked.answer(group -> standing(RaftGroupId.valueOf(group))));
+    return query instanceof Query.Standings asked
+        ? Optional.of(
+            Standing.encode(
+                asked.groups().stream().map(RaftGroupId::valueOf).map(this::standing).toList()))
+        : Optional.empty();
   }
 
   @Override
@@ -227,8 +227,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     return !node.unreadable().contains(group) && !node.elections().awaitsPeers(group);
   }
 
-  @Override
-  public Standing standing(RaftGroupId group) {
+  private Standing standing(RaftGroupId group) {
     Parts node = parts.get();
     return node.soleVoters()
         .standing(group)
@@ -264,21 +263,12 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
 
   @Override
   public boolean hasOpenedGroups() {
-    return parts.get().opened().isOpen();
+    return parts.get().opened().getAsBoolean();
   }
 
   @Override
-  public void transportMismatch(String advice) {
-    String remedy =
-        parts.get().groups().created().isEmpty()
-            ? "; without that key, this node follows its running peers once it is restarted"
-            : "";
-    parts.get().mismatch().seen(advice + remedy, System.nanoTime());
-  }
-
-  @Override
-  public void unanswered(RaftPeerId peer) {
-    parts.get().reconnector().suspect(peer);
+  public void incompatiblePeer(String advice) {
+    parts.get().incompatible().seen(advice, System.nanoTime());
   }
 
   @Override

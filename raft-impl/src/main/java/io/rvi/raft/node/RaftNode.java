@@ -2,17 +2,12 @@ package io.rvi.raft.node;
 
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.machine.CatalogMachine;
 import io.rvi.raft.machine.PartitionMachine;
 import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.raft.transport.LeadershipChecks;
-import io.rvi.raft.transport.NodeServices;
-import io.rvi.raft.transport.OpenedGate;
-import io.rvi.raft.transport.SharedHeartbeats;
 import io.rvi.raft.tuning.JvmWideState;
 import io.rvi.raft.wire.Names;
-import io.rvi.spi.Endpoint;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.NodeStatus;
@@ -20,7 +15,6 @@ import io.rvi.spi.SettingException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -29,9 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 import org.slf4j.Logger;
@@ -74,12 +66,11 @@ public final class RaftNode implements LogNode {
   private final ExecutorService readers;
   private final ExecutorService changes;
   private final CatalogCalls catalog;
-  private final OpenedGate gate = new OpenedGate();
-  private final TransportMismatch mismatch = new TransportMismatch();
+
+  private final IncompatiblePeers incompatible = new IncompatiblePeers();
   private final SilentPeers silent;
   private final FoundingGate founding;
   private final LeadershipChecks leadership = new LeadershipChecks();
-  private final SharedHeartbeats heartbeats;
   private final CatalogReconciler catalogReconciler;
   private final ReplicaReconciler replicaReconciler;
   private final VoterReconciler voterReconciler;
@@ -91,9 +82,9 @@ public final class RaftNode implements LogNode {
   private final UnreadableLogs unreadable;
   private final LogRetention retention;
   private final SoleVoters soleVoters;
-  private final Reconnector reconnector;
   private final NodeHost host;
   private final Failures failures = new Failures();
+  private volatile boolean opened;
   private volatile boolean stopped;
 
   private RaftNode(NodeSpec spec, NodeDirectory directory, GroupRegistry registry)
@@ -107,7 +98,6 @@ public final class RaftNode implements LogNode {
     this.host = new NodeHost(readers, leadership, this::parts, directory.groups(), this::abandon);
     RaftProperties properties =
         RatisProperties.server(spec.settings(), spec.peers().size(), spec.listen());
-    this.heartbeats = heartbeats(spec, properties);
     this.server = buildServer(properties);
     this.commits = new CommitPoints(spec.id());
     this.localReplicas = new LocalReplicas(spec, directory, registry, server, commits);
@@ -116,7 +106,6 @@ public final class RaftNode implements LogNode {
         new FailedGroups(localReplicas::division, handOver::all, closer()::closeAll);
     this.heap = new LogHeap(spec.id(), Runtime.getRuntime().maxMemory());
     this.watch = monitor();
-    this.reconnector = new Reconnector(spec, localReplicas::led, this::disconnect);
     this.catalog = new CatalogCalls(spec, server);
     this.repairs = new Repairs(spec);
     this.elections = new ElectionGuard(spec, localReplicas, commits, repairs);
@@ -164,12 +153,6 @@ public final class RaftNode implements LogNode {
         });
   }
 
-  private static SharedHeartbeats heartbeats(NodeSpec spec, RaftProperties properties) {
-    Map<RaftPeerId, Endpoint> peers = new HashMap<>();
-    spec.peers().forEach((node, endpoint) -> peers.put(Names.peer(node), endpoint));
-    return new SharedHeartbeats(peers, properties, Timers.create(spec.id(), "heartbeats"));
-  }
-
   private RaftServer buildServer(RaftProperties properties) throws IOException {
     // While building the server, Ratis opens every group directory that it finds, with the peer
     // addresses stored there. Give Ratis an empty directory instead, and open the groups later with
@@ -199,7 +182,7 @@ public final class RaftNode implements LogNode {
     RaftNode node;
     try {
       GroupRegistry registry = GroupRegistry.read(directory.registry());
-      node = new RaftNode(TransportChoice.apply(spec, directory, registry), directory, registry);
+      node = new RaftNode(spec, directory, registry);
     } catch (SettingException e) {
       directory.close();
       throw new StartException(
@@ -239,11 +222,6 @@ public final class RaftNode implements LogNode {
               + ": is the port in use? Free it or choose another listen address",
           e);
     }
-    if (Transport.requiredBy(server.getProperties()).orElseThrow() == Transport.GRPC) {
-      // The TCP transport has its own timer, and replaces its own connections.
-      heartbeats.start();
-      reconnector.start();
-    }
     localReplicas.introduceAll();
     // Read the logs only after the port is open, because peers wait longer for a node that responds
     // than for a silent one.
@@ -252,7 +230,7 @@ public final class RaftNode implements LogNode {
     elections.start();
     unreadable.start();
     soleVoters.openAll();
-    gate.open();
+    opened = true;
     catalogReconciler.start();
     watch.start();
     replicaReconciler.start();
@@ -263,12 +241,7 @@ public final class RaftNode implements LogNode {
 
   private Parameters parameters() {
     Parameters parameters = new Parameters();
-    NodeServices services = new NodeServices(gate);
-    GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters,
-        (builder, types) -> services.customize(builder, types).addService(heartbeats.service()));
     leadership.putInto(parameters);
-    heartbeats.putInto(parameters);
     host.putInto(parameters);
     return parameters;
   }
@@ -282,22 +255,10 @@ public final class RaftNode implements LogNode {
         elections,
         unreadable,
         soleVoters,
-        reconnector,
         founding,
-        gate,
-        mismatch,
+        () -> opened,
+        incompatible,
         silent);
-  }
-
-  private void disconnect(RaftPeerId peer) {
-    heartbeats.disconnect(peer);
-    // Set the interrupt flag, or Ratis would wait up to 3 s for each channel's streams to end.
-    Thread.currentThread().interrupt();
-    try {
-      server.getServerRpc().handleException(peer, new IOException("it was unreachable"), true);
-    } finally {
-      Thread.interrupted();
-    }
   }
 
   private StateMachine machine(RaftGroupId group) {
@@ -333,7 +294,7 @@ public final class RaftNode implements LogNode {
         Stream.concat(
                 unreadable.details(),
                 Stream.of(
-                    mismatch.detail(System.nanoTime()),
+                    incompatible.detail(System.nanoTime()),
                     silent.detail(System.nanoTime()),
                     heap.refusalAsLeader().orElse(""),
                     repairs.overdue(),
@@ -377,8 +338,6 @@ public final class RaftNode implements LogNode {
       handOver.all(led.getOrDefault(true, List.of()));
       QueuedWrites.await(localReplicas.open(), WRITE_MAX, shutdown::isHurried);
     }
-    reconnector.close();
-    heartbeats.close();
     if (shutdown.isHurried()) {
       AbruptStop.run(server, spec.listen(), this::closeServer);
     } else {

@@ -53,8 +53,7 @@ final class StandingCalls implements AutoCloseable {
     }
     List<Map.Entry<RaftGroupId, PeerLogs>> asked = List.copyOf(peerLogsByGroup.entrySet());
     ByteString query =
-        Query.Standings.withCommits(asked.stream().map(e -> e.getKey().getUuid()).toList())
-            .encode();
+        new Query.Standings(asked.stream().map(e -> e.getKey().getUuid()).toList()).encode();
     List<PeerLogs> receivers = asked.stream().map(Map.Entry::getValue).toList();
     for (NodeId peer : peers) {
       CompletableFuture<?> before = inFlight.get(peer);
@@ -64,7 +63,7 @@ final class StandingCalls implements AutoCloseable {
           var unused =
               link.ask(
                   Names.catalog(spec.cluster()),
-                  new CommitNotice(spec.id(), committed).toQuery().encode());
+                  new Query.CommitNotice(spec.id(), committed).encode());
         }
         inFlight.put(
             peer,
@@ -79,7 +78,7 @@ final class StandingCalls implements AutoCloseable {
     long now = System.nanoTime();
     List<Standing> standings =
         reply != null && reply.isSuccess()
-            ? Standing.parse(reply.getMessage().getContent(), peerLogsByGroup.size())
+            ? Standing.parse(reply.getMessage().getContent())
             : List.of();
     for (int i = 0; i < peerLogsByGroup.size(); i++) {
       if (standings.size() == peerLogsByGroup.size()) {

@@ -13,8 +13,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * The callbacks through which a transport (gRPC or TCP) asks and notifies its node about replica
- * state that Ratis does not track. No method may block on routine requests.
+ * The callbacks through which the transport asks and notifies its node about replica state that
+ * Ratis does not track. No method may block on routine requests.
  */
 public interface ReplicaChecks {
   /**
@@ -48,9 +48,6 @@ public interface ReplicaChecks {
    */
   default void contacted(RaftServer.Division replica, RaftPeerId peer) {}
 
-  /** Called when a request to a peer has failed, or its sender has stopped waiting for it. */
-  default void unanswered(RaftPeerId peer) {}
-
   /** Called, perhaps repeatedly, while a connection to a peer has owed a reply for too long. */
   default void fellSilent(RaftPeerId peer) {}
 
@@ -69,8 +66,11 @@ public interface ReplicaChecks {
     return true;
   }
 
-  /** Called when a peer uses the other transport; {@code advice} goes in the status. */
-  default void transportMismatch(String advice) {}
+  /**
+   * Called when a node or client of an incompatible release connects; {@code advice} goes in the
+   * status.
+   */
+  default void incompatiblePeer(String advice) {}
 
   /** Called when a leader cannot read the entries that a follower needs. */
   default void appenderReadFailed(RaftGroupId group, IOException cause) {}

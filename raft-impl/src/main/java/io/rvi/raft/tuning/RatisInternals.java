@@ -33,7 +33,6 @@ public final class RatisInternals {
     }
     try {
       requireVersion();
-      JvmWideState.loadGrpc();
       Members.load();
       checked = true;
     } catch (IOException | ReflectiveOperationException | LinkageError e) {

@@ -4,10 +4,12 @@ import io.rvi.api.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** A request to a replica's state machine that does not change replicated state. */
@@ -39,8 +41,7 @@ public sealed interface Query {
   /**
    * Requests the {@link ReplicaStatus} of a group's replica on the receiving node. The reply is
    * empty if the node does not host the group. The query can be addressed to the catalog group,
-   * which stores the cluster's topics and which every node hosts. That matters on gRPC, where Ratis
-   * closes the whole stream if a request addresses a group that the node does not host.
+   * which stores the cluster's topics and which every node hosts.
    */
   record Status(UUID group) implements Query {
     @Override
@@ -53,7 +54,7 @@ public sealed interface Query {
    * Asks whether the receiving node leads a group and is ready to serve. The reply is the {@link
    * ReplicaStatus} if so, and is empty otherwise. Unlike {@link Status}, which counts all unapplied
    * records, this query adds no work for a replica that is replaying its log. Address it to the
-   * catalog group, for the reason given at {@link Status}.
+   * catalog group.
    */
   record Leading(UUID group) implements Query {
     @Override
@@ -82,8 +83,7 @@ public sealed interface Query {
   /**
    * Requests the last applied index of a group's replica on the receiving node. The reply is
    * encoded by {@link #answer}. It is empty if the node does not host the group or is not fit to
-   * become the group's leader. Address the query to the catalog group, for the reason given at
-   * {@link Status}.
+   * become the group's leader. Address the query to the catalog group.
    */
   record Applied(UUID group) implements Query {
     @Override
@@ -128,31 +128,10 @@ public sealed interface Query {
   /**
    * Asks a node about its replicas of several groups. The reply has one {@link Standing} per group,
    * in order. Address the query to the catalog group.
-   *
-   * <p>Version 2 of the query also requests each replica's last committed entry. Version 2 is
-   * marked by a reserved id at the end of the list, rather than by a new kind byte. A node of an
-   * earlier release can therefore still answer it, with a version 1 reply.
    */
   record Standings(List<UUID> groups) implements Query {
-    private static final UUID VERSION_2 = new UUID(0, 2);
-
-    /** Creates a version 1 query, unless the list ends with the reserved id. */
     public Standings {
       groups = List.copyOf(groups);
-    }
-
-    /** Creates a version 2 query. */
-    public static Standings withCommits(List<UUID> groups) {
-      return new Standings(Stream.concat(groups.stream(), Stream.of(VERSION_2)).toList());
-    }
-
-    /** Serializes the reply, in the version of this query. */
-    public ByteString answer(Function<UUID, Standing> standing) {
-      List<Standing> standings =
-          groups.stream().filter(id -> !id.equals(VERSION_2)).map(standing).toList();
-      return groups.contains(VERSION_2)
-          ? Standing.encodeWithCommits(standings)
-          : Standing.encode(standings);
     }
 
     @Override
@@ -170,6 +149,41 @@ public sealed interface Query {
         groups.add(new UUID(in.getLong(), in.getLong()));
       }
       return new Standings(groups);
+    }
+  }
+
+  /**
+   * Tells a peer the sender's commit points: for each group, the last entry that the sender holds
+   * and knows to be committed. A node pushes this notice, because its peers may be unable to
+   * connect to it. The reply is empty. Address the notice to the catalog group.
+   */
+  record CommitNotice(NodeId sender, Map<RaftGroupId, TermIndex> committed) implements Query {
+    public CommitNotice {
+      committed = Map.copyOf(committed);
+    }
+
+    @Override
+    public ByteString encode() {
+      ByteBuffer out = ByteBuffer.allocate(5 + 32 * committed.size());
+      out.put((byte) 11).putInt(sender.value());
+      committed.forEach(
+          (group, entry) -> {
+            UUID id = group.getUuid();
+            out.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
+            out.putLong(entry.getTerm()).putLong(entry.getIndex());
+          });
+      return ByteString.copyFrom(out.flip());
+    }
+
+    private static CommitNotice read(ByteBuffer in) {
+      NodeId sender = new NodeId(in.getInt());
+      Map<RaftGroupId, TermIndex> committed = new HashMap<>();
+      while (in.hasRemaining()) {
+        committed.put(
+            RaftGroupId.valueOf(new UUID(in.getLong(), in.getLong())),
+            TermIndex.valueOf(in.getLong(), in.getLong()));
+      }
+      return new CommitNotice(sender, committed);
     }
   }
 
@@ -215,6 +229,7 @@ public sealed interface Query {
       case 8 -> new Origin(StandardCharsets.UTF_8.decode(in).toString());
       case 9 -> Standings.read(in);
       case 10 -> new Obstacle(new UUID(in.getLong(), in.getLong()));
+      case 11 -> CommitNotice.read(in);
       case LINEARIZABLE -> {
         if (in.hasRemaining() && in.get(in.position()) == LINEARIZABLE) {
           throw new IllegalArgumentException("a linearizable query of a linearizable query");

@@ -23,13 +23,8 @@ public record ReadReply(
     List<byte[]> payloads,
     String complaint,
     long startOffset) {
-  /**
-   * The marker of version 2. If the start offset is above 0, this marker and the offset are
-   * appended to a version 1 reply. Earlier clients ignore both.
-   */
-  private static final byte VERSION_2 = 2;
 
-  private static final int HEADER_BYTES = 1 + 8 + 4;
+  private static final int HEADER_BYTES = 1 + 8 + 8 + 4;
 
   /** Whether a read succeeded. */
   public enum Verdict {
@@ -69,23 +64,20 @@ public record ReadReply(
     this(verdict, highWatermark, payloads, complaint, 0);
   }
 
-  /** Serializes the verdict, high watermark and count, then each payload's length and bytes. */
+  /** Serializes the verdict, both offsets and the count, then each payload's length and bytes. */
   public ByteString encode() {
     List<byte[]> parts =
         verdict == Verdict.FAILED
             ? List.of(ByteString.copyFromUtf8(complaint).toByteArray())
             : payloads;
-    int size = HEADER_BYTES + (startOffset > 0 ? 1 + 8 : 0);
+    int size = HEADER_BYTES;
     for (byte[] part : parts) {
       size += 4 + part.length;
     }
     ByteBuffer out = ByteBuffer.allocate(size);
-    out.put(verdict.code()).putLong(highWatermark).putInt(parts.size());
+    out.put(verdict.code()).putLong(highWatermark).putLong(startOffset).putInt(parts.size());
     for (byte[] part : parts) {
       out.putInt(part.length).put(part);
-    }
-    if (startOffset > 0) {
-      out.put(VERSION_2).putLong(startOffset);
     }
     return UnsafeByteOperations.unsafeWrap(out.array());
   }
@@ -95,6 +87,7 @@ public record ReadReply(
     ByteBuffer in = bytes.asReadOnlyByteBuffer();
     Verdict verdict = Verdict.of(in.get());
     long highWatermark = in.getLong();
+    long startOffset = in.getLong();
     int count = in.getInt();
     List<byte[]> parts = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
@@ -102,7 +95,6 @@ public record ReadReply(
       in.get(part);
       parts.add(part);
     }
-    long startOffset = in.hasRemaining() && in.get() == VERSION_2 ? in.getLong() : 0;
     return verdict == Verdict.FAILED
         ? new ReadReply(
             verdict, highWatermark, List.of(), ByteString.copyFrom(parts.get(0)).toStringUtf8())

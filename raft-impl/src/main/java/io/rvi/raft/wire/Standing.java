@@ -28,14 +28,7 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
   /** The standing of a node that is about to create its replica, and so has no log yet. */
   public static final Standing PLANNED = new Standing(Role.PLANNED, 0, 0, -1);
 
-  private static final int BYTES = 1 + 3 * 8;
-  private static final int COMMIT_BYTES = 2 * 8;
-
-  /**
-   * The byte that precedes the committed entries in a version 2 reply. It differs from the ordinal
-   * of every role.
-   */
-  private static final byte COMMITS_FOLLOW = -2;
+  private static final int BYTES = 1 + 5 * 8;
 
   private static final List<Role> ROLES = List.of(Role.values());
 
@@ -74,12 +67,13 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
     return TermIndex.valueOf(lastTerm, lastIndex);
   }
 
-  /** Serializes a version 1 reply, which omits the committed entries. */
+  /** Serializes the reply to {@link Query.Standings}. */
   public static ByteString encode(List<Standing> standings) {
     ByteBuffer out = ByteBuffer.allocate(BYTES * standings.size());
     for (Standing standing : standings) {
       out.put((byte) ROLES.indexOf(standing.role())).putLong(standing.term());
       out.putLong(standing.lastTerm()).putLong(standing.lastIndex());
+      out.putLong(standing.committed().getTerm()).putLong(standing.committed().getIndex());
     }
     return ByteString.copyFrom(out.flip());
   }
@@ -89,33 +83,13 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
     ByteBuffer in = bytes.asReadOnlyByteBuffer();
     List<Standing> standings = new ArrayList<>();
     while (in.hasRemaining()) {
-      standings.add(new Standing(ROLES.get(in.get()), in.getLong(), in.getLong(), in.getLong()));
-    }
-    return standings;
-  }
-
-  /** Serializes a version 2 reply: a version 1 reply, a marker, and the committed entries. */
-  static ByteString encodeWithCommits(List<Standing> standings) {
-    ByteBuffer out = ByteBuffer.allocate(1 + COMMIT_BYTES * standings.size()).put(COMMITS_FOLLOW);
-    for (Standing standing : standings) {
-      out.putLong(standing.committed().getTerm()).putLong(standing.committed().getIndex());
-    }
-    return encode(standings).concat(ByteString.copyFrom(out.flip()));
-  }
-
-  /**
-   * Parses the first {@code count} standings from a reply of either version. Returns an empty list
-   * if the reply is too short.
-   */
-  public static List<Standing> parse(ByteString bytes, int count) {
-    if (bytes.size() < BYTES * count) {
-      return List.of();
-    }
-    List<Standing> standings = parse(bytes.substring(0, BYTES * count));
-    ByteBuffer rest = bytes.substring(BYTES * count).asReadOnlyByteBuffer();
-    if (rest.hasRemaining() && rest.get() == COMMITS_FOLLOW) {
-      standings.replaceAll(
-          one -> one.withCommitted(TermIndex.valueOf(rest.getLong(), rest.getLong())));
+      standings.add(
+          new Standing(
+              ROLES.get(in.get()),
+              in.getLong(),
+              in.getLong(),
+              in.getLong(),
+              TermIndex.valueOf(in.getLong(), in.getLong())));
     }
     return standings;
   }

@@ -3,8 +3,10 @@ package io.rvi.raft.bench;
 import io.rvi.api.LogClient;
 import io.rvi.contract.FreePorts;
 import io.rvi.raft.RaftBackend;
+import io.rvi.raft.config.RaftSettings;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.Endpoint;
+import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.io.BufferedReader;
 import java.io.File;
@@ -12,7 +14,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Runs nodes in separate processes on free ports. Closing them also deletes their data. */
 final class BenchNodes implements AutoCloseable {
-  private final Variant variant;
+  private final Map<String, String> settings;
   private final List<String> flags;
   private final Path root;
   private final String ports;
@@ -32,20 +33,15 @@ final class BenchNodes implements AutoCloseable {
   /**
    * Prepares the nodes without starting them.
    *
-   * @param variant the variant that the nodes run
+   * @param settings the settings that override the backend's defaults
    * @param nodes the number of nodes
    * @param flags the JVM options of each node
    */
-  BenchNodes(Variant variant, int nodes, String... flags) throws IOException {
-    this.variant = variant;
+  BenchNodes(Map<String, String> settings, int nodes, String... flags) throws IOException {
+    this.settings = settings;
     this.flags = List.of(flags);
     this.root = Files.createTempDirectory("raft-bench-");
     this.ports = String.join(",", freePorts(nodes));
-  }
-
-  /** Returns the nodes' addresses, formatted as an argument of {@link BenchProcess}. */
-  String ports() {
-    return ports;
   }
 
   /** Starts a node and waits until it is ready. */
@@ -67,7 +63,7 @@ final class BenchNodes implements AutoCloseable {
 
   private void spawn(int id) throws IOException {
     Path dir = Files.createDirectories(root.resolve("n" + id));
-    running.put(id, launch(variant, flags, "node", ports, dir.toString(), Integer.toString(id)));
+    running.put(id, launch(ports, dir.toString(), Integer.toString(id)));
   }
 
   private void awaitReady(int id) throws IOException {
@@ -97,66 +93,36 @@ final class BenchNodes implements AutoCloseable {
     return Footprint.decode(expect(node, "footprint"));
   }
 
-  /** Adds a group to all nodes, which must run bare Ratis. */
-  void addGroup() throws IOException {
-    for (Process node : running.values()) {
-      node.getOutputStream().write(BenchProcess.ADD_GROUP);
-      node.getOutputStream().flush();
-    }
-    for (Process node : running.values()) {
-      expect(node, "added");
-    }
-  }
-
-  /** Returns the total CPU time of the running nodes. */
-  Duration cpu() {
-    return running.values().stream()
-        .map(process -> process.info().totalCpuDuration().orElseThrow())
-        .reduce(Duration.ZERO, Duration::plus);
-  }
-
   LogClient connect() throws StartException {
     List<Endpoint> nodes = Arrays.stream(ports.split(",", -1)).map(Endpoint::parse).toList();
     return new RaftBackend()
         .connect(
             new ClientSpec(
-                "bench", "bench", BenchProcess.byId(nodes), BenchProcess.settings(variant)));
+                "bench",
+                "bench",
+                BenchProcess.byId(nodes),
+                Settings.resolve(RaftSettings.all(), settings)));
   }
 
   /** Starts a {@link BenchProcess} in a new JVM. */
-  static Process launch(Variant variant, List<String> flags, String role, String... arguments)
-      throws IOException {
+  private Process launch(String... arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags);
-    command.addAll(List.of("-cp", classPath(variant)));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(BenchProcess.class.getName());
-    command.addAll(List.of(role, variant.encode()));
     command.addAll(List.of(arguments));
+    settings.forEach((key, value) -> command.addAll(List.of(key, value)));
     return new ProcessBuilder(command)
         .redirectError(ProcessBuilder.Redirect.appendTo(new File("/dev/null")))
         .start();
   }
 
   /**
-   * Returns the class path for a variant. Ratis uses the first metrics implementation that it
-   * finds, so a variant that runs bare Ratis gets Ratis's default implementation first.
-   */
-  private static String classPath(Variant variant) {
-    List<String> entries =
-        new ArrayList<>(
-            List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
-    if (variant.bare()) {
-      entries.sort(Comparator.comparing(entry -> !entry.contains("ratis-metrics-default")));
-    }
-    return String.join(File.pathSeparator, entries);
-  }
-
-  /**
    * Reads a process's output up to the next line that starts with {@code word}, and returns that
    * line.
    */
-  static String expect(Process process, String word) throws IOException {
+  private static String expect(Process process, String word) throws IOException {
     BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
     for (String line = out.readLine(); line != null; line = out.readLine()) {
       if (line.startsWith(word)) {

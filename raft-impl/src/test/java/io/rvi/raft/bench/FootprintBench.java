@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Measures the memory use of nodes, and how long they take to restart or catch up. The arguments
- * are {@code partitions COUNT MIB_EACH}, {@code bare-idle GROUPS SECONDS}, {@code reopen TIMES},
- * {@code restart MIB RECORD_BYTES} or {@code catchup SECONDS KIB_PER_SECOND RECORD_BYTES}.
+ * are {@code partitions COUNT MIB_EACH}, {@code reopen TIMES}, {@code restart MIB RECORD_BYTES} or
+ * {@code catchup SECONDS KIB_PER_SECOND RECORD_BYTES}.
  */
 final class FootprintBench {
   private static final int NODES = 3;
@@ -28,20 +28,17 @@ final class FootprintBench {
   private static final int TICKS_PER_SECOND = 10;
   private static final int WARM_UP_S = 10;
   private static final int LOOK_EVERY_S = 60;
-  private static final int GRPC_IDLE_S = 65;
+  private static final int POOL_IDLE_S = 65;
 
   /** Long timeouts that avoid unnecessary elections, even on a busy machine. */
   private static final Map<String, String> CALM =
       Map.of("failureDetection", "5s", "request.deadline", "300s");
 
-  private static final Variant OURS = Variant.ours("rvi", WINDOW, CALM);
-
   /**
-   * The variant for restart measurements. It keeps the default failure detection time, so that a
+   * The settings for restart measurements. They keep the default failure detection time, so that a
    * restart waits for an election as long as it normally would.
    */
-  private static final Variant RESTARTED =
-      Variant.ours("rvi", WINDOW, Map.of("request.deadline", "60s"));
+  private static final Map<String, String> RESTARTED = Map.of("request.deadline", "60s");
 
   private FootprintBench() {}
 
@@ -50,7 +47,6 @@ final class FootprintBench {
     int amount = Integer.parseInt(arguments[1]);
     switch (arguments[0]) {
       case "partitions" -> partitions(amount, Integer.parseInt(arguments[2]));
-      case "bare-idle" -> bareIdle(amount, Integer.parseInt(arguments[2]));
       case "reopen" -> reopen(amount);
       case "restart" -> restart(amount, Integer.parseInt(arguments[2]));
       case "catchup" ->
@@ -61,7 +57,7 @@ final class FootprintBench {
   }
 
   private static void partitions(int count, int mibEach) throws Exception {
-    try (BenchNodes nodes = new BenchNodes(OURS, NODES, "-Xmx1g")) {
+    try (BenchNodes nodes = new BenchNodes(CALM, NODES, "-Xmx1g")) {
       nodes.startAll();
       print("no partition: %s", nodes.footprint(1));
       try (LogClient client = nodes.connect()) {
@@ -87,31 +83,6 @@ final class FootprintBench {
     }
   }
 
-  /**
-   * Measures what plain Ratis spends on heartbeats and timers, with this backend's default
-   * settings.
-   */
-  private static void bareIdle(int groups, int seconds) throws Exception {
-    Variant bare = Variant.bare("bare", 1, Map.of());
-    try (BenchNodes nodes =
-        new BenchNodes(bare, NODES, "-Xms512m", "-Xmx512m", "-XX:+UseSerialGC")) {
-      nodes.startAll();
-      long adding = System.nanoTime();
-      for (int added = 1; added < groups; added++) {
-        nodes.addGroup();
-      }
-      print("opened %d groups in %d ms", groups, millisSince(adding));
-      for (int second = 0; second < seconds; second += WARM_UP_S) {
-        long beforeMs = nodes.cpu().toMillis();
-        long start = System.nanoTime();
-        TimeUnit.SECONDS.sleep(WARM_UP_S);
-        long percent = 100 * (nodes.cpu().toMillis() - beforeMs) / millisSince(start);
-        print("from second %d: the nodes together use %d%% of a core", second, percent);
-      }
-      print("n1: %s", nodes.footprint(1));
-    }
-  }
-
   private static void reopen(int times) throws Exception {
     for (int i = 1; i <= times; i++) {
       try (ContractCluster cluster =
@@ -124,10 +95,11 @@ final class FootprintBench {
         print("closed %3d times: %s", i, Footprint.now());
       }
     }
-    // gRPC's pool grows to the peak number of busy threads, and releases them only after they have
+    // A cached pool grows to the peak number of busy threads, and releases them only after they
+    // have
     // been idle for a minute.
-    TimeUnit.SECONDS.sleep(GRPC_IDLE_S);
-    print("%d s later: %s", GRPC_IDLE_S, Footprint.now());
+    TimeUnit.SECONDS.sleep(POOL_IDLE_S);
+    print("%d s later: %s", POOL_IDLE_S, Footprint.now());
   }
 
   private static void restart(int mib, int recordBytes) throws Exception {
@@ -154,7 +126,7 @@ final class FootprintBench {
    * and the catch-up.
    */
   private static void catchUp(int seconds, int kibPerSecond, int recordBytes) throws Exception {
-    try (BenchNodes nodes = new BenchNodes(OURS, NODES, "-Xmx512m");
+    try (BenchNodes nodes = new BenchNodes(CALM, NODES, "-Xmx512m");
         LogClient client = nodes.connect()) {
       nodes.startAll();
       client.createTopic("t", 1, NODES).get();

@@ -72,12 +72,10 @@ final class RatisPropertiesTest {
         server(
             Map.of(
                 "raft.server.rpc.timeout.min", "1s",
-                "raft.server.rpc.timeout.max", "3s",
-                "raft.server.log.appender.wait-time.min", "0ms"));
+                "raft.server.rpc.timeout.max", "3s"));
 
     assertThat(RaftServerConfigKeys.Rpc.timeoutMin(properties).toIntExact(MS)).isEqualTo(1_000);
     assertThat(RaftServerConfigKeys.Rpc.requestTimeout(properties).toIntExact(MS)).isEqualTo(3_000);
-    assertThat(RaftServerConfigKeys.Log.Appender.waitTimeMin(properties).toIntExact(MS)).isZero();
   }
 
   @Test

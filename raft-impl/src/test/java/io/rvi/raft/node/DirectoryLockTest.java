@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.rvi.api.NodeId;
+import io.rvi.contract.internal.OtherProcess;
+import io.rvi.raft.RaftBackend;
 import io.rvi.spi.StartException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,13 +28,13 @@ final class DirectoryLockTest {
     assertThatExceptionOfType(StartException.class)
         .isThrownBy(() -> NodeDirectory.open(root, "c", ONE, NODES));
     assertThatExceptionOfType(IOException.class)
-        .isThrownBy(() -> NodeDirectory.requireUnused(root))
+        .isThrownBy(() -> new RaftBackend().readOffline(root, "t", 0))
         .withMessageContaining("in use");
 
     // then
-    assertThat(isFreeToAnotherProcess()).isFalse();
+    assertThat(OtherProcess.canLock(root.resolve("lock"))).isFalse();
     running.close();
-    assertThat(isFreeToAnotherProcess()).isTrue();
+    assertThat(OtherProcess.canLock(root.resolve("lock"))).isTrue();
   }
 
   @Test
@@ -52,33 +51,5 @@ final class DirectoryLockTest {
     assertThatExceptionOfType(StartException.class)
         .isThrownBy(() -> NodeDirectory.open(root, "c", ONE, NODES));
     second.close();
-  }
-
-  private boolean isFreeToAnotherProcess() throws Exception {
-    Path classes = Path.of(Probe.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    List<String> command =
-        List.of(
-            ProcessHandle.current().info().command().orElseThrow(),
-            "-cp",
-            classes.toString(),
-            Probe.class.getName(),
-            DirectoryLock.fileOf(root).toString());
-    int code = new ProcessBuilder(command).inheritIO().start().waitFor();
-    assertThat(code).isBetween(Probe.FREE, Probe.HELD);
-    return code == Probe.FREE;
-  }
-
-  /** Another process that tries to lock a file. */
-  static final class Probe {
-    static final int FREE = 10;
-    static final int HELD = 11;
-
-    private Probe() {}
-
-    public static void main(String[] arguments) throws IOException {
-      try (FileChannel file = FileChannel.open(Path.of(arguments[0]), StandardOpenOption.WRITE)) {
-        System.exit(file.tryLock() == null ? HELD : FREE);
-      }
-    }
   }
 }

@@ -23,7 +23,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -47,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RoleThreadsTest {
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
+  private final Endpoint endpoint = FreePorts.next();
   private final RaftGroupId group = RaftGroupId.valueOf(UUID.randomUUID());
   private final CompletableFuture<Void> held = new CompletableFuture<>();
   private final CompletableFuture<Void> released = new CompletableFuture<>();
@@ -138,7 +138,6 @@ final class RoleThreadsTest {
   }
 
   private RaftProperties properties() {
-    Endpoint endpoint = FreePorts.next();
     RaftProperties properties =
         RatisProperties.server(Settings.resolve(RaftSettings.all(), Map.of()), 1, endpoint);
     RatisProperties.storage(properties, data);
@@ -147,8 +146,8 @@ final class RoleThreadsTest {
 
   private RaftServer.Division start(RaftProperties properties, StateMachine machine)
       throws IOException {
-    String address = "127.0.0.1:" + GrpcConfigKeys.Server.port(properties);
-    RaftPeer peer = RaftPeer.newBuilder().setId("n1").setAddress(address).build();
+
+    RaftPeer peer = RaftPeer.newBuilder().setId("n1").setAddress(endpoint.toString()).build();
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(peer.getId())

@@ -22,18 +22,8 @@ public final class FaultRun {
   }
 
   /**
-   * Runs one trial. A failure is returned in the finding rather than thrown, so that the remaining
-   * trials can run.
-   *
-   * @param history the file to write the history to; its directory must exist
-   */
-  public FaultFinding run(FaultStep step, Path history) throws InterruptedException {
-    return run(step, history, reason -> false);
-  }
-
-  /**
-   * Like {@link #run(FaultStep, Path)}, but may try again if the trial is void before its first
-   * fault.
+   * Runs a trial, writes its history and judges it. It may try again if the trial is void before
+   * its first fault.
    *
    * @param replaces receives the reason for such an attempt, and returns whether to try again; if
    *     so, it must have moved the history aside

@@ -7,5 +7,12 @@ package io.rvi.bench.config;
  * @param text the value as it would be written in a file
  * @param origin where the value came from
  * @param meaning a description of the key
+ * @param isShareable whether a bundle may hold the value
  */
-public record Assignment(String key, String text, Origin origin, String meaning) {}
+public record Assignment(
+    String key, String text, Origin origin, String meaning, boolean isShareable) {
+  /** Creates an assignment that is only for display. */
+  public Assignment(String key, String text, Origin origin, String meaning) {
+    this(key, text, origin, meaning, false);
+  }
+}

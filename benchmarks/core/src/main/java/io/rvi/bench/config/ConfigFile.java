@@ -1,6 +1,5 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.SharedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -40,14 +39,6 @@ public final class ConfigFile {
       complaint = "cannot be read: " + e.getMessage();
     }
     throw new ConfigException("file " + path + ": " + complaint);
-  }
-
-  /**
-   * Returns a copy that is safe to share, in which secrets are hidden. A file that cannot hold a
-   * secret is copied unchanged. The configuration must be valid.
-   */
-  public ConfigFile withoutSecrets() {
-    return new ConfigFile(path, SharedFile.of(this));
   }
 
   /** The path as given. */

@@ -6,6 +6,7 @@ import io.rvi.bench.config.internal.GivenValues;
 import io.rvi.bench.config.internal.GivenValues.Sourced;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
+import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.config.internal.MinInSyncSweep;
 import io.rvi.bench.config.internal.OneJvm;
@@ -23,6 +24,7 @@ import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.secret.Secrets;
+import io.rvi.bench.lab.internal.secret.Shareable;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -522,10 +524,26 @@ final class ConfigLayers implements HostKeys.Values {
                   : isShown(key, setting, selected)) {
                 Sourced sourced = sourced(key, setting);
                 assignments.add(
-                    new Assignment(key, sourced.text(), sourced.origin(), setting.meaning()));
+                    new Assignment(
+                        key,
+                        sourced.text(),
+                        sourced.origin(),
+                        setting.meaning(),
+                        isShareable(key, setting, sourced)));
               }
             });
     return assignments;
+  }
+
+  private boolean isShareable(String key, Setting<?> setting, Sourced value) {
+    if (!value.origin().isUsers() || value.text().equals(setting.defaultText())) {
+      return true;
+    }
+    return key.equals(setting.key())
+        ? !KeyChecks.isFreeText(setting)
+        : available.stream()
+            .filter(backend -> key.equals(backend.name() + "." + setting.key()))
+            .anyMatch(backend -> Shareable.admits(backend, setting.key(), value.text()));
   }
 
   /**

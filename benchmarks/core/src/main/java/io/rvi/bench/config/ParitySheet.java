@@ -244,7 +244,7 @@ public record ParitySheet(List<Row> rows) {
     List<Integer> all = EffectiveSettings.nodeCounts(config, backend);
     List<Integer> counts = all.stream().filter(nodes -> nodes > 1 || all.size() == 1).toList();
     for (Flush flush : new BackendSupport(backend).among(config.grid().flushes())) {
-      Settings settings = given.with(CommonSettings.FLUSH, flush);
+      Settings settings = new BackendSupport(backend).withFlush(given, flush);
       for (int nodes : counts) {
         backend
             .effective(settings, nodes)

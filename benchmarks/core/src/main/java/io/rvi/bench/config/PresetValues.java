@@ -20,13 +20,12 @@ import java.util.TreeMap;
 /** Adapts a preset to the user's keys, and decides whether its nodes run in this JVM. */
 final class PresetValues {
   /**
-   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The
-   * default run ({@link #FIRST_LOOK_NODES}) adds three more nodes per backend, which run with
-   * fsync.
+   * The number of nodes that the preset {@code brief} runs in this JVM: five of each design. The
+   * default run ({@link #FIRST_LOOK_NODES}) has only three nodes of ISR without fsync.
    */
-  private static final int BRIEF_NODES = 10;
+  private static final int BRIEF_NODES = 15;
 
-  private static final int FIRST_LOOK_NODES = 16;
+  private static final int FIRST_LOOK_NODES = 13;
 
   private static final Set<String> FIRST_LOOK_KEYS =
       Set.of("preset", "backend", "replicas", "seed", "output", "work");

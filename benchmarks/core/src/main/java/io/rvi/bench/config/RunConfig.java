@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
@@ -21,13 +22,12 @@ import java.util.TreeMap;
  * @param grid the dimensions of the cells
  * @param allowed the settings in which the backends may differ, although a fair comparison normally
  *     requires them to be equal; may be empty
- * @param load the load of each cell
- * @param experiments the selected experiments and their settings
+ * @param clusterSizes the sizes that the clusters of the selected experiments can have, ascending
+ * @param flushes the flush classes of the selected experiments, ascending
  * @param topology where the nodes run
  * @param zookeeper the connect string of an existing ensemble, or {@link RunKeys#OWN_ZOOKEEPER}
- * @param nodeHeapBytes {@link #heapBytes}, capped at {@link Integer#MAX_VALUE}
+ * @param heapBytes the heap size of each node that has its own JVM
  * @param optimizingCompiler whether the JVMs of nodes under load use C2
- * @param jmh whether JMH also runs a closed-loop append benchmark on each backend
  * @param faults the faults to inject into a separate cluster of each cell; may be empty
  * @param repetitions how often each cell runs on a fresh cluster; each repetition is one
  *     statistical sample
@@ -42,13 +42,12 @@ public record RunConfig(
     Preset preset,
     Grid grid,
     List<String> allowed,
-    LoadShape load,
-    ExperimentChoice experiments,
+    List<Integer> clusterSizes,
+    List<Flush> flushes,
     Topology topology,
     String zookeeper,
-    int nodeHeapBytes,
+    long heapBytes,
     boolean optimizingCompiler,
-    boolean jmh,
     FaultSchedule faults,
     int repetitions,
     long seed,
@@ -63,6 +62,8 @@ public record RunConfig(
   /** Copies the collections and checks that each backend has its settings. */
   public RunConfig {
     allowed = List.copyOf(allowed);
+    clusterSizes = List.copyOf(clusterSizes);
+    flushes = List.copyOf(flushes);
     settings = Map.copyOf(new TreeMap<>(settings));
     assignments = List.copyOf(assignments);
     deviations = List.copyOf(deviations);
@@ -70,46 +71,6 @@ public record RunConfig(
       throw new IllegalArgumentException(
           "settings of " + settings.keySet() + " for backends " + grid.backends());
     }
-  }
-
-  /** A configuration without deviations. */
-  public RunConfig(
-      Preset preset,
-      Grid grid,
-      List<String> allowed,
-      LoadShape load,
-      ExperimentChoice experiments,
-      Topology topology,
-      String zookeeper,
-      int nodeHeapBytes,
-      boolean optimizingCompiler,
-      boolean jmh,
-      FaultSchedule faults,
-      int repetitions,
-      long seed,
-      Map<String, Settings> settings,
-      Path output,
-      Path work,
-      List<Assignment> assignments) {
-    this(
-        preset,
-        grid,
-        allowed,
-        load,
-        experiments,
-        topology,
-        zookeeper,
-        nodeHeapBytes,
-        optimizingCompiler,
-        jmh,
-        faults,
-        repetitions,
-        seed,
-        settings,
-        output,
-        work,
-        assignments,
-        List.of());
   }
 
   /** The settings of one backend, without the cell's flush class. */
@@ -127,22 +88,12 @@ public record RunConfig(
    */
   public Duration faultLoad() {
     Duration healed = faults.length().plus(AFTER_LAST_HEAL);
-    return healed.compareTo(load.duration()) < 0 ? load.duration() : healed;
+    return healed.compareTo(value(RunKeys.DURATION)) < 0 ? value(RunKeys.DURATION) : healed;
   }
 
   /** The payload sizes to measure, in ascending order. */
   public List<Integer> recordSizes() {
-    List<Integer> listed = value(RunKeys.RECORD_BYTES).stream().sorted().toList();
-    // A program that builds its own configuration may set the load's record size without setting
-    // the key. The load's size then wins.
-    return listed.get(0) == load.recordBytes() ? listed : List.of(load.recordBytes());
-  }
-
-  /** The heap size of each node that has its own JVM. */
-  public long heapBytes() {
-    return nodeHeapBytes < Integer.MAX_VALUE
-        ? nodeHeapBytes
-        : Math.max(nodeHeapBytes, value(RunKeys.NODE_HEAP));
+    return value(RunKeys.RECORD_BYTES).stream().sorted().toList();
   }
 
   /** The factor by which the JIT compilation thresholds of nodes under load are multiplied. */

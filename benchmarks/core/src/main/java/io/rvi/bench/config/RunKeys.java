@@ -74,9 +74,9 @@ public final class RunKeys {
       new Setting<>(
           "flush",
           KeyChecks.listOf(SettingType.oneOf(Flush.class)),
-          "none",
-          "The flush classes to measure: none (without fsync), group (with fsync) or each (one fsync"
-              + " per request). The first class in the list runs at every replica count.",
+          "group",
+          "The flush classes to measure: group (with fsync, in each backend's cheapest way), each (one fsync"
+              + " per request) or none (without fsync). The first class in the list runs at every replica count.",
           KeyChecks::validateList);
 
   static final Setting<List<Integer>> FLUSH_REPLICAS =
@@ -117,7 +117,7 @@ public final class RunKeys {
           "Appends per second in the open-loop load. A design that misses this rate gets no"
               + " latency.");
 
-  static final Setting<Duration> WARMUP =
+  public static final Setting<Duration> WARMUP =
       new Setting<>(
           "warmup",
           SettingType.DURATION,
@@ -126,7 +126,7 @@ public final class RunKeys {
               + " the warm-up has exactly this length.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
-  static final Setting<Duration> WARMUP_MAX =
+  public static final Setting<Duration> WARMUP_MAX =
       new Setting<>(
           "warmupMax",
           SettingType.DURATION,
@@ -136,7 +136,7 @@ public final class RunKeys {
               + " fixed length of warmup.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
-  static final Setting<Duration> DURATION =
+  public static final Setting<Duration> DURATION =
       new Setting<>(
           "duration",
           SettingType.DURATION,
@@ -145,7 +145,7 @@ public final class RunKeys {
               + " also set log.retention.bytes.",
           value -> value.toMillis() < 1_000 || value.toHours() > 24 ? "must be 1s to 24h" : "");
 
-  static final Setting<Duration> RESUME_MAX =
+  public static final Setting<Duration> RESUME_MAX =
       new Setting<>(
           "resumeMax",
           SettingType.DURATION,
@@ -154,14 +154,6 @@ public final class RunKeys {
               + " count as stopped. If theory says that writes resume, the wait is ten times as"
               + " long, up to a minute.",
           value -> value.toMillis() < 1_000 || value.toSeconds() > 60 ? "must be 1s to 60s" : "");
-
-  static final Setting<Boolean> JMH =
-      Setting.of(
-          "jmh",
-          SettingType.BOOLEAN,
-          "false",
-          "Whether to also run the JMH benchmark AppendLatency and store its JSON. This adds one"
-              + " warm-up per backend.");
 
   static final Setting<Integer> REPETITIONS =
       KeyChecks.range(
@@ -233,7 +225,7 @@ public final class RunKeys {
     all.addAll(List.of(REPLICAS, FLUSH, FLUSH_REPLICAS, RECORD_BYTES, RATE_PER_SECOND));
     all.addAll(WorkloadKeys.LAYOUT);
     all.add(WorkloadKeys.FILE);
-    all.addAll(List.of(WARMUP, WARMUP_MAX, DURATION, RESUME_MAX, JMH, REPETITIONS));
+    all.addAll(List.of(WARMUP, WARMUP_MAX, DURATION, RESUME_MAX, REPETITIONS));
     all.add(TOPOLOGY);
     all.addAll(HostKeys.ALL);
     all.addAll(List.of(ZOOKEEPER, NODE_HEAP, OPTIMIZING_COMPILER, COMPILE_THRESHOLD_PERCENT));

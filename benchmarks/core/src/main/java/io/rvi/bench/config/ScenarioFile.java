@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.GivenValues;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyChecks;
@@ -49,7 +50,7 @@ public record ScenarioFile(
     Map<String, String> effective,
     List<String> assumed,
     List<String> assumedLimits) {
-  private static final String MAJORITY = ExperimentChoice.MAJORITY;
+  private static final String MAJORITY = CellKeys.MAJORITY;
   private static final int ASSUMED_HEADROOM = 10;
 
   private static final Setting<List<Integer>> REPLICAS =
@@ -135,33 +136,8 @@ public record ScenarioFile(
   }
 
   /**
-   * Creates a scenario file whose assumed limits are derived from the text of {@code assumed}, as
-   * in earlier releases.
-   *
-   * @deprecated use {@link #read(Path)}, which derives the limits from the keys in the file
-   */
-  @Deprecated
-  public ScenarioFile(
-      List<Integer> replicas,
-      Scenario scenario,
-      Map<String, String> effective,
-      List<String> assumed) {
-    this(
-        replicas,
-        scenario,
-        effective,
-        assumed,
-        limits(key -> assumed.stream().anyMatch(one -> one.startsWith(key))));
-  }
-
-  /** Reads and checks a YAML file, or throws a {@link ConfigException} with the key and remedy. */
-  public static ScenarioFile read(Path file) {
-    return read(file, note -> {});
-  }
-
-  /**
-   * Like {@link #read(Path)}, but also reports keys that have no effect or that conflict with each
-   * other.
+   * Reads a scenario. It passes {@code notes} a line about keys that have no effect or that
+   * conflict with each other.
    */
   public static ScenarioFile read(Path file, Consumer<String> notes) {
     List<Input> inputs =

@@ -16,7 +16,8 @@ final class UpstreamDefaults {
   static final Map<String, String> KAFKA =
       Map.ofEntries(
           // Kafka leaves flushing to the operating system unless log.flush.interval.* are set.
-          Map.entry("flush", "none"),
+          Map.entry("flush", "group, none"),
+          Map.entry("deployments", "isr/none"),
           Map.entry("isr.zookeeper.session.timeout", "18s"),
           Map.entry("isr.replica.lag.time.max", "30s"),
           Map.entry("isr.replica.fetch.wait.max", "500ms"),
@@ -35,11 +36,8 @@ final class UpstreamDefaults {
   /** The defaults of Apache Ratis 3.3.0. */
   static final Map<String, String> RATIS =
       Map.ofEntries(
-          // Ratis acknowledges after an fsync unless unsafe-flush is enabled. The flush class
-          // "none" runs too, so that this preset keeps the result ids of its earlier versions.
+          // Ratis acknowledges after an fsync unless unsafe-flush is enabled.
           Map.entry("flush", "group, none"),
-          Map.entry("raft.appender.eager", "false"),
-          Map.entry("raft.appender.shared", "false"),
           Map.entry("raft.log.background.fsync", "true"),
           Map.entry("raft.raft.server.log.segment.size.max", "32MiB"),
           Map.entry("raft.raft.server.rpc.timeout.min", "150ms"),

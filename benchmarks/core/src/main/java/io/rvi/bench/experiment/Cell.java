@@ -93,7 +93,9 @@ public record Cell(
      * After all in-sync replicas have crashed, the backend elects the last leader, even if that
      * replica has lost records.
      */
-    ELECTS_LAST_LEADER
+    ELECTS_LAST_LEADER,
+    /** The backend has no group commit, so with {@code flush=group} it syncs each request. */
+    NO_GROUP_COMMIT
   }
 
   /** Creates a cell, and asks its backend for the declaration that applies to these settings. */
@@ -183,6 +185,11 @@ public record Cell(
   /** Whether this cell's backend declared the trait. */
   public boolean has(Trait trait) {
     return declaration.traits().contains(trait);
+  }
+
+  /** Returns how the backend really syncs, which differs if it has no group commit. */
+  public Flush flushInEffect() {
+    return flush == Flush.GROUP && has(Trait.NO_GROUP_COMMIT) ? Flush.EACH : flush;
   }
 
   /**

@@ -17,7 +17,8 @@ public final class CellCluster {
   public static ClusterSpec spec(Cell cell) {
     Map<String, String> settings = new TreeMap<>(cell.settings());
     settings.put(
-        CommonSettings.FLUSH.key(), CommonSettings.FLUSH.type().writer().apply(cell.flush()));
+        CommonSettings.FLUSH.key(),
+        CommonSettings.FLUSH.type().writer().apply(cell.flushInEffect()));
     return ClusterSpec.of(cell.backend(), cell.replicas(), cell.topology())
         .withSettings(settings)
         .withServices(LabZooKeeper.services(cell.settings()));

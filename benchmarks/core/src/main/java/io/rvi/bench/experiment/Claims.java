@@ -1,7 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.analysis.ClaimJudge;
-import io.rvi.bench.internal.figures.RunData;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -86,9 +84,4 @@ public record Claims(List<Claim> claims) {
    * applied.
    */
   public record Part(Status status, String expected) {}
-
-  /** Judges the claims of a run. */
-  public static Claims of(Plan plan, Findings findings) {
-    return ClaimJudge.of(new RunData(plan, findings, null));
-  }
 }

@@ -22,9 +22,6 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
    */
   public static final String DEGRADED_PAIR = "DEGRADED PAIR";
 
-  /** The prefix of the warning about a link delay that the user configured. */
-  public static final String LINKS_DELAYED = "LINKS DELAYED";
-
   public DecisionTable {
     notes = List.copyOf(notes);
     rows = List.copyOf(rows);
@@ -52,18 +49,6 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
       List<String> marks) {
     public Row {
       marks = List.copyOf(marks);
-    }
-
-    /**
-     * Whether load, crash or disk-loss trials were run or planned. If not, as in a run that
-     * measures only outages, the row only names its cell.
-     */
-    public boolean tried() {
-      return !marks.isEmpty()
-          || load.p50().value() != null
-          || load.throughput().value() != null
-          || faults.trials() > 0
-          || faults.permanentLoss().measured() != null;
     }
   }
 

@@ -29,11 +29,6 @@ public record DurabilityPlan(
    */
   public record WriteBack(Duration period, boolean simulated) {}
 
-  /** Trials that cut the power without waiting for write-back. */
-  public DurabilityPlan(List<Cell> cells, List<DurabilityEvent> events, int trials, int records) {
-    this(cells, events, trials, records, null);
-  }
-
   public DurabilityPlan {
     cells = List.copyOf(cells);
     events = List.copyOf(events);

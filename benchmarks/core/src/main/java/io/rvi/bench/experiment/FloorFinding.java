@@ -86,16 +86,4 @@ public record FloorFinding(
         pacedOperations,
         null);
   }
-
-  /** A finding with only the median of its open loop. */
-  public FloorFinding(
-      String floor,
-      int fork,
-      long closedP50Ns,
-      long closedP99Ns,
-      long pacedP50Ns,
-      long operations,
-      @Nullable String failure) {
-    this(floor, fork, closedP50Ns, closedP99Ns, pacedP50Ns, operations, failure, null, null);
-  }
 }

@@ -50,12 +50,7 @@ public record LoadConditions(
   public record Steal(
       double share,
       int repeatedRounds,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Ticks ticks) {
-    /** Creates a record without tick counters. */
-    public Steal(double share, int repeatedRounds) {
-      this(share, repeatedRounds, null);
-    }
-  }
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Ticks ticks) {}
 
   /**
    * The kernel's counters of CPU time that was used, and that a hypervisor or a quota withheld.
@@ -71,41 +66,5 @@ public record LoadConditions(
     jvms = List.copyOf(jvms);
     processors = processors == null ? null : List.copyOf(processors);
     machines = machines == null ? null : List.copyOf(machines);
-  }
-
-  /** Conditions on one machine. */
-  public LoadConditions(
-      long measuredNs,
-      boolean senderRealTime,
-      @Nullable Double senderCores,
-      @Nullable Double harnessCores,
-      @Nullable Long leaderMoves,
-      List<JvmPauses> jvms,
-      @Nullable List<ProcessorUse> processors,
-      @Nullable Integer cores) {
-    this(
-        measuredNs,
-        senderRealTime,
-        senderCores,
-        harnessCores,
-        leaderMoves,
-        jvms,
-        processors,
-        cores,
-        null,
-        null);
-  }
-
-  /** Conditions without a CPU count. */
-  public LoadConditions(
-      long measuredNs,
-      boolean senderRealTime,
-      @Nullable Double senderCores,
-      @Nullable Double harnessCores,
-      @Nullable Long leaderMoves,
-      List<JvmPauses> jvms,
-      @Nullable List<ProcessorUse> processors) {
-    this(
-        measuredNs, senderRealTime, senderCores, harnessCores, leaderMoves, jvms, processors, null);
   }
 }

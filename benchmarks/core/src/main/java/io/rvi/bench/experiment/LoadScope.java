@@ -27,34 +27,6 @@ public record LoadScope(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean haltsNodes,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean skipsBaselines,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean onlyLatency) {
-  /** A scope with all baselines and the nodes' idle CPU time. */
-  public LoadScope(
-      List<String> cells,
-      int repetitions,
-      @Nullable Boolean oneJvm,
-      @Nullable Integer highRatePerSecond,
-      @Nullable Boolean haltsNodes) {
-    this(cells, repetitions, oneJvm, highRatePerSecond, haltsNodes, null, null);
-  }
-
-  /** A scope whose crash trials kill processes. */
-  public LoadScope(
-      List<String> cells,
-      int repetitions,
-      @Nullable Boolean oneJvm,
-      @Nullable Integer highRatePerSecond) {
-    this(cells, repetitions, oneJvm, highRatePerSecond, null);
-  }
-
-  /** A scope without a second rate. */
-  public LoadScope(List<String> cells, int repetitions, @Nullable Boolean oneJvm) {
-    this(cells, repetitions, oneJvm, null);
-  }
-
-  /** A scope in which each cell runs in its own topology. */
-  public LoadScope(List<String> cells, int repetitions) {
-    this(cells, repetitions, null);
-  }
 
   public LoadScope {
     cells = List.copyOf(cells);

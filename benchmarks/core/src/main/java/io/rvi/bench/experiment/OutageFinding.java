@@ -46,19 +46,7 @@ public record OutageFinding(
       boolean victimControlled,
       Times times,
       @Nullable Gap gap,
-      @Nullable Setup setup) {
-    /** A trial whose setup was not recorded. */
-    public Trial(
-        OutageEvent event,
-        String what,
-        String proof,
-        @Nullable String voidBecause,
-        boolean victimControlled,
-        Times times,
-        @Nullable Gap gap) {
-      this(event, what, proof, voidBecause, victimControlled, times, gap, null);
-    }
-  }
+      @Nullable Setup setup) {}
 
   /**
    * The conditions under which an event was injected. A trial first waits until the cluster has

@@ -16,11 +16,6 @@ public record OutagePlan(
     events = events == null ? null : List.copyOf(events);
   }
 
-  /** A plan with every type of event. */
-  public OutagePlan(List<Scope> cells, double ratePerSecond) {
-    this(cells, ratePerSecond, null);
-  }
-
   /**
    * The outage trials of one cell. A cell may have a second scope, which tests other events on
    * additional clusters and gives each of those events the full number of trials.
@@ -39,11 +34,6 @@ public record OutagePlan(
         throw new IllegalArgumentException(
             trials + " trials cannot be spread over " + clusters + " clusters");
       }
-    }
-
-    /** A scope with all of the plan's events. */
-    public Scope(Cell cell, int clusters, int trials) {
-      this(cell, clusters, trials, null);
     }
   }
 }

@@ -1,12 +1,7 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.trial.Baselines;
-import io.rvi.bench.lab.internal.ImpliedTestbed;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Percentile;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 
 /**
  * The latency of bare sockets and files at a cell's rate, measured just before and after the cell.
@@ -17,18 +12,6 @@ import java.time.Duration;
  * batches appends. It then reports no percentile.
  */
 public record PacedFloor(LoadResult before, LoadResult after) {
-
-  /**
-   * Measures the baseline once, in an existing directory on the cell's file system.
-   *
-   * @deprecated use the JMH benchmark {@code OpenLoopLatency}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The recommended replacement is not part of the API.
-  public static LoadResult measure(Cell cell, Path base, double ratePerSecond, Duration measured)
-      throws IOException, InterruptedException {
-    return new Baselines(ImpliedTestbed.get(), base).paced(cell, ratePerSecond, measured);
-  }
 
   /**
    * Whether both baseline runs kept up with the rate and have enough samples for the given quantile

@@ -1,8 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.analysis.RunConditions;
-import io.rvi.bench.internal.analysis.StepOrder;
 import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.load.Calibration;
@@ -51,7 +49,7 @@ public record Plan(
    * version changed. A bundle's results are always derived under the rules version that it was
    * recorded with.
    */
-  public static final int RULES = 19;
+  public static final int RULES = 20;
 
   /** One trial of an experiment that has no {@link Step} type of its own. */
   public record Extra(String experiment, Cell cell, int fork) {}
@@ -106,23 +104,6 @@ public record Plan(
   }
 
   /**
-   * Plans a run. Cells with the same replica count, flush class and record size form a group, which
-   * is measured together with its baselines. The seed orders the groups and the cells in each.
-   *
-   * @param outages outages to measure after the cells; null for none
-   */
-  public static Plan of(
-      String name,
-      long seed,
-      int repetitions,
-      Shape shape,
-      List<Cell> cells,
-      @Nullable OutagePlan outages) {
-    return Planner.plan(
-        name, seed, repetitions, shape, cells, new Trials(outages, null, null, null));
-  }
-
-  /**
    * The trials that follow the cells. A kind that is not planned is null.
    *
    * @param durability durability trials, which come last
@@ -142,12 +123,6 @@ public record Plan(
         @Nullable RatePlan rate) {
       this(outages, durability, slow, rate, null);
     }
-  }
-
-  /** Plans a run with any kinds of trial. */
-  public static Plan ofAll(
-      String name, long seed, int repetitions, Shape shape, List<Cell> cells, Trials trials) {
-    return Planner.plan(name, seed, repetitions, shape, cells, trials);
   }
 
   /** The conditions that apply to all figures of the run, as phrases. */
@@ -181,15 +156,6 @@ public record Plan(
    */
   public Plan withDifferences(List<String> allowed) {
     return with(steps, predictions, allowed, rules, extras);
-  }
-
-  /**
-   * Returns a copy of this plan under the given rules version, with its steps ordered as that
-   * version orders them.
-   */
-  public Plan withRules(int version) {
-    Plan recorded = with(steps, predictions, differences, version, extras);
-    return with(StepOrder.of(recorded), predictions, differences, version, extras);
   }
 
   /** Whether this plan's rules version attaches marks to individual figures. */

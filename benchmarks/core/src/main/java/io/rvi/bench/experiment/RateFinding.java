@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.experiment.internal.rate.RateClimb;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -30,17 +29,6 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
     public static String raw(int rate) {
       return "rung-" + rate;
     }
-  }
-
-  /**
-   * Whether the sweep includes every rate that the plan asks for.
-   *
-   * @deprecated use {@code rvi verify}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The recommended replacement is not part of the API.
-  public boolean isClimbOf(RatePlan plan) {
-    return RateClimb.isClimb(this, plan);
   }
 
   /** Returns the directory of this sweep's raw files, with a trailing slash. */

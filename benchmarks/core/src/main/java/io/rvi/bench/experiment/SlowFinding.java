@@ -33,19 +33,6 @@ public record SlowFinding(
     levels = List.copyOf(levels);
   }
 
-  /** A finding without a warm-up curve. */
-  public SlowFinding(
-      String cell,
-      int fork,
-      long seed,
-      long detectionMs,
-      List<Level> levels,
-      @Nullable AckAudit audit,
-      @Nullable OutcomeCounts counts,
-      @Nullable String failure) {
-    this(cell, fork, seed, detectionMs, levels, audit, counts, failure, null);
-  }
-
   /** The marks of every latency measured on this cluster. */
   public List<Mark> marks() {
     return ConditionMarks.ofWarmUp(warmUp);

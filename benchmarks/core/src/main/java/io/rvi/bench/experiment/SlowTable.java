@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.figures.SlowTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -54,15 +53,4 @@ public record SlowTable(List<Row> rows) {
       int leaderChangesMost,
       long epochs,
       double watchedS) {}
-
-  /**
-   * The table of a run.
-   *
-   * @deprecated use {@code Derived.of}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The recommended replacement is not part of the API.
-  public static SlowTable of(Plan plan, Findings findings) {
-    return SlowTables.of(plan, findings);
-  }
 }

@@ -2,7 +2,6 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.HostZones;
-import io.rvi.bench.internal.stored.legacy.LegacyProblems;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
@@ -65,11 +64,6 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     facts = List.copyOf(facts);
   }
 
-  /** Creates the conditions for a machine with an unknown number of processors. */
-  public Conditions(Standing standing, List<Fact> facts, String command) {
-    this(standing, facts, command, 0);
-  }
-
   /** The value of a condition, such as {@code 600ms}; empty if the bundle does not record it. */
   public Optional<String> value(String name) {
     return facts.stream().filter(fact -> fact.name().equals(name)).map(Fact::value).findFirst();
@@ -84,16 +78,6 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
 
     public Standing {
       reasons = List.copyOf(reasons);
-    }
-
-    /**
-     * Summarizes the validity and its reasons. A reason that several cells share appears once. A
-     * warning about a cell's load affects only the times measured under that load, so the report
-     * explains it next to that cell. If every reason is such a warning, the summary lists only the
-     * warnings' names.
-     */
-    public String summary() {
-      return LegacyProblems.summary(validity, reasons);
     }
 
     /** The prefix of the bundle's result ids: {@code rvi:} and the first digits of its digest. */

@@ -1,18 +1,12 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.Section;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,16 +28,6 @@ public record Derived(
     figures = List.copyOf(figures);
     curves = List.copyOf(curves);
     tables = Collections.unmodifiableMap(new LinkedHashMap<>(tables));
-  }
-
-  /**
-   * Derives the data of a run.
-   *
-   * @param directory the bundle directory that holds the raw files
-   * @throws IOException if a raw file cannot be read or is malformed
-   */
-  public static Derived of(Path directory, Plan plan, Findings findings) throws IOException {
-    return new RunReport(new RunData(plan, findings, directory)).derive();
   }
 
   /**

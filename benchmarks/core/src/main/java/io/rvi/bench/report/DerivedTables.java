@@ -1,11 +1,5 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.figures.RunData;
-import java.util.Map;
-
 /**
  * The data files for failure tolerance, outages, durability, slow followers, rates and claims. Each
  * CSV file has one row per cell, event type or trial. The files depend only on the plan and the
@@ -53,12 +47,4 @@ public final class DerivedTables {
   public static final String CLAIMS = "claims.json";
 
   private DerivedTables() {}
-
-  /**
-   * Returns the text of each file, keyed by its name in {@code derived/}. Files without rows are
-   * left out.
-   */
-  public static Map<String, String> of(Plan plan, Findings findings) {
-    return new RunReport(new RunData(plan, findings, null)).files();
-  }
 }

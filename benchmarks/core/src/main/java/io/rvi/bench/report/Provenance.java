@@ -2,6 +2,7 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -49,10 +50,10 @@ public record Provenance(String derived, List<String> raw) {
     for (String step : List.of(id.cell(), id.experiment() + "-" + id.cell())) {
       sources.add(RawCheck.files(step, Pattern.quote(id.experiment()) + "\\..*"));
     }
-    if (sources.contains(RunJson.PLAN_PATH)) {
-      return List.of(RunJson.PLAN_PATH);
+    if (sources.contains(RunFiles.PLAN)) {
+      return List.of(RunFiles.PLAN);
     }
-    List<String> raw = new ArrayList<>(bundle.files(RunJson.FINDINGS_PATH));
+    List<String> raw = new ArrayList<>(bundle.files(RunFiles.FINDINGS));
     for (String source : sources) {
       bundle.files("").stream()
           .filter(Pattern.compile(source).asMatchPredicate())

@@ -3,6 +3,7 @@ package io.rvi.bench.report;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -30,13 +31,13 @@ public final class Renewal {
    */
   public static void of(Bundle bundle) throws IOException {
     List<String> complaints = bundle.verify();
-    if (!complaints.isEmpty() || !bundle.has(RunJson.FINDINGS_PATH)) {
+    if (!complaints.isEmpty() || !bundle.has(RunFiles.FINDINGS)) {
       throw BundleException.damaged(
           "bundle "
               + bundle.id()
               + " cannot be derived anew: "
               + (complaints.isEmpty()
-                  ? "it has no " + RunJson.FINDINGS_PATH
+                  ? "it has no " + RunFiles.FINDINGS
                   : String.join("; ", complaints)),
           null);
     }

@@ -2,6 +2,7 @@ package io.rvi.bench.result;
 
 import io.rvi.bench.internal.stored.Integrity;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.lab.internal.host.Digests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -91,7 +92,7 @@ public final class Bundle {
     }
     Optional<String> actual;
     try {
-      actual = has(path) ? Optional.of(Sha256.of(directory.resolve(path))) : Optional.empty();
+      actual = has(path) ? Optional.of(Digests.sha256(directory.resolve(path))) : Optional.empty();
     } catch (IOException e) {
       throw new BundleException("bundle " + directory + ": cannot read " + path, e);
     }

@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.lab.internal.host.Digests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ record BundleFile(String path, long bytes, String sha256) {
 
   static BundleFile read(Path directory, String path) throws IOException {
     Path file = directory.resolve(path);
-    return new BundleFile(path, Files.size(file), Sha256.of(file));
+    return new BundleFile(path, Files.size(file), Digests.sha256(file));
   }
 
   /**
@@ -79,6 +80,6 @@ record BundleFile(String path, long bytes, String sha256) {
             .append('\n');
       }
     }
-    return Sha256.of(lines.toString().getBytes(StandardCharsets.UTF_8));
+    return Digests.sha256(lines.toString().getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>Bundles without a readable manifest are left out, so a killed run does not make the index
  * stale.
+ *
+ * <p>A superseded bundle that is marked as kept in git history stays listed after its directory is
+ * removed. Both lists are the same whether or not it has been restored.
  *
  * <p>In a directory with a file named {@code PUBLISHED}, the index lists the published bundles. The
  * directory may hold other bundles, which are not listed until {@link #update} is called.
@@ -47,10 +52,17 @@ public final class BundleIndex {
   /** The table header of earlier releases, whose indexes must still pass verification. */
   private static final String RELEASED_HEAD = "| bundle | cited as |";
 
+  /** The first version that can say where git history has a bundle. */
+  static final int HISTORY_VERSION = 3;
+
   private final Path root;
 
-  private record Entry(
-      Bundle bundle, Manifest manifest, boolean isCold, @Nullable String successor) {}
+  /**
+   * A listed bundle.
+   *
+   * @param bundle null if it is only in git history
+   */
+  private record Entry(IndexEntry listed, @Nullable Bundle bundle) {}
 
   /**
    * Creates the index object for a directory.
@@ -112,8 +124,8 @@ public final class BundleIndex {
     return entries(successors).stream()
         .filter(
             entry ->
-                added.contains(entry.manifest().id())
-                    || published.map(ids -> ids.contains(entry.manifest().id())).orElse(true))
+                added.contains(entry.listed().id())
+                    || published.map(ids -> ids.contains(entry.listed().id())).orElse(true))
         .toList();
   }
 
@@ -160,6 +172,37 @@ public final class BundleIndex {
     write(expected(successors));
   }
 
+  /**
+   * Records where git has these superseded bundles, so that their directories can be removed, and
+   * writes both lists. A bundle that already has such a record keeps it.
+   *
+   * @param names the name of each bundle's run, by the bundle's id
+   * @param directory this directory's path in the commit
+   */
+  public void keepInHistory(Map<String, String> names, String commit, String directory)
+      throws BundleException {
+    Successors successors = Successors.read(root);
+    for (Entry entry : expected(successors)) {
+      IndexEntry listed = entry.listed();
+      String name = names.get(listed.id());
+      if (name != null && listed.successor() != null && listed.history() == null) {
+        var history = new IndexEntry.History(commit, directory + "/" + address(entry), name);
+        successors.keep(listed.marked(listed.successor(), history));
+      }
+    }
+    write(expected(successors));
+  }
+
+  /**
+   * Names the successor of a bundle that is kept in git history, and says how to restore it.
+   *
+   * @param name the bundle's path, id, digest or name. A name means the newest such bundle.
+   * @throws BundleException when the index is damaged
+   */
+  public Optional<String> explainRemoved(String name) throws BundleException {
+    return Successors.read(root).explainRemoved(name);
+  }
+
   private String key(Bundle bundle) throws BundleException {
     return bundle
         .manifest()
@@ -177,7 +220,9 @@ public final class BundleIndex {
     for (Entry entry : entries) {
       // Check the bundle before writing. Otherwise the index would record the seal (checksum) of an
       // edited manifest as if it were genuine.
-      Integrity.checkSummary(entry.bundle());
+      if (entry.bundle() != null) {
+        Integrity.checkSummary(entry.bundle());
+      }
     }
     byte[] json = json(entries);
     BundleSchemas.check(JSON_NAME, json);
@@ -246,13 +291,13 @@ public final class BundleIndex {
    */
   private boolean isAsReleased(List<Entry> entries, String stored, String readme) {
     List<Entry> plain =
-        entries.stream().map(one -> new Entry(one.bundle(), one.manifest(), false, null)).toList();
+        entries.stream().map(one -> new Entry(one.listed().withoutNotes(), one.bundle())).toList();
     return stored.equals(new String(json(plain), StandardCharsets.UTF_8))
         && readme.equals(withTable(readme, table(plain).replace("(1 reason ", "(1 reasons ")));
   }
 
   private static List<String> keys(List<Entry> entries) {
-    return entries.stream().map(entry -> entry.manifest().key()).toList();
+    return entries.stream().map(entry -> entry.listed().key()).toList();
   }
 
   private List<Entry> entries(Successors successors) throws BundleException {
@@ -262,12 +307,8 @@ public final class BundleIndex {
         Bundle bundle = Bundle.open(directory);
         Manifest manifest = bundle.manifest().orElse(null);
         if (manifest != null) {
-          entries.add(
-              new Entry(
-                  bundle,
-                  manifest,
-                  bundle.hasColdJvms(),
-                  successors.of(manifest.key()).orElse(null)));
+          IndexEntry listed = IndexEntry.of(manifest, bundle.hasColdJvms());
+          entries.add(new Entry(successors.mark(listed), bundle));
         }
       } catch (BundleException e) {
         if (!e.isDamaged()) {
@@ -276,66 +317,63 @@ public final class BundleIndex {
         // Leave a damaged bundle out of the index. Verifying that bundle reports the damage.
       }
     }
+    List<String> present = keys(entries);
+    for (IndexEntry kept : successors.inHistory()) {
+      if (!present.contains(kept.key())) {
+        entries.add(new Entry(kept, null));
+      }
+    }
+    // Without such bundles, the order is that of the directories, whose names may not be the ids.
+    if (!successors.inHistory().isEmpty()) {
+      entries.sort(Comparator.comparing(entry -> entry.listed().id()));
+    }
     return entries;
   }
 
   private static byte[] json(List<Entry> entries) {
+    List<IndexEntry> listed = entries.stream().map(Entry::listed).toList();
+    boolean hasHistory = listed.stream().anyMatch(entry -> entry.history() != null);
+    boolean hasPreview = listed.stream().anyMatch(entry -> entry.validity() == Validity.PREVIEW);
     ObjectNode root = Json.object();
     root.put("schema", "rvi-index");
-    boolean hasPreview =
-        entries.stream().anyMatch(entry -> entry.manifest().validity() == Validity.PREVIEW);
-    root.put("version", hasPreview ? 2 : 1);
+    root.put("version", hasHistory ? HISTORY_VERSION : hasPreview ? 2 : 1);
     ArrayNode nodes = root.putArray("bundles");
-    for (Entry entry : entries) {
-      Manifest manifest = entry.manifest();
-      ObjectNode node = nodes.addObject();
-      node.put("id", manifest.id());
-      node.put("key", manifest.key());
-      node.put("digest", manifest.digest());
-      node.put("started", manifest.started());
-      node.put("validity", manifest.validity().name());
-      ArrayNode reasons = node.putArray("reasons");
-      manifest.reasons().forEach(reasons::add);
-      node.put("seal", manifest.seal());
-      if (entry.isCold()) {
-        node.put("coldJvms", true);
-      }
-      if (entry.successor() != null) {
-        node.put(Successors.FIELD, entry.successor());
-      }
-    }
+    listed.forEach(entry -> nodes.add(entry.json()));
     return Json.bytes(root);
   }
 
   private String table(List<Entry> entries) {
-    StringBuilder table = new StringBuilder();
-    table.append(HEAD).append(" started (UTC) | validity |\n| :-- | :-- | :-- | :-- |\n");
+    StringBuilder here = new StringBuilder(HEAD + " started (UTC) | validity |\n");
+    here.append("| :-- | :-- | :-- | :-- |\n");
+    StringBuilder past = new StringBuilder();
     for (Entry entry : entries) {
-      Manifest manifest = entry.manifest();
-      String id = manifest.id();
-      table
-          .append("| [")
-          .append(id)
-          .append("](")
-          .append(ResultsLayout.prefix(root, entry.bundle().directory()));
-      table.append(id).append("/report/report.md) | `");
-      table.append(manifest.key()).append("` | ");
-      table.append(manifest.started().replaceAll("\\.\\d+", "")).append(" | ");
-      table.append(manifest.validity());
-      int reasons = manifest.reasons().size();
-      if (reasons > 0) {
-        table.append(" (").append(reasons).append(reasons == 1 ? " reason" : " reasons");
-        table.append(" in its report)");
+      IndexEntry listed = entry.listed();
+      if (listed.history() == null) {
+        here.append(
+            "| [%s](%s/report/report.md) | `%s` | %s | %s |\n"
+                .formatted(
+                    listed.id(),
+                    address(entry),
+                    listed.key(),
+                    listed.started().replaceAll("\\.\\d+", ""),
+                    listed.standing()));
+      } else {
+        past.append(
+            "| `%s` | %s | `%s` |\n"
+                .formatted(listed.key(), listed.standing(), listed.history().restoreCommand()));
       }
-      if (entry.successor() != null) {
-        table.append("; superseded by `").append(entry.successor()).append('`');
-      }
-      if (entry.isCold()) {
-        table.append("; latencies from cold JVMs");
-      }
-      table.append(" |\n");
     }
-    return table.toString();
+    if (!past.isEmpty()) {
+      here.append("\n| in git history | validity | restored by |\n| :-- | :-- | :-- |\n");
+    }
+    return here.append(past).toString();
+  }
+
+  /** The path of a bundle from this directory. */
+  private String address(Entry entry) {
+    Bundle bundle = entry.bundle();
+    return (bundle == null ? "" : ResultsLayout.prefix(root, bundle.directory()))
+        + entry.listed().id();
   }
 
   private String readme() throws IOException {

@@ -27,8 +27,8 @@ final class BundleLayout {
   static final int SCHEMA_VERSION = 2;
 
   /**
-   * The manifest version that adds the validity PREVIEW. Manifests with another validity keep
-   * version 2, which older releases can read.
+   * The manifest version that adds the validity PREVIEW. Manifests with another validity have
+   * version 2.
    */
   static final int PREVIEW_MANIFEST_VERSION = 3;
 

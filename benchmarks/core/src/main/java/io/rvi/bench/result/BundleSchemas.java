@@ -81,9 +81,11 @@ final class BundleSchemas {
    */
   static void check(String path, JsonNode tree, int format) {
     int newest =
-        path.equals(BundleLayout.MANIFEST)
-            ? BundleLayout.PREVIEW_MANIFEST_VERSION
-            : Math.min(format, BundleLayout.SCHEMA_VERSION);
+        switch (path) {
+          case BundleLayout.MANIFEST -> BundleLayout.PREVIEW_MANIFEST_VERSION;
+          case BundleIndex.JSON_NAME -> BundleIndex.HISTORY_VERSION;
+          default -> Math.min(format, BundleLayout.SCHEMA_VERSION);
+        };
     int version = Math.max(1, Math.min(newest, tree.path("version").asInt(newest)));
     Optional<String> name =
         Optional.ofNullable(NAMES.get(unnumbered(path)))

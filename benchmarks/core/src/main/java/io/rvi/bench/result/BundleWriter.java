@@ -5,6 +5,7 @@ import static io.rvi.bench.result.WriteFailures.wrap;
 import io.rvi.bench.internal.stored.Directories;
 import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.stored.Places;
+import io.rvi.bench.lab.internal.host.Digests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -87,7 +88,7 @@ public final class BundleWriter {
       checkPlace(parent);
       Directories.create(parent);
       Path directory =
-          claim(parent, ID_TIME.format(started) + "-" + Sha256.of(shared).substring(0, 8));
+          claim(parent, ID_TIME.format(started) + "-" + Digests.sha256(shared).substring(0, 8));
       AtomicFile.write(directory.resolve(BundleLayout.INCOMPLETE), mark("the run did not end"));
       AtomicFile.write(directory.resolve(BundleLayout.PLAN), shared);
       return new BundleWriter(directory, started);
@@ -305,18 +306,6 @@ public final class BundleWriter {
     } catch (IOException e) {
       throw wrap("bundle " + directory, e);
     }
-  }
-
-  /**
-   * The id that cites a figure of this bundle.
-   *
-   * @throws IllegalStateException before {@link #seal}
-   */
-  public ResultId cite(FigureId figure) {
-    if (digest == null) {
-      throw new IllegalStateException("result ids exist once the bundle is sealed");
-    }
-    return new ResultId(digest.substring(0, ResultId.HEX_DIGITS), figure);
   }
 
   /**

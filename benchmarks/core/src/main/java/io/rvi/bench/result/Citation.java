@@ -133,17 +133,6 @@ public record Citation(Bundle bundle) {
   }
 
   /**
-   * Builds a Citation File Format document for a bundle that is still being written.
-   *
-   * @param started the run's start time in ISO 8601 (UTC)
-   * @param id the id to cite
-   * @param standing a description of the bundle's validity
-   */
-  public static String cff(String started, String id, String standing) {
-    return cff(started, id, standing, false);
-  }
-
-  /**
    * Builds a Citation File Format document. If {@code isAttached} is true, the run measured
    * existing clusters, and the citation credits the user instead of the project.
    */

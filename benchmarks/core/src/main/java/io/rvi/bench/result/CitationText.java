@@ -2,9 +2,11 @@ package io.rvi.bench.result;
 
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Citing;
 import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,21 +77,37 @@ final class CitationText {
     }
     List<String> cell =
         Stream.of(oneLine(basis.subject(figure))).filter(text -> !text.isEmpty()).toList();
+    Citing citing = basis.citing(figure);
     List<String> conditions = phrases(basis.otherConditions(figure));
-    List<String> marks = figure.marks().stream().map(PlainWords::of).toList();
-    List<String> caveats = phrases(basis.caveats(figure).stream().map(PlainWords::of).toList());
-    String invalid = bundle.validity() == Validity.INVALID ? "; bundle " + validity(bundle) : "";
+    if (citing.reasons().contains(Uncitable.ONE_JVM)) {
+      conditions.remove(Basis.ONE_JVM);
+    }
+    List<String> kept =
+        Stream.concat(prohibition(citing).stream(), citing.marks().stream().map(PlainWords::of))
+            .toList();
+    List<String> caveats = phrases(citing.caveats().stream().map(PlainWords::of).toList());
+
     String superseded =
         basis.correction(figure).map(text -> "; " + text).orElse("") + superseded(bundle);
     return fit(
         () ->
             (value + " (" + String.join("; ", details) + ")")
                 + list(" for ", ", ", Stream.concat(cell.stream(), conditions.stream()).toList())
-                + invalid
-                + list(CAUTION, "; ", Stream.concat(marks.stream(), caveats.stream()).toList())
+                + list(CAUTION, "; ", Stream.concat(kept.stream(), caveats.stream()).toList())
                 + superseded,
         List.of(conditions, caveats),
         lengthMax);
+  }
+
+  /** Returns the one phrase that forbids citing a figure, or none if it may be cited. */
+  static List<String> prohibition(Citing citing) {
+    return citing.isAllowed()
+        ? List.of()
+        : List.of(
+            citing.reasons().stream()
+                // The label of one JVM is a mark's name, which means nothing outside rvi.
+                .map(one -> one == Uncitable.ONE_JVM ? one.explanation() : one.label())
+                .collect(Collectors.joining(", ", "", " (do not cite)")));
   }
 
   private static String validity(Bundle bundle) throws BundleException {
@@ -111,7 +129,7 @@ final class CitationText {
 
   /**
    * Removes phrases from the end of the first list, then from the end of the next, until the text
-   * fits. The condition that forbids citing a time stays.
+   * fits.
    */
   private static String fit(Supplier<String> text, List<List<String>> optional, int lengthMax) {
     String suffix = "";
@@ -119,10 +137,8 @@ final class CitationText {
       for (int i = phrases.size() - 1;
           i >= 0 && text.get().length() + suffix.length() > lengthMax;
           i--) {
-        if (!phrases.get(i).equals(Basis.ONE_JVM)) {
-          phrases.remove(i);
-          suffix = OMITTED;
-        }
+        phrases.remove(i);
+        suffix = OMITTED;
       }
     }
     return text.get() + suffix;

@@ -5,17 +5,15 @@ import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RecordedConditions;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.legacy.LegacyBases;
-import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.legacy.LegacyRoles;
 import io.rvi.bench.internal.stored.legacy.LossConditions;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Citing;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.FigureConditions;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.MeasuredDesign;
 import io.rvi.bench.internal.stored.meaning.Sample;
-import io.rvi.bench.internal.stored.meaning.Uncitable;
-import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.spi.ParityItem;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,17 +38,19 @@ public final class FigureBasis {
   private final Map<FigureId, CitedFigure> figures = new HashMap<>();
   private final Bundle bundle;
   private final Meanings meanings;
-  private final Rules rules;
+
+  private final CitingRule rule;
   private final RecordedConditions run;
   private final LossConditions losses;
 
   /** Reads what the bundle stores about its figures. */
   public FigureBasis(Bundle bundle) throws BundleException {
     this.bundle = bundle;
-    meanings = MeaningFiles.of(bundle);
+    rule = MeaningFiles.citingRule(bundle);
+    meanings = rule.meanings();
     JsonNode plan =
         bundle.has(RunFiles.PLAN) ? Json.parse(bundle.read(RunFiles.PLAN)) : Json.object();
-    rules = new Rules(plan.path("rules").asInt(1));
+
     run = RecordedConditions.read(bundle);
     losses = new LossConditions(plan);
     bundle.figures().forEach(figure -> figures.put(figure.id(), figure));
@@ -175,7 +175,7 @@ public final class FigureBasis {
 
   /** Returns the correction of a figure that an earlier release derived wrongly. */
   public Optional<String> correction(CitedFigure figure) throws BundleException {
-    return Corrections.of(bundle, rules, figure);
+    return Corrections.of(bundle, rule.rules(), figure);
   }
 
   private String stated(ParityItem item, String backend) {
@@ -207,15 +207,14 @@ public final class FigureBasis {
    * The figure's warning marks are not included.
    */
   public List<String> caveats(CitedFigure figure) throws BundleException {
-    List<String> caveats = new ArrayList<>();
-    Basis basis = meanings.basis(figure);
-    if (LegacyQualifiers.isSuperseded(figure, rules)) {
-      caveats.add(Uncitable.SUPERSEDED.label() + " (do not cite)");
-    }
-    if (CitingRule.isPreview(figure, basis) && !meanings.isInPreview(figure)) {
-      caveats.add(Uncitable.PREVIEW.label() + " (do not cite)");
-    }
-    caveats.addAll(meanings.caveats(figure));
+    Citing citing = citing(figure);
+    List<String> caveats = new ArrayList<>(CitationText.prohibition(citing));
+    caveats.addAll(citing.caveats());
+
     return caveats;
+  }
+
+  Citing citing(CitedFigure figure) {
+    return rule.judge(figure);
   }
 }

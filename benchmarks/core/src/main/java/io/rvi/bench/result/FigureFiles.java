@@ -100,10 +100,7 @@ public final class FigureFiles {
     return withKinds(columns().column("bundle", one -> bundle)).text(figures);
   }
 
-  /**
-   * Appends the newer columns. They come last so that the columns of earlier releases keep their
-   * positions.
-   */
+  /** Appends the columns that older bundles lack, which therefore come last. */
   private static Csv<CitedFigure> withKinds(Csv<CitedFigure> csv) {
     return csv.column(
             "intervalKind",
@@ -126,16 +123,8 @@ public final class FigureFiles {
         .column("marks", one -> String.join(" ", one.marks().stream().map(Mark::name).toList()));
   }
 
-  /**
-   * Parses text that {@link #json} wrote.
-   *
-   * @throws IllegalArgumentException if the text is malformed
-   */
-  public static List<CitedFigure> parse(String text) {
-    return of(Json.parse(text));
-  }
-
-  static List<CitedFigure> of(JsonNode root) {
+  /** Reads the figures that {@link #json} wrote. */
+  public static List<CitedFigure> of(JsonNode root) {
     JsonNode nodes = root.path("figures");
     if (!nodes.isArray()) {
       throw new IllegalArgumentException("field figures is missing");
@@ -175,12 +164,5 @@ public final class FigureFiles {
 
   private static String plain(@Nullable Double value) {
     return value == null ? "" : CitedFigure.plain(value);
-  }
-
-  /**
-   * Quotes a CSV field if necessary, and escapes it if a spreadsheet would read it as a formula.
-   */
-  public static String quoted(String text) {
-    return Csv.quoted(text);
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.lab.internal.host.Digests;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -44,7 +45,7 @@ record Manifest(
 
   /** Computes the seal, which is the digest of the manifest without its seal field. */
   String seal() {
-    return Sha256.of(Json.bytes(unsealed()));
+    return Digests.sha256(Json.bytes(unsealed()));
   }
 
   /** The prefix of the bundle's result ids: {@code rvi:} and the first digits of its digest. */

@@ -2,6 +2,7 @@ package io.rvi.bench.result;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.rvi.bench.lab.internal.host.Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ final class ManifestCheck {
     Map<String, BundleFile> found = byPath(BundleFile.scan(directory, listed.keySet(), wanted));
     String manifest = BundleLayout.MANIFEST;
     byte[] bytes = sealed.bytes();
-    listed.put(manifest, new BundleFile(manifest, bytes.length, Sha256.of(bytes)));
+    listed.put(manifest, new BundleFile(manifest, bytes.length, Digests.sha256(bytes)));
     found.put(manifest, BundleFile.read(directory, manifest));
 
     List<String> converted = new ArrayList<>();
@@ -84,7 +85,7 @@ final class ManifestCheck {
     String text = Files.readString(file, ISO_8859_1);
     return Stream.of("\n", "\r\n")
         .map(ending -> text.replaceAll("\r\n?|\n", ending).getBytes(ISO_8859_1))
-        .anyMatch(restored -> Sha256.of(restored).equals(expected.sha256()));
+        .anyMatch(restored -> Digests.sha256(restored).equals(expected.sha256()));
   }
 
   private static String difference(BundleFile expected, BundleFile actual) {

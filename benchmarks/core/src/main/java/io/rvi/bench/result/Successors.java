@@ -1,11 +1,15 @@
 package io.rvi.bench.result;
 
+import static java.util.Objects.requireNonNull;
+
 import io.rvi.bench.internal.stored.ResultsLayout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +20,15 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Records which bundle supersedes which, using their keys ({@code rvi:<hex>}). The owner of the
- * directory declares these relations, so they are the only part of an index that cannot be
- * regenerated.
+ * Records which bundle supersedes which, using their keys ({@code rvi:<hex>}), and which of the
+ * superseded ones are kept in git history. The owner of the directory declares both, so they are
+ * the only part of an index that cannot be regenerated.
  */
 final class Successors {
-  static final String FIELD = "supersededBy";
-
   private final Map<String, String> byKey = new TreeMap<>();
+
+  /** The entries that have a history, by key. Each of these keys is in {@link #byKey} too. */
+  private final Map<String, IndexEntry> inHistory = new TreeMap<>();
 
   /**
    * Reads the superseded markers from a directory's index, which may be absent.
@@ -39,12 +44,16 @@ final class Successors {
               ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
               : "";
       // An index without superseded markers can be fully regenerated, so it is not validated.
-      if (text.contains(FIELD)) {
+      if (text.contains(IndexEntry.SUCCESSOR)) {
         JsonNode index = Json.parse(text.replaceFirst("^\uFEFF", ""));
         BundleSchemas.check(BundleIndex.JSON_NAME, index, BundleLayout.SCHEMA_VERSION);
-        for (JsonNode entry : index.path("bundles")) {
-          if (entry.has(FIELD)) {
-            successors.put(entry.path("key").asString(), entry.path(FIELD).asString());
+        for (JsonNode node : index.path("bundles")) {
+          IndexEntry entry = IndexEntry.of(node);
+          if (entry.successor() != null) {
+            successors.put(entry.key(), entry.successor());
+          }
+          if (entry.history() != null) {
+            successors.keep(entry);
           }
         }
       }
@@ -90,6 +99,54 @@ final class Successors {
 
   void remove(String key) {
     byKey.remove(key);
+    inHistory.remove(key);
+  }
+
+  void keep(IndexEntry entry) {
+    inHistory.put(entry.key(), entry);
+  }
+
+  Collection<IndexEntry> inHistory() {
+    return inHistory.values();
+  }
+
+  /** Adds a bundle's markers to its entry. */
+  IndexEntry mark(IndexEntry entry) {
+    IndexEntry kept = inHistory.get(entry.key());
+    return entry.marked(byKey.get(entry.key()), kept == null ? null : kept.history());
+  }
+
+  /** See {@link BundleIndex#explainRemoved}. */
+  Optional<String> explainRemoved(String name) {
+    return inHistory.values().stream()
+        .filter(entry -> isNamed(entry, name))
+        .max(Comparator.comparing(IndexEntry::id))
+        .map(
+            entry ->
+                ("bundle %s (%s) is superseded by %s and is kept only in git history;"
+                        + " to restore it, run this at the top of a full clone: %s")
+                    .formatted(
+                        entry.id(),
+                        entry.key(),
+                        lastSuccessor(entry.key()),
+                        requireNonNull(entry.history()).restoreCommand()));
+  }
+
+  private static boolean isNamed(IndexEntry entry, String name) {
+    return name.matches("rvi:.+")
+        ? ("rvi:" + entry.digest()).startsWith(name)
+        : Path.of(name).normalize().endsWith(entry.id())
+            || name.equals(requireNonNull(entry.history()).name());
+  }
+
+  /** Follows the successors to the current one, because those between may be removed too. */
+  private String lastSuccessor(String key) {
+    Set<String> seen = new HashSet<>();
+    String last = key;
+    while (byKey.containsKey(last) && seen.add(last)) {
+      last = byKey.get(last);
+    }
+    return last;
   }
 
   /** Whether following the successors of a bundle leads back to it. */

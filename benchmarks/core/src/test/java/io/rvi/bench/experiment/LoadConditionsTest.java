@@ -17,7 +17,8 @@ final class LoadConditionsTest {
 
   private static LoadConditions conditions(
       @Nullable Double senderCores, @Nullable Long leaderMoves, JvmPauses... jvms) {
-    return new LoadConditions(ONE_S_NS, true, senderCores, 0.5, leaderMoves, List.of(jvms), null);
+    return new LoadConditions(
+        ONE_S_NS, true, senderCores, 0.5, leaderMoves, List.of(jvms), null, null, null, null);
   }
 
   private static CellFinding cell(
@@ -39,7 +40,16 @@ final class LoadConditionsTest {
             false,
             0,
             none,
-            conditions);
+            conditions,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
     return new CellFinding("isr-n3-none-1024", fork, load, null, null, null);
   }
 

@@ -115,7 +115,8 @@ final class PooledPercentileTest {
   @Test
   void shouldMarkAPoolWithOneStarvedRepetition() {
     List<ProcessorUse> use = List.of(new ProcessorUse("n1", 1_990, 0));
-    LoadConditions starved = new LoadConditions(1_000, true, null, null, 0L, List.of(), use, 2);
+    LoadConditions starved =
+        new LoadConditions(1_000, true, null, null, 0L, List.of(), use, 2, null, null);
     List<LoadFinding> loads = new ArrayList<>(loads(forks(6, 600, 1), 0));
     loads.set(0, SampleLoads.with(loads.get(0), Map.of("conditions", starved)));
 

@@ -59,7 +59,12 @@ public final class SampleLoads {
         null,
         null,
         curve(true),
-        curve(true));
+        curve(true),
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static WarmUpCurve curve(boolean steady) {
@@ -83,6 +88,15 @@ public final class SampleLoads {
         !load.steady(),
         0,
         new OutcomeCounts(Map.of()),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 

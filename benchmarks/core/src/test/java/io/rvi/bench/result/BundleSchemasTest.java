@@ -3,6 +3,7 @@ package io.rvi.bench.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.lab.internal.host.Digests;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,11 +31,14 @@ final class BundleSchemasTest {
   void shouldKeepTheReleasedSchema(String name, String sha256) throws IOException {
     Path file = Path.of("src/main/resources/io/rvi/bench/result/schema", name + ".schema.json");
 
-    assertThat(Sha256.of(Files.readString(file).replace("\r", "").getBytes(StandardCharsets.UTF_8)))
+    assertThat(
+            Digests.sha256(
+                Files.readString(file).replace("\r", "").getBytes(StandardCharsets.UTF_8)))
         .startsWith(sha256);
   }
 
   @Test
+  @Tag("slow")
   void shouldAllowAnUnknownTheoryFromFormatTwo() throws IOException {
     Path released = Checkout.bundle("20261220T125532Z-5922653b");
     String path = "derived/decision-table.json";

@@ -186,7 +186,7 @@ final class BundleTest {
     writer.add(Section.RAW, "c1/a.json", "[]\n");
     String digest = writer.seal();
 
-    ResultId id = writer.cite(P99);
+    ResultId id = new ResultId(digest.substring(0, ResultId.HEX_DIGITS), P99);
     writer.add(Section.REPORT, "report.md", "cites " + id + "\n");
     writer.close(Validity.VALID, List.of());
 

@@ -51,7 +51,10 @@ final class CitationTest {
         .containsPattern("= \\d{3}0+ records/s")
         .contains("not a capacity");
     assertThat(cite(DELAYED, "latency/" + CELL + "/append.response.p50"))
-        .contains("no interval", "8 appends/s, link delay lognormal(10ms, 0.6)", "a preview");
+        .contains(
+            "no interval",
+            "8 appends/s, link delay lognormal(10ms, 0.6)",
+            "preview, cold JVMs (do not cite)");
   }
 
   @ParameterizedTest
@@ -173,7 +176,7 @@ final class CitationTest {
       String text = citation.of(Citation.Style.TEXT, figure, basis);
       assertThat(text.contains("cold JVMs"))
           .as(text)
-          .isEqualTo(basis.caveats(figure).contains("cold JVMs"));
+          .isEqualTo(basis.caveats(figure).stream().anyMatch(one -> one.contains("cold JVMs")));
       assertThat(text)
           .hasSizeLessThan(640)
           .hasLineCount(1)
@@ -200,7 +203,8 @@ final class CitationTest {
                 assertThat(text)
                     .hasSizeLessThan(640)
                     .hasLineCount(1)
-                    .contains("INVALID (do not cite)", "more in rvi show"));
+                    .containsPattern("(INVALID|invalid run) \\(do not cite\\)")
+                    .contains("more in rvi show"));
   }
 
   @Test

@@ -27,7 +27,7 @@ final class FigureFilesTest {
 
     assertThat(FigureFiles.json(figures)).contains("\"value\" : null").contains("no append ended");
     assertThat(FigureFiles.csv(figures)).contains("p99,,,,false,0,ns,no append ended");
-    assertThat(FigureFiles.parse(FigureFiles.json(figures))).isEqualTo(figures);
+    assertThat(FigureFiles.of(Json.parse(FigureFiles.json(figures)))).isEqualTo(figures);
   }
 
   @Test

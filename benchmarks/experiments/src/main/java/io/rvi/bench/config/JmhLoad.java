@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.JmhIterations;
 import io.rvi.bench.config.internal.JmhIterations.Phase;
 import io.rvi.bench.config.internal.JmhRequest;
@@ -7,7 +8,6 @@ import io.rvi.bench.config.internal.JmhRequest.Benchmark;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
-import io.rvi.bench.internal.experiments.tolerance.ToleranceExperiment;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.stored.Deviations.Kind;
 import io.rvi.spi.Setting;
@@ -54,10 +54,10 @@ final class JmhLoad {
     this.request = request;
     this.explicit = explicit;
     boolean hasOutageRate =
-        layers.isUsers(OutageExperiment.RATE) && selectsOnly(new OutageExperiment());
-    map("ratePerSecond", choose(hasOutageRate, OutageExperiment.RATE, RunKeys.RATE_PER_SECOND));
-    map("arrivals", LatencyExperiment.ARRIVALS);
-    map("lossRecords", ToleranceExperiment.LOSS_RECORDS);
+        layers.isUsers(CellKeys.OUTAGE_RATE) && selectsOnly(new OutageExperiment());
+    map("ratePerSecond", choose(hasOutageRate, CellKeys.OUTAGE_RATE, RunKeys.RATE_PER_SECOND));
+    map("arrivals", CellKeys.ARRIVALS);
+    map("lossRecords", CellKeys.LOSS_RECORDS);
     map("resumeMaxMs", RunKeys.RESUME_MAX, Duration::toMillis);
     iterations = new JmhIterations(forks(), warmUp(), measurement());
   }
@@ -104,7 +104,7 @@ final class JmhLoad {
     if (request.benchmarks().isEmpty()) {
       return null;
     }
-    Setting<Integer> own = LatencyExperiment.REPETITIONS;
+    Setting<Integer> own = CellKeys.LATENCY_REPETITIONS;
     boolean isOwn = layers.isUsers(own) && layers.value(own) > 0;
     Setting<Integer> key =
         choose(isOwn && selectsOnly(new LatencyExperiment()), own, RunKeys.REPETITIONS);

@@ -1,12 +1,13 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.config.internal.CellKeys;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.JmhIterations;
 import io.rvi.bench.config.internal.JmhRequest;
 import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.WorkloadKeys;
-import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
@@ -55,8 +56,8 @@ public final class JmhParameters {
       Map.of(
           OutageExperiment.EVENTS.key(), "Failover takes its events from -p event",
           OutageExperiment.TRIALS.key(), "Failover takes its number of trials from -i",
-          OutageExperiment.RATE.key(), "it applies only if Failover runs alone",
-          LatencyExperiment.REPETITIONS.key(),
+          CellKeys.OUTAGE_RATE.key(), "it applies only if Failover runs alone",
+          CellKeys.LATENCY_REPETITIONS.key(),
               "it applies only if it is above 0 and no failure benchmark is selected",
           OneJvm.KEY.key(), "topology=embedded runs all nodes in one JVM");
 
@@ -66,19 +67,6 @@ public final class JmhParameters {
   private final Map<String, List<String>> values = new TreeMap<>();
   private final Set<String> used = new HashSet<>();
   private final List<Deviation> unhonoured = new ArrayList<>();
-
-  /**
-   * Reads and checks a configuration.
-   *
-   * @param explicit the values given with {@code -p} for a parameter; empty if there are none
-   * @throws ConfigException naming the key and its origin
-   */
-  public JmhParameters(
-      Collection<LogBackend> backends,
-      ConfigSources sources,
-      Function<String, Collection<String>> explicit) {
-    this(backends, sources, explicit, JmhRequest.UNKNOWN);
-  }
 
   /**
    * Reads and checks a configuration for a known set of benchmarks, and also computes their {@link
@@ -111,6 +99,9 @@ public final class JmhParameters {
     map("backend", RunKeys.BACKEND, names -> names);
     map("replicas", RunKeys.REPLICAS, JmhParameters::texts);
     map("flush", RunKeys.FLUSH, JmhParameters::texts);
+    if (request.benchmarks().stream().anyMatch(one -> one.parameters().contains("deployments"))) {
+      map("deployments", FlushChoices.KEY, choices -> choices);
+    }
     map("recordBytes", RunKeys.RECORD_BYTES, JmhParameters::texts);
     map("topology", RunKeys.TOPOLOGY, topology -> texts(List.of(topology)));
     map("dataDir", RunKeys.WORK, work -> List.of(layers.expand(work)));
@@ -210,7 +201,7 @@ public final class JmhParameters {
   /** Says how to set a key of a run that {@code -p} does not take, or that JMH does not use it. */
   public String advice(String key) {
     boolean mayApply =
-        Stream.of(RunKeys.PRESET, OutageExperiment.RATE, LatencyExperiment.REPETITIONS)
+        Stream.of(RunKeys.PRESET, CellKeys.OUTAGE_RATE, CellKeys.LATENCY_REPETITIONS)
             .anyMatch(one -> one.key().equals(key));
     return used.contains(key) || mayApply
         ? "set the variable %s, or put %s in a file and pass it with -c"

@@ -1,7 +1,7 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.WorkloadKeys;
-import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
 import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.CommonSettings;
@@ -22,7 +22,7 @@ final class ListAdvice {
           WorkloadKeys.PARTITIONS,
           WorkloadKeys.PRODUCERS,
           WorkloadKeys.CONSUMERS,
-          LatencyExperiment.ARRIVALS);
+          CellKeys.ARRIVALS);
 
   /**
    * The other keys of a run that can change the ratio between the backends' latencies. {@code rvi
@@ -31,7 +31,7 @@ final class ListAdvice {
   private static final List<Setting<?>> OF_LATENCY =
       List.of(
           FsyncDelay.KEY,
-          LatencyExperiment.LINK_DELAY,
+          CellKeys.LINK_DELAY,
           RunKeys.DURATION,
           RunKeys.WARMUP,
           RunKeys.NODE_HEAP,

@@ -1,6 +1,6 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.EffectiveSettings;
+import io.rvi.api.Flush;
 import io.rvi.bench.config.internal.GivenValues;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
@@ -11,6 +11,9 @@ import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.HostLimits;
+import io.rvi.bench.internal.experiments.faults.FaultsExperiment;
+import io.rvi.bench.internal.experiments.faults.FaultsKey;
+import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.stored.Deviations;
@@ -19,7 +22,6 @@ import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
-import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
@@ -73,7 +75,12 @@ public final class RunConfigReader {
         new ConfigLayers(given, sources, file, Map.of(), List.of(), ListAdvice::of, problems);
     layers.checkBackends(problems);
     layers.share(layers.value(RunKeys.BACKEND), problems);
-    FaultSchedule faults = ReleasedFields.faults(layers, problems);
+    FaultSchedule faults =
+        FaultsKey.read(
+                layers.value(FaultsExperiment.FAULTS),
+                layers.origin(FaultsExperiment.FAULTS.key()),
+                problems)
+            .withSeed(layers.value(RunKeys.SEED));
     // Check combinations of values only if every value is valid by itself.
     problems.throwIfAny();
     layers.embedIfNeeded(selected(layers.value(RunKeys.BACKEND)), !faults.entries().isEmpty());
@@ -84,11 +91,10 @@ public final class RunConfigReader {
         grid.points().stream().mapToDouble(point -> layers.sweepOf(point.backend()).size()).sum()
             * layers.value(RunKeys.RECORD_BYTES).size());
     if (!layers.isUsers(Experiments.KEY)) {
-      ReleasedFields.followGrid(layers, grid.replicas());
+      OwnGrids.follow(layers, grid.replicas());
     }
     deviations.addAll(UnusedKeys.of(layers, selected(grid)));
-    ExperimentChoice experiments = ReleasedFields.experiments(layers, grid.replicas());
-    if (experiments.has(ExperimentKind.LATENCY)) {
+    if (OwnGrids.selects(layers, LatencyExperiment.class)) {
       deviations.addAll(layers.lostShortcuts());
     }
     RunConfig config =
@@ -96,13 +102,12 @@ public final class RunConfigReader {
             layers.value(RunKeys.PRESET),
             grid,
             allowed(layers),
-            ReleasedFields.load(layers),
-            experiments,
+            OwnGrids.clusterSizes(layers, grid, faults),
+            OwnGrids.flushes(layers, grid),
             layers.value(RunKeys.TOPOLOGY),
             layers.value(RunKeys.ZOOKEEPER),
-            (int) Math.min(Integer.MAX_VALUE, layers.value(RunKeys.NODE_HEAP)),
+            layers.value(RunKeys.NODE_HEAP),
             layers.value(RunKeys.OPTIMIZING_COMPILER),
-            layers.value(RunKeys.JMH),
             faults,
             layers.value(RunKeys.REPETITIONS),
             layers.value(RunKeys.SEED),
@@ -193,7 +198,8 @@ public final class RunConfigReader {
   /**
    * Builds the grid of cells. The first value of {@code flush} runs at every replica count, and the
    * others run at the counts that are in both {@code flushReplicas} and {@code replicas}. If the
-   * user sets {@code flush} but not {@code flushReplicas}, every value runs at every count.
+   * user sets {@code flush} but not {@code flushReplicas}, every value runs at every count. So does
+   * {@code none}, if a backend cannot sync and the user did not set {@code flush}.
    */
   private Grid grid(ConfigLayers layers, int hosts, List<Deviation> deviations) {
     List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();
@@ -216,11 +222,20 @@ public final class RunConfigReader {
       replicas = fitting;
     }
 
+    List<String> backends = backends(layers, deviations);
+    Set<Flush> flushes = new LinkedHashSet<>(layers.value(RunKeys.FLUSH));
+    boolean needsNone =
+        !layers.isUsers(RunKeys.FLUSH)
+            && selected(backends).stream()
+                .anyMatch(one -> new BackendSupport(one).lacks(Flush.GROUP).isPresent());
+    if (needsNone) {
+      flushes.add(Flush.NONE);
+    }
     List<Integer> further =
-        layers.isUsers(RunKeys.FLUSH) && !layers.isUsers(RunKeys.FLUSH_REPLICAS)
+        (needsNone || layers.isUsers(RunKeys.FLUSH)) && !layers.isUsers(RunKeys.FLUSH_REPLICAS)
             ? replicas
             : replicas.stream().filter(layers.value(RunKeys.FLUSH_REPLICAS)::contains).toList();
-    return new Grid(backends(layers, deviations), replicas, layers.value(RunKeys.FLUSH), further);
+    return new Grid(backends, replicas, List.copyOf(flushes), further);
   }
 
   private List<String> backends(ConfigLayers layers, List<Deviation> deviations) {
@@ -265,7 +280,7 @@ public final class RunConfigReader {
   private void checkCombinations(ConfigLayers layers, RunConfig config, Problems problems) {
     List<Integer> further = config.value(RunKeys.FLUSH_REPLICAS);
     problems.check(() -> KeyChecks.requireAmongReplicas(config, RunKeys.FLUSH_REPLICAS, further));
-    Duration load = config.load().warmup().plus(config.load().duration());
+    Duration load = config.value(RunKeys.WARMUP).plus(config.value(RunKeys.DURATION));
     Experiments.all().stream()
         .filter(
             one -> one.recordsEveryAppend() && config.value(Experiments.KEY).contains(one.name()))
@@ -324,18 +339,19 @@ public final class RunConfigReader {
     if (misfit.isPresent()) {
       throw new SettingException(misfit.get().key(), misfit.get().complaint());
     }
+    BackendSupport support = new BackendSupport(backend);
     for (Grid.Point point : config.grid().points()) {
-      if (new BackendSupport(backend).lacks(point.flush()).isEmpty()) {
+      if (support.lacks(point.flush()).isEmpty()) {
         KeyChecks.checkSettings(
-            backend, settings.with(CommonSettings.FLUSH, point.flush()), point.replicas());
+            backend, support.withFlush(settings, point.flush()), point.replicas());
       }
     }
   }
 
   /** Returns why not even the smallest record fits the largest cluster, or empty if it does. */
   private static Optional<Misfit> misfit(RunConfig config, LogBackend backend, Settings settings) {
-    int replicas = Collections.max(EffectiveSettings.nodeCounts(config));
-    return Misfit.of(backend, settings, replicas, config.load().recordBytes());
+    int replicas = Collections.max(config.clusterSizes());
+    return Misfit.of(backend, settings, replicas, config.recordSizes().get(0));
   }
 
   /**

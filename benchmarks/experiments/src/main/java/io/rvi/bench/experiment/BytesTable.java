@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.latency.ResourceTables;
 import java.util.List;
 
 /**
@@ -22,15 +21,4 @@ public record BytesTable(List<Row> rows) {
    * @param sent bytes sent between nodes per byte of payload
    */
   public record Row(String cell, int replicas, Figure stored, Figure sent) {}
-
-  /**
-   * Builds the table for a run.
-   *
-   * @deprecated use {@code Derived.of}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
-  public static BytesTable of(Plan plan, Findings findings) {
-    return ResourceTables.bytes(plan, findings);
-  }
 }

@@ -1,7 +1,6 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.experiment.DurabilityEvent.Promise;
-import io.rvi.bench.internal.experiments.durability.DurabilityTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -73,16 +72,5 @@ public record DurabilityTable(List<Row> rows) {
     public boolean countsAgree() {
       return disagreeing == 0;
     }
-  }
-
-  /**
-   * Builds the table for a run.
-   *
-   * @deprecated use {@code Derived.of}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
-  public static DurabilityTable of(Plan plan, Findings findings) {
-    return DurabilityTables.of(plan, findings);
   }
 }

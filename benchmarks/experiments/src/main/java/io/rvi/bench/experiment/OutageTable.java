@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.outage.OutageTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -55,17 +54,6 @@ public record OutageTable(List<Row> rows) {
       Figure toEpoch,
       Figure toLeader,
       Figure toAck) {}
-
-  /**
-   * Builds the table for a run.
-   *
-   * @deprecated use {@code Derived.of}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
-  public static OutageTable of(Plan plan, Findings findings) {
-    return OutageTables.of(plan, findings);
-  }
 
   /** The row of an event in a cell; null if it had no trials. */
   public @Nullable Row row(String cell, OutageEvent event) {

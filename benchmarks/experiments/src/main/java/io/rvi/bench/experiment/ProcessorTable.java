@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.latency.ResourceTables;
 import java.util.List;
 
 /**
@@ -25,15 +24,4 @@ public record ProcessorTable(List<Row> rows) {
    *     that they ran
    */
   public record Row(String cell, double perSecond, Figure nodes, Figure client, Figure waited) {}
-
-  /**
-   * Builds the table for a run.
-   *
-   * @deprecated use {@code Derived.of}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
-  public static ProcessorTable of(Plan plan, Findings findings) {
-    return ResourceTables.cpu(plan, findings);
-  }
 }

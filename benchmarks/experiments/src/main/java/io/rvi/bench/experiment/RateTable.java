@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.rate.RateTables;
 import io.rvi.bench.load.Outcome;
 import java.util.Collections;
 import java.util.List;
@@ -86,16 +85,5 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
     public Sustained {
       marks = List.copyOf(marks);
     }
-  }
-
-  /**
-   * Builds the table for a run.
-   *
-   * @deprecated use {@code Derived.of}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
-  public static RateTable of(Plan plan, Findings findings) {
-    return RateTables.of(plan, findings);
   }
 }

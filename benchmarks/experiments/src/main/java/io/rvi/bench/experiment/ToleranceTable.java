@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.tolerance.ToleranceTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -61,15 +60,4 @@ public record ToleranceTable(List<Row> rows) {
       long lostAtLimit,
       int servedLeftBehind,
       int triedLeftBehind) {}
-
-  /**
-   * Builds the table for a run.
-   *
-   * @deprecated use {@code Derived.of}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Inlining would expose an internal class.
-  public static ToleranceTable of(Plan plan, Findings findings) {
-    return ToleranceTables.of(plan, findings);
-  }
 }

@@ -1,15 +1,9 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.campaign.FaultStep;
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.internal.experiments.faults.FaultsReporter;
-import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.fault.FaultSchedule;
-import io.rvi.bench.result.Json;
 import java.util.List;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The paths and formats of the files that describe a run's fault trials. Each trial's record and
@@ -25,55 +19,11 @@ public final class FaultFiles {
   /** The path of the CSV file that has one row per injected fault. */
   public static final String CSV_PATH = "derived/faults.csv";
 
-  private static final String RECORD = "faults.json";
-
   private FaultFiles() {}
-
-  /** The path of one of a trial's files, relative to {@code raw/}. */
-  public static String rawPath(FaultStep step, String name) {
-    return RunData.place(step.cell(), step.fork()) + name;
-  }
-
-  /** The path of a trial's record, relative to {@code raw/}. */
-  public static String recordPath(FaultStep step) {
-    return rawPath(step, RECORD);
-  }
 
   /** The planned trials as JSON, to be written before the first one starts. */
   public static String plan(List<FaultStep> steps) {
     return RunFiles.write(new Planned(steps.stream().map(PlannedTrial::of).toList()));
-  }
-
-  /**
-   * Formats the trials and their verdicts as JSON.
-   *
-   * @param findings the findings of the trials, in plan order
-   */
-  public static String json(List<FaultFinding> findings) {
-    return RunFiles.write(new FaultsReporter.Judged(findings));
-  }
-
-  /**
-   * Formats the decision table as JSON, and adds any fault trials in the field {@code faults}.
-   *
-   * @param findings the findings of the trials, in plan order
-   */
-  public static String withTable(DecisionTable table, List<FaultFinding> findings) {
-    if (findings.isEmpty()) {
-      return RunFiles.write(table);
-    }
-    ObjectNode root = (ObjectNode) Json.parse(RunFiles.write(table));
-    root.set("faults", Json.parse(json(findings)).path("trials"));
-    return Json.text(root);
-  }
-
-  /**
-   * Formats the injected faults as CSV.
-   *
-   * @param findings the findings of the trials, in plan order
-   */
-  public static String csv(List<FaultFinding> findings) {
-    return FaultsReporter.csv(findings);
   }
 
   /** The planned trials of a run. */

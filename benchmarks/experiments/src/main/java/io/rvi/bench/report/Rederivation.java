@@ -1,10 +1,12 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.Claims;
+import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
 import io.rvi.bench.internal.judgements.StoredValues;
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
@@ -35,8 +37,6 @@ import tools.jackson.databind.JsonNode;
  * Use {@link ReportFiles} to regenerate the report.
  */
 public final class Rederivation {
-  /** The path of the Markdown report in a bundle. */
-  public static final String MARKDOWN_PATH = "report/report.md";
 
   /** The path of the HTML report in a bundle. */
   public static final String HTML_PATH = "report/report.html";
@@ -62,7 +62,7 @@ public final class Rederivation {
    */
   public List<String> verify() throws BundleException {
     List<String> complaints = new ArrayList<>();
-    if (!bundle.has(RunJson.FINDINGS_PATH)) {
+    if (!bundle.has(RunFiles.FINDINGS)) {
       return complaints;
     }
     try {
@@ -89,10 +89,10 @@ public final class Rederivation {
   private List<String> compare(Derived derived) throws BundleException {
     List<String> complaints = new ArrayList<>();
     if (!StoredValues.match(
-        RunJson.TABLE_PATH,
-        RunJson.write(RunJson.table(bundle.read(RunJson.TABLE_PATH))),
-        RunJson.write(derived.table()))) {
-      complaints.add(RunJson.TABLE_PATH + DOES_NOT_FOLLOW);
+        RunFiles.TABLE,
+        RunFiles.write(RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class)),
+        RunFiles.write(derived.table()))) {
+      complaints.add(RunFiles.TABLE + DOES_NOT_FOLLOW);
     }
     compare(FigureFiles.JSON_PATH, FigureFiles.CSV_PATH, derived.figures(), complaints);
     // An older bundle may lack some of these files, which is not a failure.

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.internal.EffectiveSettings;
 import io.rvi.bench.lab.internal.secret.Secrets;
-import io.rvi.bench.result.Json;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.util.List;
@@ -30,13 +29,5 @@ final class BackendSecretTest {
         .filteredOn(assignment -> assignment.key().equals("own.password"))
         .extracting(Assignment::text)
         .containsExactly(Secrets.HIDDEN);
-  }
-
-  @Test
-  void shouldHideASecretFieldAndKeepTheJsonValid() {
-    String json = Json.text(Json.object().put("db.password", "a\"hunter2").put("user", "ann"));
-
-    assertThat(Json.parse(Secrets.inJson(json)))
-        .isEqualTo(Json.object().put("db.password", Secrets.HIDDEN).put("user", "ann"));
   }
 }

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.Grid.Point;
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.OneJvm;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
+import io.rvi.bench.internal.experiments.rate.RateExperiment;
+import io.rvi.bench.internal.experiments.slow.SlowExperiment;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
@@ -40,27 +45,28 @@ final class RunConfigReaderTest {
     for (Preset preset : List.of(Preset.QUICK, Preset.STANDARD, Preset.FULL, Preset.PARITY)) {
       RunConfig config = read("preset=" + preset.label());
       assertThat(config.optimizingCompiler()).isTrue();
-      assertThat(config.load().warmupMax()).isGreaterThan(config.load().warmup());
+      assertThat(config.value(RunKeys.WARMUP_MAX)).isGreaterThan(config.value(RunKeys.WARMUP));
     }
-    assertThat(read("preset=smoke").load().warmupMax()).isZero();
+    assertThat(read("preset=smoke").value(RunKeys.WARMUP_MAX)).isZero();
   }
 
   @Test
   void shouldLetTheUsersWarmUpWinOverThePresets() {
-    assertThat(read("warmup=7s").load().warmupMax()).isZero();
-    assertThat(read("warmup=7s", "warmupMax=9s").load().warmupMax()).hasSeconds(9);
+    assertThat(read("warmup=7s").value(RunKeys.WARMUP_MAX)).isZero();
+    assertThat(read("warmup=7s", "warmupMax=9s").value(RunKeys.WARMUP_MAX)).hasSeconds(9);
   }
 
   @Test
   void shouldMakeEveryExperimentUpToSevenReplicasInPresetFull() {
     RunConfig config = read("preset=full");
 
-    assertThat(config.experiments().kinds()).containsExactlyInAnyOrder(ExperimentKind.values());
+    assertThat(config.value(Experiments.KEY))
+        .contains("latency", "tolerance", "outage", "slow", "rate", "durability");
     assertThat(config.grid().replicas()).containsExactly(1, 2, 3, 4, 5, 7);
-    assertThat(config.experiments().slow().linkCut()).isEqualTo(Duration.ofSeconds(60));
-    assertThat(read("preset=standard").experiments().kinds())
-        .containsExactlyInAnyOrder(ExperimentKind.values());
-    assertThat(read("preset=quick").experiments().kinds()).doesNotContain(ExperimentKind.RATE);
+    assertThat(config.value(SlowExperiment.LINK_CUT)).isEqualTo(Duration.ofSeconds(60));
+    assertThat(read("preset=standard").value(Experiments.KEY))
+        .contains("latency", "tolerance", "outage", "slow", "rate", "durability");
+    assertThat(read("preset=quick").value(Experiments.KEY)).doesNotContain("rate");
   }
 
   @Test
@@ -73,17 +79,21 @@ final class RunConfigReaderTest {
 
   @Test
   void shouldSendEnoughAppendsForP99WithAndWithoutOneJvm() {
-    assertThat(List.of(read("seed=2").load(), read("repetitions=2").load()))
-        .allMatch(load -> load.ratePerSecond() * load.duration().toSeconds() >= 3_000);
+    assertThat(List.of(read("seed=2"), read("repetitions=2")))
+        .allMatch(
+            config ->
+                config.value(RunKeys.RATE_PER_SECOND) * config.value(RunKeys.DURATION).toSeconds()
+                    >= 3_000);
   }
 
   @Test
   void shouldLoadEveryReplicaCountFiveTimesInPresetStandard() {
-    ExperimentChoice.Latency asPlanned = read("preset=standard").experiments().latency();
-    assertThat(asPlanned.replicas()).containsExactly(1, 2, 3, 4, 5);
-    assertThat(asPlanned.repetitions()).isEqualTo(5);
+    RunConfig config = read("preset=standard");
 
-    assertThat(read("preset=standard", "replicas=2").experiments().latency().has(2)).isTrue();
+    assertThat(config.value(LatencyExperiment.REPLICAS))
+        .containsAll(config.grid().replicas().stream().map(String::valueOf).toList());
+    assertThat(config.grid().replicas()).containsExactly(1, 2, 3, 4, 5);
+    assertThat(config.value(CellKeys.LATENCY_REPETITIONS)).isEqualTo(5);
   }
 
   @Test
@@ -94,7 +104,7 @@ final class RunConfigReaderTest {
     RunConfig config = read("preset=brief", "topology=hosts", "hosts=a,b,c,d,e");
 
     assertThat(config.value(OneJvm.KEY)).isFalse();
-    assertThat(config.load().ratePerSecond()).isEqualTo(150);
+    assertThat(config.value(RunKeys.RATE_PER_SECOND)).isEqualTo(150);
   }
 
   @Test
@@ -116,13 +126,13 @@ final class RunConfigReaderTest {
     assertThat(config.grid().replicas()).containsExactly(1, 2, 3, 5);
     assertThat(config.grid().points())
         .hasSize(10)
-        .filteredOn(point -> point.flush() != Flush.NONE)
-        .containsExactly(new Point("isr", 3, Flush.GROUP), new Point("raft", 3, Flush.GROUP));
+        .filteredOn(point -> point.flush() != Flush.GROUP)
+        .containsExactly(new Point("isr", 3, Flush.NONE), new Point("raft", 3, Flush.NONE));
     assertThat(read("preset=standard").grid().points()).hasSize(20);
     assertThat(read("preset=full").grid().points())
         .hasSize(14)
-        .contains(new Point("isr", 3, Flush.GROUP), new Point("raft", 5, Flush.NONE))
-        .doesNotContain(new Point("isr", 5, Flush.GROUP));
+        .contains(new Point("isr", 3, Flush.NONE), new Point("raft", 5, Flush.GROUP))
+        .doesNotContain(new Point("isr", 5, Flush.NONE));
   }
 
   @Test
@@ -182,8 +192,8 @@ final class RunConfigReaderTest {
     RunConfig config =
         reader.read(new ConfigSources(file, environment, List.of("seed=4", "seed=5")));
 
-    assertThat(config.load().warmup()).isEqualTo(Duration.ofSeconds(2));
-    assertThat(config.load().duration()).isEqualTo(Duration.ofSeconds(3));
+    assertThat(config.value(RunKeys.WARMUP)).isEqualTo(Duration.ofSeconds(2));
+    assertThat(config.value(RunKeys.DURATION)).isEqualTo(Duration.ofSeconds(3));
     assertThat(config.seed()).isEqualTo(5);
     assertThat(origin(config, "warmup")).isEqualTo("file " + file);
     assertThat(origin(config, "duration")).isEqualTo("environment RVI_DURATION");
@@ -337,14 +347,10 @@ final class RunConfigReaderTest {
         .hasMessageContaining("rateTime (command line)")
         .hasMessageContaining("at the highest of rates more than 4000000 appends; lower one")
         .hasMessageNotContaining("\n");
-    assertThat(read("experiment=latency", "rates=1000,50000", "rateTime=90s").experiments().rate())
-        .isEqualTo(
-            new ExperimentChoice.Rate(
-                List.of(1_000, 50_000),
-                Duration.ofSeconds(90),
-                Duration.ofMillis(50),
-                2,
-                List.of(3)));
+    assertThat(
+            read("experiment=latency", "rates=1000,50000", "rateTime=90s")
+                .value(RateExperiment.RATES))
+        .containsExactly(1_000, 50_000);
   }
 
   @Test

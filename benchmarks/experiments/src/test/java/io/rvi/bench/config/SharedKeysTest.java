@@ -3,6 +3,7 @@ package io.rvi.bench.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.config.internal.JmhRequest;
 import io.rvi.bench.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,7 +67,8 @@ final class SharedKeysTest {
         new JmhParameters(
             Lab.backends(),
             sources("backend: raft\nlog.retention.bytes: 1GiB"),
-            name -> name.equals("backend") ? List.of("isr", "memory") : List.of());
+            name -> name.equals("backend") ? List.of("isr", "memory") : List.of(),
+            new JmhRequest(List.of(), Set.of()));
 
     assertThat(parameters.values().get("settings")).containsExactly("isr:" + BYTES + "=1GiB");
     assertThat(parameters.warnings())

@@ -3,6 +3,7 @@ package io.rvi.bench.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
@@ -27,8 +28,13 @@ final class UpstreamDefaultsTest {
   }
 
   private static Object inEffect(RunConfig config, LogBackend backend, Setting<?> setting) {
-    Settings settings =
-        config.settingsOf(backend.name()).with(CommonSettings.FLUSH, config.grid().mainFlush());
+    Flush flush =
+        FlushChoices.among(config, config.grid().points()).stream()
+            .filter(point -> point.backend().equals(backend.name()))
+            .findFirst()
+            .orElseThrow()
+            .flush();
+    Settings settings = config.settingsOf(backend.name()).with(CommonSettings.FLUSH, flush);
     String derived = backend.derivedSettings(settings, 3).get(setting.key());
     return derived == null ? settings.get(setting) : setting.parse(derived);
   }
@@ -36,7 +42,7 @@ final class UpstreamDefaultsTest {
   @Test
   void shouldGiveEveryRatisKeyTheDefaultInTheJar() throws ReflectiveOperationException {
     Map<String, String> jar = new HashMap<>();
-    for (String name : List.of("server.RaftServer", "grpc.Grpc", "client.RaftClient")) {
+    for (String name : List.of("server.RaftServer", "client.RaftClient")) {
       collect(Class.forName("org.apache.ratis." + name + "ConfigKeys"), jar);
     }
     // The two first-election timeouts have no defaults, and fall back to the regular RPC timeouts.
@@ -58,14 +64,9 @@ final class UpstreamDefaultsTest {
                   .as("%s; set it in UpstreamDefaults", setting.key())
                   .isEqualTo(setting.parse(jar.getOrDefault(setting.key(), "")));
             });
-    assertThat(raft.derivedSettings(config.settingsOf("raft"), 3))
-        .containsEntry("raft.transport", "grpc");
     assertThat(jar).containsEntry("raft.server.log.unsafe-flush.enabled", "false");
     assertThat(config.grid().flushes()).containsExactly(Flush.GROUP, Flush.NONE);
-    assertThat(config.settingsOf("raft").given())
-        .containsEntry("appender.eager", "false")
-        .containsEntry("appender.shared", "false")
-        .containsEntry("log.background.fsync", "true");
+    assertThat(config.settingsOf("raft").given()).containsEntry("log.background.fsync", "true");
   }
 
   @Test

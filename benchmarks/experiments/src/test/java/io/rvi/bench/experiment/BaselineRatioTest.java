@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
@@ -30,7 +31,9 @@ final class BaselineRatioTest {
     for (int fork = 0; fork < forks; fork++) {
       Percentile p50 = new Percentile(0.5, 2_000_000 + fork * 100_000L, false, true, 3_000);
       LoadFinding load =
-          new LoadFinding(500, 500, p50, p50, p50, 1, 1, none, false, false, false, 0, none, null);
+          new LoadFinding(
+              500, 500, p50, p50, p50, 1, 1, none, false, false, false, 0, none, null, null, null,
+              null, null, null, null, null, null, null);
       cells.add(new CellFinding(CELL.name(), fork, load, null, null, null));
       baselines.add(
           new FloorFinding(
@@ -40,18 +43,20 @@ final class BaselineRatioTest {
               1,
               1_000_000 + fork * 10_000L,
               1_000,
+              null,
+              null,
               null));
     }
     Duration second = Duration.ofSeconds(1);
     Shape shape = new Shape(500, second, second, Duration.ZERO, second, null, null);
-    Plan plan = Plan.of("test", 7, forks, shape, List.of(CELL), null);
+    Plan plan = Plans.of("test", 7, forks, shape, List.of(CELL), null);
     DecisionTable table = DecisionTables.of(plan, new Findings(cells, baselines, List.of(), true));
     return table.rows().get(0).load().floorRatio();
   }
 
   @Test
   void shouldHaveAnIntervalFromTenForksOn() {
-    Figure ratio = ratio(Tables.FORKS_FOR_INTERVAL);
+    Figure ratio = ratio(LoadFigures.FORKS_FOR_INTERVAL);
 
     assertThat(ratio.value()).isBetween(2.34, 2.35);
     assertThat(ratio.low()).isBetween(2.0, 2.3);
@@ -61,7 +66,7 @@ final class BaselineRatioTest {
 
   @Test
   void shouldHaveNoneOfFewer() {
-    Figure ratio = ratio(Tables.FORKS_FOR_INTERVAL - 1);
+    Figure ratio = ratio(LoadFigures.FORKS_FOR_INTERVAL - 1);
 
     assertThat(ratio.value()).isBetween(2.3, 2.32);
     assertThat(ratio.low()).isNull();

@@ -2,16 +2,19 @@ package io.rvi.bench.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.documents.render.Block.Items;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.documents.render.Table;
 import io.rvi.bench.internal.figures.BaselineTable;
 import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.load.warmup.WarmUpCurve;
-import io.rvi.bench.report.Derived;
-import io.rvi.bench.report.ReportFiles;
-import io.rvi.bench.report.SideTable;
 import io.rvi.bench.result.CitedFigure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +40,7 @@ final class BaselineTableTest {
   private static final Plan SLOW = SlowFindings.plan(List.of(LEVEL));
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Plan DELAYED =
-      Plan.of(
+      Plans.of(
           "test",
           1,
           1,
@@ -49,7 +52,7 @@ final class BaselineTableTest {
   void shouldSplitALatencyOverDelayedLinks() {
     Findings findings = latency(baseline("floor-n3-a2-none-64-delayed", 20));
 
-    assertThat(table(DELAYED, findings).rows())
+    assertThat(rows(table(DELAYED, findings)))
         .containsExactly(List.of(ISR.name(), "delay 10ms", "p50", "25.0 ms", "20.0 ms", "5.00 ms"));
     assertThat(DecisionTables.of(DELAYED, findings).rows().get(0).load().floorRatio().value())
         .isEqualTo(1.25);
@@ -58,7 +61,7 @@ final class BaselineTableTest {
   @Test
   void shouldNotCompareDelayedLinksWithTheUndelayedBaselineOfAnOlderBundle() {
     Findings findings =
-        latency(new FloorFinding("floor-n3-a2-none-64", 0, 1, 1, 1_000_000, 1, null));
+        latency(new FloorFinding("floor-n3-a2-none-64", 0, 1, 1, 1_000_000, 1, null, null, null));
     DecisionTable.Load load = DecisionTables.of(DELAYED, findings).rows().get(0).load();
 
     assertThat(BaselineTable.of(DELAYED, findings).rows()).isEmpty();
@@ -92,7 +95,11 @@ final class BaselineTableTest {
               hasTimes ? SlowestTimes.of(appends, times, times).stored() : null));
     }
 
-    assertThat(Derived.of(bundle, DELAYED, new Findings(List.of(), runs, List.of(), true)).curves())
+    assertThat(
+            new RunReport(
+                    new RunData(DELAYED, new Findings(List.of(), runs, List.of(), true), bundle))
+                .derive()
+                .curves())
         .filteredOn(one -> one.id().metric().equals("floor.response.p99"))
         .map(CitedFigure::value)
         .isEqualTo(Stream.ofNullable(expectedMs).toList());
@@ -100,23 +107,26 @@ final class BaselineTableTest {
 
   @Test
   void shouldReportAFailedBaselineInsteadOfSubtractingZero() {
-    SideTable table =
+    Section table =
         table(DELAYED, latency(Baselines.failed("floor-n3-a2-none-64-delayed", 0, "disk full")));
 
-    assertThat(table.rows().get(0)).endsWith("25.0 ms", "n/a", "n/a");
-    assertThat(table.notes().get(0)).contains("FAILED", "disk full");
+    assertThat(rows(table).get(0)).endsWith("25.0 ms", "n/a", "n/a");
+    assertThat(notes(table).get(0)).contains("FAILED", "disk full");
   }
 
   @Test
   void shouldCiteEachPartOfASlowFollowerLatency(@TempDir Path bundle) throws Exception {
     Findings findings = slow(SlowFindings.QUIET, true);
     Map<String, CitedFigure> byId =
-        Derived.of(bundle, SLOW, findings).curves().stream()
-            .collect(Collectors.toMap(figure -> figure.id().toString(), figure -> figure));
+        new RunReport(new RunData(SLOW, findings, bundle))
+            .derive().curves().stream()
+                .collect(Collectors.toMap(figure -> figure.id().toString(), figure -> figure));
 
     assertThat(
-            table(SLOW, findings).ids().stream()
-                .flatMap(ids -> ids.stream().skip(3))
+            blocks(table(SLOW, findings), Table.class)
+                .flatMap(table -> table.rows().stream())
+                .flatMap(row -> row.cells().stream().skip(3))
+                .map(cell -> cell.ids().get(0).toString())
                 .map(byId::get))
         .extracting(CitedFigure::value)
         .containsExactly(42.0, 40.0, 2.0, 84.0, 80.0, 4.0);
@@ -124,29 +134,52 @@ final class BaselineTableTest {
 
   @Test
   void shouldMarkLatencyAndOverheadOnlyAfterAnUnsteadyWarmUp() {
-    assertThat(table(SLOW, slow(SlowFindings.QUIET, false)).rows().get(0))
+    assertThat(rows(table(SLOW, slow(SlowFindings.QUIET, false))).get(0))
         .endsWith("42.0 ms [n]", "40.0 ms", "2.00 ms [n]");
-    assertThat(ReportFiles.sideTables(SLOW, slow(SlowFindings.QUIET, false)))
-        .filteredOn(table -> !table.ids().isEmpty())
+    assertThat(new RunReport(new RunData(SLOW, slow(SlowFindings.QUIET, false), null)).tables())
+        .filteredOn(
+            section ->
+                blocks(section, Table.class)
+                    .flatMap(table -> table.headings().stream())
+                    .anyMatch(Table.Heading::isNumber))
         .hasSize(2)
-        .allSatisfy(table -> assertThat(table.notes()).contains("[n] NOT STEADY"));
-    assertThat(table(SLOW, slow(SlowFindings.QUIET, true)).rows().get(0))
+        .allSatisfy(table -> assertThat(notes(table)).contains("[n] NOT STEADY"));
+    assertThat(rows(table(SLOW, slow(SlowFindings.QUIET, true))).get(0))
         .endsWith("42.0 ms", "40.0 ms", "2.00 ms");
   }
 
   @Test
   void shouldGiveNoOverheadAfterAnEviction() {
-    SideTable table = table(SLOW, slow(new SlowFinding.Roles(1, 0, 0, 0, 100, 1), true));
+    Section table = table(SLOW, slow(new SlowFinding.Roles(1, 0, 0, 0, 100, 1), true));
 
-    assertThat(table.rows().get(0)).endsWith("42.0 ms", "40.0 ms", "n/a");
-    assertThat(table.notes().get(0)).contains("in-sync set changed");
+    assertThat(rows(table).get(0)).endsWith("42.0 ms", "40.0 ms", "n/a");
+    assertThat(notes(table).get(0)).contains("in-sync set changed");
   }
 
-  private static SideTable table(Plan plan, Findings findings) {
-    return ReportFiles.sideTables(plan, findings).stream()
-        .filter(table -> table.title().equals("Baseline and overhead"))
-        .findFirst()
-        .orElseThrow();
+  private static Section table(Plan plan, Findings findings) {
+    return new RunReport(new RunData(plan, findings, null))
+        .tables().stream()
+            .filter(table -> table.title().equals("Baseline and overhead"))
+            .findFirst()
+            .orElseThrow();
+  }
+
+  private static <T> Stream<T> blocks(Section section, Class<T> kind) {
+    return section.blocks().stream().filter(kind::isInstance).map(kind::cast);
+  }
+
+  private static List<List<String>> rows(Section section) {
+    return blocks(section, Table.class)
+        .flatMap(table -> table.rows().stream())
+        .map(row -> row.cells().stream().map(Table.Cell::text).toList())
+        .toList();
+  }
+
+  private static List<String> notes(Section section) {
+    return blocks(section, Items.class)
+        .flatMap(list -> list.items().stream())
+        .map(Sentence::text)
+        .toList();
   }
 
   private static FloorFinding baseline(String name, long p50Ms) {
@@ -157,7 +190,9 @@ final class BaselineTableTest {
     OutcomeCounts none = new OutcomeCounts(Map.of());
     Percentile p50 = new Percentile(0.5, 25_000_000, false, true, 3_000);
     LoadFinding load =
-        new LoadFinding(500, 500, p50, p50, p50, 1, 1, none, false, false, false, 0, none, null);
+        new LoadFinding(
+            500, 500, p50, p50, p50, 1, 1, none, false, false, false, 0, none, null, null, null,
+            null, null, null, null, null, null, null);
     return new Findings(
         List.of(new CellFinding(ISR.name(), 0, load, null, null, null)),
         List.of(baseline),

@@ -23,7 +23,7 @@ final class CalibratedPlanTest {
   private static Plan plan(Topology topology, Flush flush, Duration measured) {
     Cell cell = new Cell("isr", 3, flush, 1_024, topology, Map.of(), false);
     Shape shape = new Shape(1, Duration.ZERO, measured, Duration.ZERO, Duration.ofSeconds(1), null);
-    return Plan.of("test", 1, 1, shape, List.of(cell), null).withCalibration(CALIBRATION);
+    return Plans.of("test", 1, 1, shape, List.of(cell), null).withCalibration(CALIBRATION);
   }
 
   @Test
@@ -67,7 +67,7 @@ final class CalibratedPlanTest {
       double sumMs = all ? 60 - 20 * Math.sqrt(2 * (1 - share)) : 20 + 20 * Math.sqrt(2 * share);
       Cell cell = new Cell(backend, 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), false);
       assertThat(
-              Plan.of("test", 1, 1, shape, List.of(cell), null)
+              Plans.of("test", 1, 1, shape, List.of(cell), null)
                   .withCalibration(CALIBRATION)
                   .predictions())
           .filteredOn(prediction -> prediction.metric().equals("p50"))
@@ -88,7 +88,8 @@ final class CalibratedPlanTest {
             new Cell("isr", 1, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), false),
             new Cell("isr", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), false));
 
-    assertThat(Plan.of("test", 1, 1, shape, cells, null).withCalibration(CALIBRATION).predictions())
+    assertThat(
+            Plans.of("test", 1, 1, shape, cells, null).withCalibration(CALIBRATION).predictions())
         .filteredOn(prediction -> prediction.metric().equals("p99"))
         .as("a single replica has no links")
         .singleElement()

@@ -6,7 +6,9 @@ import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
+import io.rvi.bench.internal.analysis.ClaimJudge;
 import io.rvi.bench.internal.experiments.outage.OutageTables;
+import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.spi.ReplicationProtocol;
@@ -43,8 +45,8 @@ class ClaimsTest {
 
   private static Plan plan(Cell... cells) {
     List<OutagePlan.Scope> scopes =
-        List.of(cells).stream().map(cell -> new OutagePlan.Scope(cell, 1, 10)).toList();
-    return Plan.of("test", 1, 1, SHAPE, List.of(cells), new OutagePlan(scopes, 200));
+        List.of(cells).stream().map(cell -> new OutagePlan.Scope(cell, 1, 10, null)).toList();
+    return Plans.of("test", 1, 1, SHAPE, List.of(cells), new OutagePlan(scopes, 200, null));
   }
 
   /**
@@ -89,7 +91,20 @@ class ClaimsTest {
               NODES.get(down - 1), down == 1, down, down * 1_000L, down <= resumed, null, "down"));
     }
     return new CrashFinding(
-        kills, audit, COUNTS, 10, CrashVariant.IN_TURN_LEADER_FIRST, 1L, List.of(), null);
+        kills,
+        audit,
+        COUNTS,
+        10,
+        CrashVariant.IN_TURN_LEADER_FIRST,
+        1L,
+        List.of(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static Findings found(Cell cell, CrashFinding crash, LossFinding loss) {
@@ -120,7 +135,8 @@ class ClaimsTest {
               i % 2 == 0,
               new OutageFinding.Times(atNs, atNs, atNs, atNs, null, null, null),
               new OutageFinding.Gap(
-                  atNs, atNs + (lengthMs + i) * 1_000_000, true, 1_000, null, null)));
+                  atNs, atNs + (lengthMs + i) * 1_000_000, true, 1_000, null, null),
+              null));
     }
     return new OutageFinding(cell.name(), 0, 1, 600, trials, audit, COUNTS, null);
   }
@@ -138,7 +154,8 @@ class ClaimsTest {
               null,
               false,
               trial.times(),
-              new OutageFinding.Gap(gap.fromNs(), gap.toNs(), false, gap.bandNs(), null, null)));
+              new OutageFinding.Gap(gap.fromNs(), gap.toNs(), false, gap.bandNs(), null, null),
+              null));
     }
     return new OutageFinding(
         one.cell(), 0, 1, one.detectionMs(), trials, one.audit(), one.counts(), null);
@@ -174,7 +191,7 @@ class ClaimsTest {
 
   @Test
   void shouldHaveEveryClaimWithItsTextAndSayWhyItWasNotRun() {
-    Claims claims = Claims.of(plan(cell("in-sync")), found(Stream.of()));
+    Claims claims = ClaimJudge.of(new RunData(plan(cell("in-sync")), found(Stream.of()), null));
 
     assertThat(claims.claims())
         .extracting(Claim::id)
@@ -195,7 +212,9 @@ class ClaimsTest {
     Stream<CellFinding> ofSet = repeated(30, set, crashes(2, CLEAN), losses(1, 3));
     Stream<CellFinding> ofMajority = repeated(30, majority, crashes(1, CLEAN), losses(2, 3));
 
-    Claims claims = Claims.of(plan(set, majority), found(Stream.concat(ofSet, ofMajority)));
+    Claims claims =
+        ClaimJudge.of(
+            new RunData(plan(set, majority), found(Stream.concat(ofSet, ofMajority)), null));
 
     assertThat(status(claims, "C01")).isEqualTo(Status.CONFIRMED);
     assertThat(status(claims, "C03")).isEqualTo(Status.CONFIRMED);
@@ -210,7 +229,10 @@ class ClaimsTest {
   void shouldSayOfOneProtocolNothingAboutBoth() {
     Cell set = cell("in-sync");
 
-    Claims claims = Claims.of(plan(set), found(repeated(30, set, crashes(2, CLEAN), losses(1, 3))));
+    Claims claims =
+        ClaimJudge.of(
+            new RunData(
+                plan(set), found(repeated(30, set, crashes(2, CLEAN), losses(1, 3))), null));
 
     assertThat(status(claims, "C06")).isEqualTo(Status.INCONCLUSIVE);
     assertThat(claim(claims, "C06").seen()).contains("no trial of a majority");
@@ -227,8 +249,11 @@ class ClaimsTest {
 
     Claim claim =
         claim(
-            Claims.of(
-                plan(cell, alone), found(Stream.of(whole, early, single).flatMap(some -> some))),
+            ClaimJudge.of(
+                new RunData(
+                    plan(cell, alone),
+                    found(Stream.of(whole, early, single).flatMap(some -> some)),
+                    null)),
             "C01");
 
     assertThat(claim.status()).isEqualTo(Status.INCONCLUSIVE);
@@ -242,7 +267,8 @@ class ClaimsTest {
   void shouldNotRefuteLossesByWhatACrashDid() {
     Cell cell = cell("in-sync");
 
-    Claims claims = Claims.of(plan(cell), found(cell, crashes(2, LOSING), losses(1, 3)));
+    Claims claims =
+        ClaimJudge.of(new RunData(plan(cell), found(cell, crashes(2, LOSING), losses(1, 3)), null));
 
     assertThat(status(claims, "C01")).isEqualTo(Status.INCONCLUSIVE);
   }
@@ -266,17 +292,19 @@ class ClaimsTest {
                 repeated(1, set, crashes(2, CLEAN), losses(2, 3)),
                 repeated(1, majority, crashes(1, CLEAN), losses(2, 3))));
 
-    assertThat(claim(Claims.of(plan, found(equal.stream())), "C05").seen())
+    assertThat(claim(ClaimJudge.of(new RunData(plan, found(equal.stream()), null)), "C05").seen())
         .startsWith("not contradicted in 2 trials")
         .endsWith("n=3: W 1 and L 1 beside W 1 and L 1");
-    assertThat(status(Claims.of(plan, found(unequal)), "C05")).isEqualTo(Status.REFUTED);
+    assertThat(status(ClaimJudge.of(new RunData(plan, found(unequal), null)), "C05"))
+        .isEqualTo(Status.REFUTED);
   }
 
   @Test
   void shouldRefuteWhereMoreIsLostOrLessResumesThanPromised() {
     Cell cell = cell("in-sync");
 
-    Claims claims = Claims.of(plan(cell), found(cell, crashes(1, CLEAN), losses(1, 2)));
+    Claims claims =
+        ClaimJudge.of(new RunData(plan(cell), found(cell, crashes(1, CLEAN), losses(1, 2)), null));
 
     assertThat(status(claims, "C01")).isEqualTo(Status.REFUTED);
     assertThat(status(claims, "C06")).isEqualTo(Status.REFUTED);
@@ -286,7 +314,8 @@ class ClaimsTest {
   void shouldRefuteAMajorityThatToleratesMoreThanPromised() {
     Cell cell = cell("majority");
 
-    Claims claims = Claims.of(plan(cell), found(cell, crashes(2, CLEAN), losses(2, 3)));
+    Claims claims =
+        ClaimJudge.of(new RunData(plan(cell), found(cell, crashes(2, CLEAN), losses(2, 3)), null));
 
     assertThat(status(claims, "C04")).isEqualTo(Status.REFUTED);
   }
@@ -308,7 +337,7 @@ class ClaimsTest {
             true);
 
     // when
-    Claims claims = Claims.of(plan, findings);
+    Claims claims = ClaimJudge.of(new RunData(plan, findings, null));
 
     // then
     assertThat(status(claims, "C33")).isEqualTo(Status.CONFIRMED);
@@ -324,8 +353,8 @@ class ClaimsTest {
     OutageFinding cutOff = outages(cell, OutageEvent.LEADER_CUT_OFF, 650, LOSING);
     OutageFinding restarts = outages(cell, OutageEvent.ROLLING_RESTART, 650, LOSING);
 
-    Claims alone = Claims.of(plan(cell), found(cutOff));
-    Claims among = Claims.of(plan(cell), found(with(cutOff, restarts)));
+    Claims alone = ClaimJudge.of(new RunData(plan(cell), found(cutOff), null));
+    Claims among = ClaimJudge.of(new RunData(plan(cell), found(with(cutOff, restarts)), null));
 
     assertThat(status(alone, "C14")).isEqualTo(Status.REFUTED);
     assertThat(status(among, "C14")).isEqualTo(Status.INCONCLUSIVE);
@@ -340,8 +369,11 @@ class ClaimsTest {
     OutageFinding ofMajority = outages(majority, OutageEvent.LEADER_CUT_OFF, 650, CLEAN);
     Plan plan = plan(set, majority);
 
-    Claims few = Claims.of(plan, found(ofSet, ofSet, ofSet, ofMajority));
-    Claims many = Claims.of(plan, found(ofSet, ofSet, ofSet, ofMajority, ofMajority, ofMajority));
+    Claims few = ClaimJudge.of(new RunData(plan, found(ofSet, ofSet, ofSet, ofMajority), null));
+    Claims many =
+        ClaimJudge.of(
+            new RunData(
+                plan, found(ofSet, ofSet, ofSet, ofMajority, ofMajority, ofMajority), null));
 
     assertThat(status(few, "C14")).isEqualTo(Status.INCONCLUSIVE);
     assertThat(status(many, "C14")).isEqualTo(Status.CONFIRMED);
@@ -354,10 +386,12 @@ class ClaimsTest {
     OutageFinding stops = unended(outages(set, OutageEvent.QUORUM_AND_FOLLOWER_LOST, 5000, CLEAN));
     OutageFinding resumes = outages(set, OutageEvent.QUORUM_AND_FOLLOWER_LOST, 700, CLEAN);
 
-    assertThat(status(Claims.of(plan(set), found(goesOn)), "C38")).isEqualTo(Status.NOT_RUN);
-    assertThat(claim(Claims.of(plan(set), found(goesOn, stops)), "C38").seen())
+    assertThat(status(ClaimJudge.of(new RunData(plan(set), found(goesOn), null)), "C38"))
+        .isEqualTo(Status.NOT_RUN);
+    assertThat(
+            claim(ClaimJudge.of(new RunData(plan(set), found(goesOn, stops), null)), "C38").seen())
         .startsWith("goes on: not contradicted in 10 trials");
-    assertThat(status(Claims.of(plan(set), found(goesOn, resumes)), "C38"))
+    assertThat(status(ClaimJudge.of(new RunData(plan(set), found(goesOn, resumes), null)), "C38"))
         .isEqualTo(Status.REFUTED);
   }
 
@@ -366,7 +400,10 @@ class ClaimsTest {
     Cell cell = cell("majority");
     OutageFinding paused = outages(cell, OutageEvent.LEADER_PAUSED, 650, CLEAN);
 
-    Claim claim = claim(Claims.of(plan(cell), found(paused, paused, paused, paused)), "C13");
+    Claim claim =
+        claim(
+            ClaimJudge.of(new RunData(plan(cell), found(paused, paused, paused, paused), null)),
+            "C13");
 
     assertThat(claim.status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(claim.seen()).contains("nobody wrote to it");
@@ -385,7 +422,7 @@ class ClaimsTest {
                 outages(majority, OutageEvent.LEADER_KILL, 650, CLEAN)),
             true);
 
-    Claims claims = Claims.of(plan(set, majority), findings);
+    Claims claims = ClaimJudge.of(new RunData(plan(set, majority), findings, null));
 
     assertThat(status(claims, "C33")).isEqualTo(Status.REFUTED);
     assertThat(status(claims, "C34")).isEqualTo(Status.REFUTED);
@@ -406,7 +443,8 @@ class ClaimsTest {
                         null,
                         false,
                         trial.times(),
-                        new OutageFinding.Gap(0, 5_000_000_000L, false, 1, null, null)))
+                        new OutageFinding.Gap(0, 5_000_000_000L, false, 1, null, null),
+                        null))
             .toList();
     OutageFinding none = new OutageFinding(cell.name(), 0, 1, 600, open, CLEAN, COUNTS, null);
 
@@ -435,11 +473,11 @@ class ClaimsTest {
                     repeated(1, unknown, crashes(2, CLEAN), losses(1, 3)))
                 .flatMap(cells -> cells));
 
-    assertThat(Claims.of(plan, findings).claims())
+    assertThat(ClaimJudge.of(new RunData(plan, findings, null)).claims())
         .extracting(claim -> claim.id() + " " + claim.status() + " " + claim.trials())
         .contains("C04 CONFIRMED 30", "C04@bad REFUTED 1", "C01 INCONCLUSIVE 1")
         .noneMatch(line -> line.startsWith("C01@") || line.contains("unknown"));
-    assertThat(Claims.of(plan.withRules(2), findings).claims())
+    assertThat(ClaimJudge.of(new RunData(Plans.withRules(plan, 2), findings, null)).claims())
         .as("older bundles keep their pooled verdicts")
         .extracting(claim -> claim.id() + " " + claim.status())
         .hasSize(40)
@@ -449,7 +487,7 @@ class ClaimsTest {
   @Test
   void shouldKeepTheSetOfClaimsFrozen() {
     Plan empty =
-        Plan.of(
+        Plans.of(
             "none",
             1,
             1,
@@ -457,7 +495,10 @@ class ClaimsTest {
             List.of(),
             null);
 
-    assertThat(Claims.of(empty, new Findings(List.of(), List.of(), List.of(), true)).claims())
+    assertThat(
+            ClaimJudge.of(
+                    new RunData(empty, new Findings(List.of(), List.of(), List.of(), true), null))
+                .claims())
         .extracting(Claims.Claim::id)
         .containsExactlyElementsOf(
             IntStream.rangeClosed(1, 40)
@@ -493,7 +534,7 @@ class ClaimsTest {
             outages(majority, event, majorityMs, CLEAN),
             outages(majority, OutageEvent.NONE, 10, CLEAN));
 
-    assertThat(claim(Claims.of(plan(set, majority), findings), id))
+    assertThat(claim(ClaimJudge.of(new RunData(plan(set, majority), findings, null)), id))
         .returns(status, Claim::status)
         .returns(verdict, Claim::verdict);
   }

@@ -56,7 +56,7 @@ class DelayedLinksTest {
     assertThat(load.p50().valueNs()).isGreaterThanOrEqualTo(leastMs * 1_000_000L);
     DecisionTable.Row row =
         DecisionTables.of(
-                Plan.of("test", 1, 1, shape, List.of(cell), null),
+                Plans.of("test", 1, 1, shape, List.of(cell), null),
                 new Findings(List.of(finding), List.of(), List.of(), true))
             .rows()
             .get(0);

@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.claims.UndisturbedPercentile;
 import io.rvi.bench.internal.experiments.rate.RateTables;
 import io.rvi.bench.internal.figures.LoadFigures;
@@ -77,7 +78,10 @@ final class LoadMarksTest {
         List.of(new ProcessorUse("harness", 100, 0), new ProcessorUse("n1", ranNs - 100, waitedNs));
     LoadFinding load =
         SampleLoads.load(
-            0, 0, false, new LoadConditions(1_000, true, null, null, 0L, List.of(), use, cores));
+            0,
+            0,
+            false,
+            new LoadConditions(1_000, true, null, null, 0L, List.of(), use, cores, null, null));
 
     assertThat(load.marks(load.p50())).isEqualTo(only(Mark.CPU_STARVED, isStarved));
     assertThat(load.throughputMarks()).isEmpty();
@@ -86,7 +90,7 @@ final class LoadMarksTest {
   @ParameterizedTest
   @CsvSource({"0.05, false", "0.051, true"})
   void shouldMarkLatencyWhenTheHypervisorTookTheCpus(double share, boolean isStarved) {
-    LoadConditions.Steal steal = new LoadConditions.Steal(share, 3);
+    LoadConditions.Steal steal = new LoadConditions.Steal(share, 3, null);
     LoadFinding load =
         SampleLoads.load(
             0,
@@ -130,7 +134,10 @@ final class LoadMarksTest {
     List<JvmPauses> pauses = List.of(new JvmPauses("n1", 0, pausedNs, 0));
     LoadFinding load =
         SampleLoads.load(
-            0, 0, false, new LoadConditions(1_000, true, sender, null, moves, pauses, null));
+            0,
+            0,
+            false,
+            new LoadConditions(1_000, true, sender, null, moves, pauses, null, null, null, null));
 
     assertThat(load.marks(load.p50())).isEqualTo(only(mark, p50));
     assertThat(load.marks(load.p99())).isEqualTo(only(mark, p99));
@@ -154,7 +161,7 @@ final class LoadMarksTest {
     Cell cell = new Cell("isr", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), false);
     RatePlan rates = new RatePlan(List.of(cell), List.of(500), second, second, second, 0, 1);
     Plan plan =
-        Plan.ofAll(
+        Planner.plan(
             "test",
             1,
             1,
@@ -175,10 +182,11 @@ final class LoadMarksTest {
   @ParameterizedTest
   @CsvSource({"2, 11, true", "2, 101, false", "1, 11, false"})
   void shouldKeepAnUnmarkedMedianForClaims(int rules, long pausedNs, boolean isKept) {
-    Plan plan = SlowFindings.plan(List.of(SlowFindings.delay(20, 1))).withRules(rules);
+    Plan plan = Plans.withRules(SlowFindings.plan(List.of(SlowFindings.delay(20, 1))), rules);
     Cell cell = SlowFindings.cell("isr", 3);
     List<JvmPauses> pauses = List.of(new JvmPauses("n1", 0, pausedNs, 0));
-    LoadConditions conditions = new LoadConditions(1_000, true, null, null, 0L, pauses, null);
+    LoadConditions conditions =
+        new LoadConditions(1_000, true, null, null, 0L, pauses, null, null, null, null);
     LoadFinding load = SampleLoads.load(0, 0, false, conditions);
     CellFinding finding = new CellFinding(cell.name(), 0, load, null, null, null);
     Findings found = new Findings(List.of(finding), List.of(), List.of(), true);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Repetitions;
@@ -41,16 +42,16 @@ class PlanTest {
 
   @Test
   void shouldDrawTheSameOrderFromTheSameSeedAndAnotherFromAnother() {
-    List<Step> steps = Plan.of("quick", 1, 2, SHAPE, cells(), null).steps();
+    List<Step> steps = Plans.of("quick", 1, 2, SHAPE, cells(), null).steps();
 
-    assertThat(Plan.of("quick", 1, 2, SHAPE, cells(), null).steps()).isEqualTo(steps);
-    assertThat(Plan.of("quick", 2, 2, SHAPE, cells(), null).steps()).isNotEqualTo(steps);
+    assertThat(Plans.of("quick", 1, 2, SHAPE, cells(), null).steps()).isEqualTo(steps);
+    assertThat(Plans.of("quick", 2, 2, SHAPE, cells(), null).steps()).isNotEqualTo(steps);
   }
 
   @Test
   void shouldRunEachCellOncePerRepetitionBetweenItsBaselines() {
     // when
-    List<Step> steps = Plan.of("quick", 1, 2, SHAPE, cells(), null).steps();
+    List<Step> steps = Plans.of("quick", 1, 2, SHAPE, cells(), null).steps();
 
     // then every distinct baseline runs both before and after the cells of each replica count
     int next = 0;
@@ -74,11 +75,11 @@ class PlanTest {
   void shouldLoadOnlyTheChosenCellsAndThoseAsOftenAsAskedFor() {
     // given two repetitions with crashes for every cell, and six repetitions under load for one
     // cell
-    LoadScope load = new LoadScope(List.of("isr-n3-none-1024"), 6);
+    LoadScope load = new LoadScope(List.of("isr-n3-none-1024"), 6, null, null, null, null, null);
 
     // when
     Plan plan =
-        Plan.ofAll("quick", 1, 2, SHAPE, cells(), new Plan.Trials(null, null, null, null, load));
+        Planner.plan("quick", 1, 2, SHAPE, cells(), new Plan.Trials(null, null, null, null, load));
 
     // then
     Repetitions repeated = Repetitions.of(plan);
@@ -103,7 +104,7 @@ class PlanTest {
 
   @Test
   void shouldPredictWritesToResumeAsTheProtocolPromises() {
-    List<Prediction> predictions = Plan.of("quick", 1, 1, SHAPE, cells(), null).predictions();
+    List<Prediction> predictions = Plans.of("quick", 1, 1, SHAPE, cells(), null).predictions();
 
     assertThat(predictions.stream().filter(prediction -> prediction.metric().equals("W")))
         .extracting(Prediction::cell, Prediction::value)
@@ -130,12 +131,13 @@ class PlanTest {
   void shouldHaltNodesIfThePlanSaysSoAndInOlderPlansOfBrief(
       String name, int rules, @Nullable Boolean stored, boolean halts) {
     Cell cell = new Cell("isr", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), true);
-    LoadScope load = new LoadScope(List.of(cell.name()), 1, true, null, stored);
+    LoadScope load = new LoadScope(List.of(cell.name()), 1, true, null, stored, null, null);
 
     Plan.Trials trials = new Plan.Trials(null, null, null, null, load);
     Duration second = Duration.ofSeconds(1);
     Shape withoutLosses = new Shape(500, second, second, second, second, 0);
-    Plan plan = Plan.ofAll(name, 1, 1, withoutLosses, List.of(cell), trials).withRules(rules);
+    Plan plan =
+        Plans.withRules(Planner.plan(name, 1, 1, withoutLosses, List.of(cell), trials), rules);
 
     assertThat(Pairing.haltsNodes(plan)).isEqualTo(halts);
   }

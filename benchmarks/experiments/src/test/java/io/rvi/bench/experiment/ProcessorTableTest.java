@@ -28,17 +28,39 @@ final class ProcessorTableTest {
     Percentile p50 = new Percentile(0.5, 1_000_000, false, true, 5_000);
     OutcomeCounts counts = new OutcomeCounts(Map.of(Outcome.COMMITTED, 10L, Outcome.UNKNOWN, 7L));
     LoadConditions conditions =
-        new LoadConditions(watchedNs, true, 0.0, 0.0, 0L, List.of(), processors);
+        new LoadConditions(watchedNs, true, 0.0, 0.0, 0L, List.of(), processors, null, null, null);
     LoadFinding load =
         new LoadFinding(
-            250, 250, p50, p50, p50, 0, 0, counts, false, false, false, 0, counts, conditions);
+            250,
+            250,
+            p50,
+            p50,
+            p50,
+            0,
+            0,
+            counts,
+            false,
+            false,
+            false,
+            0,
+            counts,
+            conditions,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
     return new CellFinding(CELL.name(), fork, load, null, null, null);
   }
 
   private static ProcessorTable table(CellFinding... findings) {
     Duration second = Duration.ofSeconds(1);
     Shape shape = new Shape(250, second, second, Duration.ZERO, second, null, null);
-    Plan plan = Plan.of("test", 1, findings.length, shape, List.of(CELL), null);
+    Plan plan = Plans.of("test", 1, findings.length, shape, List.of(CELL), null);
     return ResourceTables.cpu(plan, new Findings(List.of(findings), List.of(), List.of(), true));
   }
 

@@ -135,7 +135,7 @@ class RealTrialsTest {
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       Step.DurabilityStep step = new Step.DurabilityStep(cell, event, 0);
       Duration resumeMax = Duration.ofSeconds(20);
-      DurabilityPlan plan = new DurabilityPlan(List.of(cell), List.of(event), 1, 100);
+      DurabilityPlan plan = new DurabilityPlan(List.of(cell), List.of(event), 1, 100, null);
       finding = new DurabilityRun(context(lab, raw), step, plan, resumeMax).run();
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.figures.DecisionTables;
-import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Outcome;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-@SuppressWarnings("deprecation") // These tests also cover the deprecated facade.
 @Tag("slow")
 class RunnerTest {
   private static final Shape SHORT =
@@ -51,21 +48,7 @@ class RunnerTest {
   }
 
   private Findings run(Plan plan) throws Exception {
-    Progress progress =
-        new Progress() {
-          @Override
-          public void began(Step step, int number, int of) {
-            said.add(number + "/" + of + " " + step.name());
-          }
-
-          @Override
-          public void ended(Step step, String summary) {
-            said.add(summary);
-          }
-        };
-    try (Lab lab = Lab.open(directory.resolve("lab"))) {
-      return new Runner(lab, directory, UnaryOperator.identity(), this::raw, progress).run(plan);
-    }
+    return Runs.of(plan, directory, this::raw, said::add);
   }
 
   private Path raw(Step step, String name) throws IOException {
@@ -90,7 +73,7 @@ class RunnerTest {
   void shouldMeasureThatAMajorityOfThreeSurvivesOneCrashAndLosesNothing() throws Exception {
     // given
     Cell cell = memory("memory", 3, "majority");
-    Plan plan = Plan.of("test", 1, 1, SHORT, List.of(cell), null);
+    Plan plan = Plans.of("test", 1, 1, SHORT, List.of(cell), null);
 
     // when
     Findings findings = run(plan);
@@ -118,7 +101,7 @@ class RunnerTest {
   @Test
   void shouldMeasureThatAnInSyncSetOfThreeSurvivesTwoCrashes() throws Exception {
     Cell cell = memory("memory", 3, "in-sync");
-    Plan plan = Plan.of("test", 2, 1, SHORT, List.of(cell), null);
+    Plan plan = Plans.of("test", 2, 1, SHORT, List.of(cell), null);
 
     DecisionTable.Row row = row(DecisionTables.of(plan, run(plan)), cell);
 
@@ -130,7 +113,7 @@ class RunnerTest {
   void shouldFindWhatALogLosesInACrash() throws Exception {
     // given a log whose replicas lose their last three records at each of four kills
     Cell cell = memory(FlawedBackends.LosesTheTail.NAME, 3, "in-sync");
-    Plan plan = Plan.of("test", 3, 1, SHORT, List.of(cell), null);
+    Plan plan = Plans.of("test", 3, 1, SHORT, List.of(cell), null);
 
     // when
     Findings findings = run(plan);
@@ -148,7 +131,7 @@ class RunnerTest {
   void shouldFindWhatALogStoresTwice() throws Exception {
     // given a log that stores each tenth append twice
     Cell cell = memory(FlawedBackends.StoresTwice.NAME, 2, "in-sync");
-    Plan plan = Plan.of("test", 3, 1, SHORT, List.of(cell), null);
+    Plan plan = Plans.of("test", 3, 1, SHORT, List.of(cell), null);
 
     // when
     Findings findings = run(plan);
@@ -173,7 +156,7 @@ class RunnerTest {
     // given a cell whose backend does not exist
     Cell absent = memory("absent", 1, "majority");
     Cell good = memory("memory", 1, "majority");
-    Plan plan = Plan.of("test", 4, 1, SHORT, List.of(absent, good), null);
+    Plan plan = Plans.of("test", 4, 1, SHORT, List.of(absent, good), null);
 
     // when
     Findings findings = run(plan);
@@ -191,7 +174,7 @@ class RunnerTest {
   @Test
   void shouldSerialiseAsJsonWithoutNaNAndLeaveRawFilesOfEachPart() throws Exception {
     Cell cell = memory("memory", 1, "majority");
-    Plan plan = Plan.of("test", 5, 1, SHORT, List.of(cell), null);
+    Plan plan = Plans.of("test", 5, 1, SHORT, List.of(cell), null);
 
     Findings findings = run(plan);
     JsonMapper json = JsonMapper.builder().build();

@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowFinding.Window;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.lab.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public final class SlowFindings {
         new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, second.multipliedBy(5), 0);
     List<Cell> cells = List.of(cell("isr", 3), cell("raft", 3), cell("isr", 5), cell("raft", 5));
     SlowPlan slow = new SlowPlan(cells, levels, second.multipliedBy(10), 3, 200);
-    return Plan.ofAll("test", 1, 1, shape, List.of(), new Plan.Trials(null, null, slow, null));
+    return Planner.plan("test", 1, 1, shape, List.of(), new Plan.Trials(null, null, slow, null));
   }
 
   private static Window window(long p50Ms) {
@@ -70,7 +71,7 @@ public final class SlowFindings {
             window(BEFORE_MS),
             window(BEFORE_MS + addedMs),
             window(BEFORE_MS + addedMs));
-    return new SlowFinding(cell.name(), 0, 7, 600, List.of(made), null, null, null);
+    return new SlowFinding(cell.name(), 0, 7, 600, List.of(made), null, null, null, null);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.rvi.bench.experiment;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.engine.TrialRunner;
+import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Comparison;
@@ -36,7 +37,7 @@ import java.util.function.UnaryOperator;
  * Result#holds} returns true.
  */
 public final class SlowedClusters {
-  private static final int FORKS = Tables.FORKS_FOR_INTERVAL;
+  private static final int FORKS = LoadFigures.FORKS_FOR_INTERVAL;
   private static final int EQUAL_PAIRS = 20;
   private static final int SLOWED_PAIRS = 10;
   private static final double SLOWED_BY = 0.2;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.report.DecisionText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,13 +18,13 @@ final class TrialsAloneTest {
       new Cell("isr", 3, Flush.NONE, 1024, Topology.PROCESSES, Map.of(), false);
 
   private final Plan plan =
-      Plan.of(
+      Plans.of(
           "test",
           1,
           1,
           SHAPE,
           List.of(),
-          new OutagePlan(List.of(new OutagePlan.Scope(CELL, 1, 1, null)), 100));
+          new OutagePlan(List.of(new OutagePlan.Scope(CELL, 1, 1, null)), 100, null));
   private final DecisionTable table =
       DecisionTables.of(plan, new Findings(List.of(), List.of(), List.of(), true));
 
@@ -35,10 +34,5 @@ final class TrialsAloneTest {
         .singleElement()
         .satisfies(row -> assertThat(row.cell()).isEqualTo("isr-n3-none-1024"))
         .satisfies(row -> assertThat(row.marks()).isEmpty());
-  }
-
-  @Test
-  void shouldNotPrintATableOfWhatWasNotTried() {
-    assertThat(new DecisionText(table).lines(200)).isEmpty();
   }
 }

@@ -72,7 +72,7 @@ final class VoidTrialsTest {
   }
 
   private RunData run() {
-    Plan plan = Plan.of("test", 1, 1, SHAPE, List.of(), null);
+    Plan plan = Plans.of("test", 1, 1, SHAPE, List.of(), null);
     return new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), directory);
   }
 
@@ -97,7 +97,7 @@ final class VoidTrialsTest {
       return new DurabilityRun(
               context(lab, tuning),
               new Step.DurabilityStep(ISR, event, 0),
-              new DurabilityPlan(List.of(ISR), List.of(event), 1, 10),
+              new DurabilityPlan(List.of(ISR), List.of(event), 1, 10, null),
               Duration.ofSeconds(20))
           .run();
     }

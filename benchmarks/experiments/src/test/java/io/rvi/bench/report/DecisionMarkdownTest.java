@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.documents.report.ReportDocument;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions.Standing;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
@@ -66,7 +67,7 @@ final class DecisionMarkdownTest {
 
   @Test
   void shouldGiveEveryNumberOfTheTableAnId() {
-    List<CitedFigure> figures = DecisionFigures.of(Samples.table(Samples.row("isr", 3, 2, null)));
+    List<CitedFigure> figures = Samples.figures(Samples.table(Samples.row("isr", 3, 2, null)));
 
     String text = file(ReportFiles.HTML);
     assertThat(figures).hasSize(15).allMatch(figure -> text.contains(figure.id().toString()));
@@ -80,7 +81,7 @@ final class DecisionMarkdownTest {
     DecisionTable table =
         Samples.table(Samples.row("isr", 3, 2, null), Samples.row("raft", 3, 1, 1));
 
-    assertThat(RunJson.table(RunJson.write(table))).isEqualTo(table);
+    assertThat(RunFiles.read(RunFiles.write(table), DecisionTable.class)).isEqualTo(table);
   }
 
   private static String text() {
@@ -97,6 +98,6 @@ final class DecisionMarkdownTest {
             Samples.row("raft", 2, 0, 0),
             Samples.row("raft", 3, 1, 1));
     Conditions conditions = Conditions.of(standing, CONFIG, ENVIRONMENT);
-    return Samples.file(Samples.data(table, DecisionFigures.of(table), conditions), name);
+    return Samples.file(Samples.data(table, Samples.figures(table), conditions), name);
   }
 }

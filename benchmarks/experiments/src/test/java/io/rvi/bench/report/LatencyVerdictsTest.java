@@ -8,12 +8,14 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.internal.experiments.latency.LatencyVerdicts;
 import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
@@ -43,14 +45,15 @@ final class LatencyVerdictsTest {
       Percentile both = new Percentile(0.5, ns, false, true, 5_000);
       LoadFinding load =
           new LoadFinding(
-              100, 100, both, both, both, 0, 0, none, false, false, false, 0, none, null);
+              100, 100, both, both, both, 0, 0, none, false, false, false, 0, none, null, null,
+              null, null, null, null, null, null, null, null);
       findings.add(new CellFinding(cell(backend).name(), fork, load, null, null, null));
     }
     return findings;
   }
 
   private static final Plan PLAN =
-      Plan.of(
+      Plans.of(
           "test",
           1,
           FORKS,
@@ -84,13 +87,14 @@ final class LatencyVerdictsTest {
   void shouldCompareCellsThatAgreeWithThemselves() {
     Findings findings = both(fork -> 1 + 0.001 * fork, fork -> 3 + 0.001 * fork);
 
-    assertThat(ReportFiles.doubts(PLAN, findings)).isEmpty();
+    assertThat(new LatencyVerdicts(PLAN, findings).problems().stream().map(Problem::text).toList())
+        .isEmpty();
     assertThat(verdict(findings, "verdict/raft-n3-none-100/p50.against-isr")).isEqualTo("slower");
   }
 
   @Test
   void shouldJudgeSixPairedRepetitionsAlthoughTheHostDoublesEveryOther() {
-    Plan plan = Plan.of("test", 1, 6, Loads.withRounds(PLAN.shape(), 5), PLAN.cells(), null);
+    Plan plan = Plans.of("test", 1, 6, Loads.withRounds(PLAN.shape(), 5), PLAN.cells(), null);
     List<CellFinding> sliced =
         both(fork -> 1 + fork % 2, fork -> 1.2 * (1 + fork % 2)).cells().stream()
             .filter(found -> found.fork() < 6)
@@ -127,7 +131,7 @@ final class LatencyVerdictsTest {
     // given a backend for which every second cluster is twice as slow
     Findings findings = both(fork -> fork % 2 == 0 ? 2 : 1, fork -> 3 + 0.001 * fork);
 
-    assertThat(ReportFiles.doubts(PLAN, findings))
+    assertThat(new LatencyVerdicts(PLAN, findings).problems().stream().map(Problem::text).toList())
         .contains(
             "isr-n3-none-100: NOISE: half of its repetitions are slower than the others at p50");
     assertThat(verdict(findings, "verdict/raft-n3-none-100/p50.against-isr"))

@@ -36,7 +36,7 @@ final class LossFindingsTest {
 
     assertThat(run.findings()).contains("Acknowledged records were lost, as the table shows.");
     assertThat(columns(run.row("Records lost"), "2\\d\\d of 500.*"))
-        .containsOnly("kafka, min ISR 2, without fsync", "raft, without fsync");
+        .containsOnly("kafka, min ISR 2, without fsync", "raft, without fsync (can lose records)");
     assertThat(columns(oneLoses(ISR, RAFT).row("Records lost"), "210 of 500.*"))
         .containsOnly("isr, min ISR 2, without fsync");
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Problem;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that warnings are derived from a bundle's stored problem records, regardless of their
  * wording.
  */
+@Tag("slow")
 final class ProblemsTest {
   private static final Path STORED = Checkout.bundle("20261226T031446Z-fec6476f");
 
@@ -142,8 +145,7 @@ final class ProblemsTest {
    */
   private Bundle with(Problem problem) throws IOException {
     BundleWriter writer =
-        BundleWriter.create(
-            temp, Instant.EPOCH, Files.readAllBytes(STORED.resolve(RunJson.PLAN_PATH)));
+        BundleWriter.create(temp, Instant.EPOCH, Files.readAllBytes(STORED.resolve(RunFiles.PLAN)));
     for (Section section : List.of(Section.CONFIG, Section.ENV, Section.DERIVED)) {
       String prefix = section.directory() + "/";
       for (String path : stored.files(prefix)) {

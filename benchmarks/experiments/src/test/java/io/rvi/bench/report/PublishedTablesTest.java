@@ -11,6 +11,7 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.FigureBasis;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that the summary table of a published run, when quoted elsewhere, includes the caveats
  * that its reader needs to avoid a wrong conclusion.
  */
+@Tag("slow")
 final class PublishedTablesTest {
   private static final String DESIGNS = "20261230T062655Z-fd431d2f";
   private static final String RATIS = "20261230T113431Z-e9a96d9b";
@@ -70,7 +72,7 @@ final class PublishedTablesTest {
         .contains("isr 1, raft 8", "linger 0ms, 5 requests in flight")
         .contains(
             "Kafka's latency includes one producer's queue",
-            "20 ms added to each round trip | 25.6 ms",
+            "20 ms added to each round trip | 21.0 ms (range 20.8 to 21.2) | 25.6 ms",
             "lognormal jitter");
   }
 

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,12 +41,12 @@ final class RawCheckTest {
   @BeforeEach
   void write() throws IOException {
     bundle = SharedRuns.copy(SharedRuns.of(1).directory(), temp);
-    findings = bundle.read(RunJson.FINDINGS_PATH);
+    findings = bundle.read(RunFiles.FINDINGS);
   }
 
   private List<String> check(String text) throws IOException {
-    Plan plan = RunJson.plan(bundle.read(RunJson.PLAN_PATH));
-    Findings found = RunJson.findings(text);
+    Plan plan = RunFiles.plan(bundle.read(RunFiles.PLAN));
+    Findings found = RunFiles.read(text, Findings.class);
     return new RunReport(new RunData(plan, found, bundle.directory())).check();
   }
 
@@ -105,8 +106,8 @@ final class RawCheckTest {
 
   @Test
   void shouldAskWhetherEachRateWasTheNextOfItsClimb() throws IOException {
-    Plan plan = RunJson.plan(bundle.read(RunJson.PLAN_PATH));
-    Findings found = RunJson.findings(findings);
+    Plan plan = RunFiles.plan(bundle.read(RunFiles.PLAN));
+    Findings found = RunFiles.read(findings, Findings.class);
     RateFinding climb = found.rate().get(0);
     List<RateFinding.Rung> rungs = climb.rungs();
     // Remove the rate that was not sustained. Without it, every rate appears to have been
@@ -142,8 +143,8 @@ final class RawCheckTest {
   void shouldReadABundleThatIsOlderThanOfferedRates() {
     String old = "{\"cells\":[],\"floors\":[],\"complete\":true}";
 
-    assertThat(RunJson.findings(old).rate()).isEmpty();
-    assertThat(RunJson.plan(OLD_PLAN).rate()).isNull();
+    assertThat(RunFiles.read(old, Findings.class).rate()).isEmpty();
+    assertThat(RunFiles.plan(OLD_PLAN).rate()).isNull();
   }
 
   /**
@@ -153,9 +154,9 @@ final class RawCheckTest {
   @Test
   void shouldReadPredictionsAsTheyWereWritten() {
     Prediction calibrated = new Prediction("isr-n3-none-1024", "p99", 68.5597, "ms", "links");
-    Plan plan = RunJson.plan(OLD_PLAN).withPredictions(List.of(calibrated));
+    Plan plan = RunFiles.plan(OLD_PLAN).withPredictions(List.of(calibrated));
 
-    assertThat(RunJson.plan(RunJson.write(plan)).predictions()).containsExactly(calibrated);
+    assertThat(RunFiles.plan(RunFiles.write(plan)).predictions()).containsExactly(calibrated);
   }
 
   @Test
@@ -168,7 +169,7 @@ final class RawCheckTest {
   @Test
   void shouldRecomputeLatenessAndDriftUnderTheCurrentRules() throws IOException {
     bundle = SampleRun.writeCold(temp.resolve("current"));
-    String found = bundle.read(RunJson.FINDINGS_PATH);
+    String found = bundle.read(RunFiles.FINDINGS);
 
     assertThat(check(found)).isEmpty();
     assertThat(check(found.replaceFirst("(\"serviceNs\" : )", "$11")))
@@ -183,8 +184,8 @@ final class RawCheckTest {
 
   @Test
   void shouldDefaultToTheFirstRulesAndRefuseUnknownOnes() {
-    assertThat(RunJson.plan(OLD_PLAN).rules()).isEqualTo(1);
-    assertThatThrownBy(() -> RunJson.plan(OLD_PLAN.replace("\"seed\"", "\"rules\": 99, \"seed\"")))
+    assertThat(RunFiles.plan(OLD_PLAN).rules()).isEqualTo(1);
+    assertThatThrownBy(() -> RunFiles.plan(OLD_PLAN.replace("\"seed\"", "\"rules\": 99, \"seed\"")))
         .hasMessageContaining("rules version 99");
   }
 }

@@ -7,6 +7,7 @@ import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.judgements.StoredValues;
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -32,6 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Replaces all descriptive text in a bundle of the current format, and checks that verification and
  * warnings do not change.
  */
+@Tag("slow")
 final class RewordingTest {
   /** A stored preview bundle that has rows with warning marks and claims with verdicts. */
   private static final Path STORED = Checkout.bundle("20261220T125532Z-5922653b");
@@ -60,19 +63,19 @@ final class RewordingTest {
     assertThat(firstScreen(reworded)).contains("PREVIEW").isEqualTo(before);
 
     Bundle misquoted = reword(reworded, EVIDENCE);
-    assertThat(misquoted.read(RunJson.TABLE_PATH))
+    assertThat(misquoted.read(RunFiles.TABLE))
         .contains(MISLEADING)
         .doesNotContain("PREVIEW", "LINKS DELAYED");
     assertThat(firstScreen(misquoted)).isEqualTo(before);
     assertThat(new Rederivation(misquoted).verify())
-        .anyMatch(complaint -> complaint.startsWith(RunJson.TABLE_PATH));
+        .anyMatch(complaint -> complaint.startsWith(RunFiles.TABLE));
   }
 
   @Test
   void shouldStoreWhatWasParsedBeforeAndVerifyIt() throws IOException {
     Bundle bundle = current();
     Qualifiers stored = MeaningFiles.qualifiers(bundle).orElseThrow();
-    DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
+    DecisionTable table = RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class);
     assertThat(stored.marks()).isNotEmpty();
     assertThat(stored).isEqualTo(LegacyQualifiers.of(table, bundle.figures(), stored.coldJvms()));
 

@@ -10,6 +10,7 @@ import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.util.List;
 import org.jsoup.Jsoup;
@@ -71,7 +72,7 @@ final class SampleLimitsTest {
 
   @Test
   void shouldStoreTheLimitsAndReadThemBack() {
-    assertThat(FigureFiles.parse(FigureFiles.json(figures))).isEqualTo(figures);
+    assertThat(FigureFiles.of(Json.parse(FigureFiles.json(figures)))).isEqualTo(figures);
     assertThat(FigureFiles.csv(figures)).contains(",RANGE,\r\n", ",MEASURED_CLUSTERS,true\r\n");
   }
 

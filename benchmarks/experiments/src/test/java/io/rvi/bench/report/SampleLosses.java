@@ -15,9 +15,14 @@ import io.rvi.bench.experiment.LossFinding.Stage;
 import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Validity;
 import java.io.IOException;
@@ -28,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 
 /** Made-up findings of power losses and disk losses at three replicas, and their report. */
@@ -121,11 +125,12 @@ final class SampleLosses {
             powered.stream().distinct().toList(),
             powerLosses.stream().map(DurabilityFinding::event).distinct().toList(),
             1,
-            100);
+            100,
+            null);
     Shape shape =
         new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);
     return new RunData(
-        Plan.ofAll("test", 1, 1, shape, wiped, new Plan.Trials(null, durability, null, null)),
+        Planner.plan("test", 1, 1, shape, wiped, new Plan.Trials(null, durability, null, null)),
         new Findings(diskLosses, List.of(), List.of(), powerLosses, List.of(), List.of(), true),
         null);
   }
@@ -143,14 +148,20 @@ final class SampleLosses {
     RunData run = run();
     Conditions.Standing standing =
         new Conditions.Standing("id", "0123456789abcdef", Validity.VALID, List.of());
-    Map<String, String> files =
-        ReportFiles.of(
-            new RunReport(run).derive(),
-            new Conditions(standing, List.of(), "./rvi run"),
-            RunJson.write(run.plan()),
+    Conditions conditions = new Conditions(standing, List.of(), "./rvi run", 0);
+    Derived derived = new RunReport(run).derive();
+    List<CitedFigure> figures =
+        Stream.concat(derived.figures().stream(), derived.curves().stream()).toList();
+    String plan = RunFiles.write(run.plan());
+    return Samples.page(
+        ReportData.of(
+            derived,
+            Samples.meanings(plan, figures, conditions),
+            StoredReport.inferred(derived.table(), figures, conditions),
+            conditions,
+            plan,
             "{}",
-            List.of());
-    return Jsoup.parse(Objects.requireNonNull(files.get(ReportFiles.HTML)));
+            List.of()));
   }
 
   /** Returns the cells of the summary's row, under the headings of their columns. */

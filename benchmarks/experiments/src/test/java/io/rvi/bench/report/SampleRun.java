@@ -7,8 +7,11 @@ import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleIndex;
@@ -125,10 +128,11 @@ public final class SampleRun {
   }
 
   private Bundle write() throws IOException {
-    Plan plan = RunJson.plan(Json.text(planTree())).withRules(rules);
+    Plan stored = RunFiles.plan(Json.text(planTree()));
+    Plan plan = Plans.withRules(stored.withPredictions(Analyses.predictions(stored)), rules);
     BundleWriter writer =
         BundleWriter.create(
-            parent, Instant.parse("2026-01-02T03:04:05Z"), RunJson.write(plan).getBytes(UTF_8));
+            parent, Instant.parse("2026-01-02T03:04:05Z"), RunFiles.write(plan).getBytes(UTF_8));
     writer.add(Section.CONFIG, "resolved.json", config());
     writer.add(
         Section.CONFIG,
@@ -143,33 +147,24 @@ public final class SampleRun {
             + "\"jvm\":{},\"disk\":{\"fileSystem\":\"none\"},\"source\":{},\"libraries\":{}}\n");
     String found = Json.text(findings(writer));
     writer.add(Section.RAW, "findings.json", found);
-    String digest = writer.seal();
-    Findings findings = RunJson.findings(found);
-    Derived derived = Derived.of(writer.directory(), plan, findings);
+    writer.seal();
+    Findings findings = RunFiles.read(found, Findings.class);
+    Derived derived = new RunReport(new RunData(plan, findings, writer.directory())).derive();
     derived.write(writer);
     List<String> reasons = List.of(prefix + "made up for a test");
-    Conditions conditions =
-        Conditions.of(
-            new Conditions.Standing(writer.id(), digest, Validity.DEGRADED, reasons),
-            read(writer, Conditions.CONFIG_PATH),
-            read(writer, Conditions.ENV_PATH));
-    Map<String, String> report =
-        ReportFiles.of(
-            new RunReport(new RunData(plan, findings, writer.directory())).shown(derived),
-            conditions,
-            read(writer, RunJson.PLAN_PATH),
-            read(writer, Conditions.PARITY_PATH),
-            ReportFiles.sideTables(plan, findings));
-    for (Map.Entry<String, String> entry : report.entrySet()) {
-      writer.add(Section.REPORT, entry.getKey(), entry.getValue());
-    }
     writer.close(Validity.DEGRADED, reasons);
+
+    // The bundle stores no meanings, like the oldest ones, so only a reader can render its report.
+    Bundle bare = Bundle.open(writer.directory());
+    Map<String, String> report = ReportFiles.of(bare);
+    BundleWriter again = BundleWriter.reopen(bare);
+    derived.write(again);
+    for (Map.Entry<String, String> entry : report.entrySet()) {
+      again.add(Section.REPORT, entry.getKey(), entry.getValue());
+    }
+    again.close(Validity.DEGRADED, reasons);
     new BundleIndex(parent).update();
     return Bundle.open(writer.directory());
-  }
-
-  private static String read(BundleWriter writer, String path) throws IOException {
-    return Files.readString(writer.directory().resolve(path));
   }
 
   private String config() {

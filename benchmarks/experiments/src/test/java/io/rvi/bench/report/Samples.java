@@ -8,14 +8,25 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.documents.report.FirstScreen;
+import io.rvi.bench.internal.experiments.latency.LatencyReporter;
+import io.rvi.bench.internal.experiments.tolerance.ToleranceFigures;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.legacy.LegacyBases;
+import io.rvi.bench.internal.stored.legacy.LegacyProblems;
+import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Validity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -66,7 +77,7 @@ final class Samples {
     Conditions.Standing standing =
         new Conditions.Standing(
             "id", "0123456789abcdef", Validity.INVALID, List.of("a cell failed"));
-    return data(table, DecisionFigures.of(table), new Conditions(standing, List.of(), "./rvi run"));
+    return data(table, figures(table), new Conditions(standing, List.of(), "./rvi run", 0));
   }
 
   static ReportData data(DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
@@ -74,7 +85,7 @@ final class Samples {
     return new ReportData(
         table,
         new FigureIndex(figures, qualifiers.pooled()),
-        MeaningFiles.inferred("{\"rules\": 2}", figures, conditions.standing().reasons()),
+        meanings("{\"rules\": 2}", figures, conditions),
         qualifiers,
         "",
         conditions,
@@ -86,6 +97,29 @@ final class Samples {
         List.of(),
         List.of(),
         List.of());
+  }
+
+  /** The figures that a run derives from the rows of its table. */
+  static List<CitedFigure> figures(DecisionTable table) {
+    List<DescribedFigure> figures = new ArrayList<>();
+    for (Row row : table.rows()) {
+      figures.addAll(LatencyReporter.rowFigures(row, percentile -> false, 0));
+      figures.addAll(ToleranceFigures.of(row));
+    }
+    return DescribedFigure.figures(figures);
+  }
+
+  /** The meanings that a reader infers for a bundle that has only this plan. */
+  static Meanings meanings(String plan, List<CitedFigure> figures, Conditions conditions) {
+    LegacyBases bases =
+        new LegacyBases(
+            path -> path.equals(RunFiles.PLAN) ? Json.parse(plan) : Json.object(), figures);
+    return new Meanings(bases::of, LegacyProblems.of(conditions.standing().reasons()));
+  }
+
+  /** The lines that a run prints at its end. */
+  static List<String> terminal(DecisionTable table, int width) {
+    return TextRenderer.render(new FirstScreen(RunReport.reports(), data(table)).terminal(), width);
   }
 
   static ReportData declaring(ReportData data, Map<String, Cell.Declaration> declarations) {

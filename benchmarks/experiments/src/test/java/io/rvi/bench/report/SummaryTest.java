@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.documents.report.FirstScreen;
+import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.report.Conditions.Standing;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -33,7 +34,8 @@ final class SummaryTest {
     List<String> reasons = IntStream.range(0, 30).mapToObj(i -> "host " + i + " was lost").toList();
     Standing standing = new Standing("id", "0123456789abcdef", Validity.INVALID, reasons);
     ReportData data =
-        Samples.data(data().table(), data().book().all(), new Conditions(standing, List.of(), ""));
+        Samples.data(
+            data().table(), data().book().all(), new Conditions(standing, List.of(), "", 0));
 
     assertThat(Samples.page(data).select(".problems li").eachText()).isEqualTo(reasons);
     assertThat(new FirstScreen(List.of(), data).quotation(""))
@@ -55,15 +57,6 @@ final class SummaryTest {
     assertThat(findings(data))
         .contains("7 of 900 on isr", "did not resume during a zone loss: raft")
         .doesNotContain("No acknowledged");
-  }
-
-  @Test
-  void shouldKeepAStallInTheDecisionRecordAlthoughOnlyOneSizeHasIt() {
-    ReportData data =
-        data(Samples.row("isr", 5, 4, 4), figure("outage/" + RAFT + "follower-kill.p50", 27));
-
-    assertThat(Samples.file(data, ReportFiles.DECISION_RECORD))
-        .contains("| Stall: follower crash", "| Crashes survived", "| Median latency");
   }
 
   @Test
@@ -156,12 +149,29 @@ final class SummaryTest {
   void shouldGiveEachReasonForDoubtASignOfItsOwn() {
     ReportData data =
         data(
-            median(ISR, 0.4).withMarks(List.of(Mark.CPU_STARVED)),
-            median(RAFT, 0.8).withMarks(List.of(Mark.CPU_STARVED, Mark.JVM_PAUSES)));
+            median(ISR, 0.4).withMarks(List.of(Mark.SENDER_BUSY)),
+            median(RAFT, 0.8).withMarks(List.of(Mark.SENDER_BUSY, Mark.JVM_PAUSES)));
 
     assertThat(values(data, "Median latency")).containsExactly("0.400 ms*", "0.800 ms*‡");
     assertThat(new FirstScreen(List.of(), data).quotation(""))
-        .contains("\\* the CPUs were overloaded; ‡ a JVM paused for over 1% of the time.");
+        .contains(
+            "\\* the load generator used more than 15% of a core; ‡ a JVM paused for over 1%");
+  }
+
+  @Test
+  void shouldShowNoNumberThatStarvationOrADroppedReplicaDecides() {
+    ReportData data =
+        data(
+            median(ISR, 0.4).withMarks(List.of(Mark.REPLICA_DROPPED)),
+            median(RAFT, 0.8).withMarks(List.of(Mark.CPU_STARVED, Mark.JVM_PAUSES)));
+
+    assertThat(values(data, "Median latency"))
+        .containsExactly("replica dropped", "CPUs overloaded");
+    assertThat(new FirstScreen(List.of(), data).quotation(""))
+        .contains("Left out: a replica dropped out", "the CPUs were overloaded")
+        .doesNotContain("0.400", "0.800", "a JVM paused");
+    assertThat(new FirstScreen(List.of(), data, Summary.of(data).ofEverything()).quotation(""))
+        .contains("0.400 ms†", "0.800 ms\\*†");
   }
 
   @Test
@@ -187,7 +197,8 @@ final class SummaryTest {
             "hosts share a kernel");
     Standing standing = new Standing("id", "0123456789abcdef", Validity.DEGRADED, reasons);
     ReportData data =
-        Samples.data(data().table(), data().book().all(), new Conditions(standing, List.of(), ""));
+        Samples.data(
+            data().table(), data().book().all(), new Conditions(standing, List.of(), "", 0));
 
     assertThat(values(data, "Stall: leader crash")).containsExactly("612 ms*†", "612 ms†");
     assertThat(new FirstScreen(List.of(), data).quotation(""))
@@ -200,7 +211,8 @@ final class SummaryTest {
     List<String> reasons = List.of("rate, raft-n3-none-1024: SATURATED");
     Standing standing = new Standing("id", "0123456789abcdef", Validity.DEGRADED, reasons);
     ReportData data =
-        Samples.data(data().table(), data().book().all(), new Conditions(standing, List.of(), ""));
+        Samples.data(
+            data().table(), data().book().all(), new Conditions(standing, List.of(), "", 0));
 
     assertThat(new FirstScreen(List.of(), data).quotation(""))
         .contains("the offered rate was not reached");
@@ -233,7 +245,7 @@ final class SummaryTest {
     Element page =
         Samples.page(
             Samples.data(
-                data().table(), data().book().all(), new Conditions(standing, List.of(), "")));
+                data().table(), data().book().all(), new Conditions(standing, List.of(), "", 0)));
 
     assertThat(page.select("p.warning + .problems").text())
         .contains(reason)
@@ -299,23 +311,6 @@ final class SummaryTest {
     assertThat(Samples.svg(data, "detection-outage")).contains(">310<", ">720<");
   }
 
-  @Test
-  void shouldSayInAWordWhatMarksOfLoadsRestrict() {
-    List<String> marks =
-        List.of(
-            "isr-n3-none-1024: NOT STEADY",
-            "rate, raft-n3-none-1024: SENDER LATE: in 2 of 9 loads, such as by 5.3 ms at p99");
-
-    assertThat(new Standing("id", "0123456789abcdef", Validity.DEGRADED, marks).summary())
-        .isEqualTo(
-            "DEGRADED: latencies and rates are approximate (NOT STEADY, SENDER LATE); counts of"
-                + " crashes and losses are not touched by that");
-    assertThat(
-            new Standing("id", "0123456789abcdef", Validity.DEGRADED, List.of("flush differs"))
-                .summary())
-        .isEqualTo("DEGRADED: flush differs");
-  }
-
   private static CitedFigure median(String cell, double ms) {
     return figure("latency/" + cell + "append.response.p50", ms);
   }
@@ -339,10 +334,10 @@ final class SummaryTest {
    */
   private static ReportData data(Row isr, CitedFigure... others) {
     DecisionTable table = Samples.table(isr, Samples.row("raft", 3, 1, 1));
-    List<CitedFigure> figures = new ArrayList<>(DecisionFigures.of(table));
+    List<CitedFigure> figures = new ArrayList<>(Samples.figures(table));
     figures.addAll(List.of(others));
     Standing standing = new Standing("id", "0123456789abcdef", Validity.VALID, List.of());
-    return Samples.data(table, figures, new Conditions(standing, List.of(), "./rvi run"));
+    return Samples.data(table, figures, new Conditions(standing, List.of(), "./rvi run", 0));
   }
 
   @Test

@@ -323,11 +323,6 @@ public final class Cluster implements AutoCloseable {
     return place(node).tail(logFile(node), 256 << 10);
   }
 
-  /** The nodes' JVM flags that affect measurements; empty for embedded nodes. */
-  public List<String> jvmFlags() {
-    return spec.topology() == Topology.EMBEDDED ? List.of() : ProcessLauncher.flags(spec.jvm());
-  }
-
   /** Returns the address on which a node listens. Connecting to it bypasses the proxies. */
   Endpoint listenEndpoint(NodeId node) {
     slot(node);

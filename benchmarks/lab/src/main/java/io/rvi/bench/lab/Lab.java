@@ -6,6 +6,7 @@ import io.rvi.bench.lab.internal.RunDirectory;
 import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.secret.PrivateText;
 import io.rvi.bench.lab.internal.server.ClassArchive;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.SettingException;
@@ -128,10 +129,7 @@ public final class Lab implements AutoCloseable {
     return Optional.ofNullable(classArchive);
   }
 
-  /**
-   * Returns where this lab's servers run. {@link Testbed} is internal and may change in any
-   * release.
-   */
+  /** Returns where this lab's servers run. */
   public Testbed testbed() {
     return testbed;
   }
@@ -201,6 +199,8 @@ public final class Lab implements AutoCloseable {
 
   private Cluster start(ClusterSpec spec, @Nullable Cluster host) throws StartException {
     LogBackend backend = backend(spec.backend());
+    PrivateText.addSettings(backend, spec.settings());
+    spec.services().external().ifPresent(PrivateText::addEnsemble);
     Settings settings = Settings.resolve(backend.settings(), spec.settings());
     if (backend instanceof ServerBackend servers) {
       var unused = servers.install(settings);

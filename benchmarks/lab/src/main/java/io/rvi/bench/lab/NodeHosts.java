@@ -4,10 +4,7 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.internal.host.Host;
 import java.util.OptionalLong;
 
-/**
- * Gives the harness's own experiments access to a node's machine. {@link Host} is internal and may
- * change in any release.
- */
+/** Gives the harness's own experiments access to a node's machine. */
 public final class NodeHosts {
   private NodeHosts() {}
 

@@ -112,7 +112,7 @@ public final class ServerProcess {
   private static Running startNode(NodeFile file) throws StartException {
     LogBackend backend = Lab.backend(file.backend());
     LogNode node = backend.startNode(file.toSpec(backend));
-    return new Running(node::status, node, node::halt);
+    return new Running(node::status, node);
   }
 
   /** Runs a ZooKeeper server until the input ends, and returns the exit code. */
@@ -121,7 +121,7 @@ public final class ServerProcess {
         () -> {
           ZooKeeperHost host = ZooKeeperHost.start(read(specFile, ZooKeeperFile.class).toSpec());
           NodeStatus fine = new NodeStatus(NodeStatus.State.RUNNING, "serves at " + host.client());
-          return new Running(() -> fine, host, () -> {});
+          return new Running(() -> fine, host);
         });
   }
 
@@ -157,8 +157,8 @@ public final class ServerProcess {
   }
 
   /**
-   * Answers requests until the input ends. A request can replace the server, so this returns the
-   * server that is current at the end.
+   * Answers requests until the input ends. A request can add a node, so this returns all that runs
+   * at the end.
    */
   private Running answerUntilInputEnds(Running first) {
     Running server = first;
@@ -172,13 +172,8 @@ public final class ServerProcess {
         } else if (line.equals(ServerLine.COLLECT)) {
           System.gc();
           print(new ServerLine(line, "", ""));
-        } else if (line.equals(ServerLine.HALT_NODE)) {
-          server.halt().run();
-          print(new ServerLine(line, "", ""));
-        } else if (line.startsWith(ServerLine.START_NODE + " ")) {
-          server = start(ServerLine.START_NODE, line).orElse(server);
         } else if (line.startsWith(ServerLine.ADD_NODE + " ")) {
-          server = start(ServerLine.ADD_NODE, line).map(server::and).orElse(server);
+          server = start(line).map(server::and).orElse(server);
         }
       }
     } catch (IOException e) {
@@ -191,7 +186,8 @@ public final class ServerProcess {
    * Starts a node from the spec that follows the request name in the line, and prints the response.
    * Returns empty if the start fails.
    */
-  private Optional<Running> start(String request, String line) {
+  private Optional<Running> start(String line) {
+    String request = ServerLine.ADD_NODE;
     try {
       Running node =
           startNode(ServerJson.MAPPER.readValue(line.substring(request.length()), NodeFile.class));
@@ -236,7 +232,7 @@ public final class ServerProcess {
   }
 
   /** A running server. */
-  private record Running(Supplier<NodeStatus> status, AutoCloseable closeable, Runnable halt) {
+  private record Running(Supplier<NodeStatus> status, AutoCloseable closeable) {
     /** Combines two servers into one, which counts as running only while both are. */
     Running and(Running other) {
       return new Running(
@@ -248,10 +244,6 @@ public final class ServerProcess {
             try (closeable) {
               other.closeable.close();
             }
-          },
-          () -> {
-            other.halt.run();
-            halt.run();
           });
     }
   }

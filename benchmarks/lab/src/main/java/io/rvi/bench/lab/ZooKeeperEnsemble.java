@@ -223,7 +223,7 @@ public final class ZooKeeperEnsemble {
   }
 
   /** Deletes the cluster's znodes. No node may be running. */
-  void deleteClusterState() throws StartException {
+  private void deleteClusterState() throws StartException {
     try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
       // Retry, because a recursive delete stops early if an expiring session removes one of the
       // znodes.

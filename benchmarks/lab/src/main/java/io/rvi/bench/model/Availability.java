@@ -40,29 +40,6 @@ public record Availability(double failureRate, double repairRate) {
     return belowOf(n / 2 + 1, n);
   }
 
-  /** Like {@link #belowOf}, but only one node is repaired at a time. */
-  public double belowOfWithSingleCrew(int k, int n) {
-    double weight = 1;
-    double all = 0;
-    double down = 0;
-    for (int failed = 0; failed <= n; failed++) {
-      all += weight;
-      down += failed > n - k ? weight : 0;
-      weight *= (n - failed) * failureRate / repairRate;
-    }
-    return down / all;
-  }
-
-  /**
-   * Returns the unavailability of ISR with {@code min.insync.replicas} 1 and clean elections. Once
-   * all replicas are down, only the last ISR member can bring the log back.
-   *
-   * @param n replicas, 1 or more
-   */
-  public double lastInSyncMember(int n) {
-    return inSyncSet(n, 1);
-  }
-
   /**
    * Returns the unavailability of ISR with clean elections. Writes are refused while fewer than m
    * replicas are up, and once all are down, only the last ISR member can bring the log back.

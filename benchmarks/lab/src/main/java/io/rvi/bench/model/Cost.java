@@ -26,17 +26,4 @@ public record Cost(int replicas, int egressCopies) {
   public static Cost ofMajority(int crashes) {
     return new Cost(2 * crashes + 1, 2 * crashes);
   }
-
-  /** Returns this storage cost divided by the storage cost of {@code other}. */
-  public double storageRatio(Cost other) {
-    return (double) replicas / other.replicas;
-  }
-
-  /**
-   * Returns this leader egress divided by the leader egress of {@code other}, which must not be
-   * zero.
-   */
-  public double egressRatio(Cost other) {
-    return (double) egressCopies / other.egressCopies;
-  }
 }

@@ -3,7 +3,6 @@ package io.rvi.bench.model;
 import java.util.Arrays;
 import org.apache.commons.math3.analysis.UnivariateFunction;
 import org.apache.commons.math3.analysis.interpolation.LinearInterpolator;
-import org.apache.commons.math3.distribution.ExponentialDistribution;
 import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.distribution.RealDistribution;
 
@@ -21,29 +20,6 @@ public interface Delay {
    * @param u 0 to 1
    */
   double quantile(double u);
-
-  /**
-   * Returns the quantile of the time until the required acknowledgements have arrived.
-   *
-   * @param p above 0, below 1
-   */
-  default double quantile(AckWait wait, double p) {
-    return quantile(wait.nodeQuantile(p));
-  }
-
-  /** Returns the mean time until the required acknowledgements have arrived. */
-  default double mean(AckWait wait) {
-    return MeanWait.of(this, wait);
-  }
-
-  /**
-   * Returns an exponential distribution.
-   *
-   * @param mean above 0
-   */
-  static Delay exponential(double mean) {
-    return of(new ExponentialDistribution(null, mean));
-  }
 
   /**
    * Returns a lognormal distribution.
@@ -83,10 +59,5 @@ public interface Delay {
       int rank = (int) Math.ceil(u * sorted.length);
       return sorted[Math.min(Math.max(rank, 1), sorted.length) - 1];
     };
-  }
-
-  /** Returns this delay plus a constant. */
-  default Delay plus(double floor) {
-    return u -> floor + quantile(u);
   }
 }

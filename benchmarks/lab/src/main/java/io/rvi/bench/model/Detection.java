@@ -3,51 +3,11 @@ package io.rvi.bench.model;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** The minimum, mean and maximum time to detect a crash, in milliseconds. */
-public record Detection(double minMs, double meanMs, double maxMs) {
-  private static final int SESSION_TICKS_MIN = 2;
-  private static final int SESSION_TICKS_MAX = 20;
+/** Models the time to detect a crash. */
+public final class Detection {
   private static final double P99 = 0.99;
 
-  /**
-   * Models the expiry of a ZooKeeper session. A client pings at intervals of one third of its
-   * timeout, and the server rounds the expiry time up to a whole tick (ExpiryQueue in ZooKeeper
-   * 3.9).
-   *
-   * @param timeoutMs the requested session timeout, which is clamped to between 2 and 20 ticks
-   * @param tickMs the server's {@code tickTime}
-   */
-  public static Detection ofSession(double timeoutMs, double tickMs) {
-    double granted =
-        Math.min(Math.max(timeoutMs, SESSION_TICKS_MIN * tickMs), SESSION_TICKS_MAX * tickMs);
-    return new Detection(2 * granted / 3, 5 * granted / 6 + tickMs / 2, granted + tickMs);
-  }
-
-  /**
-   * Returns the mean time from a leader crash to the first election timeout in textbook Raft. That
-   * is the minimum of n - 1 uniform timeouts, each counted from the last heartbeat.
-   *
-   * @param minMs the minimum election timeout
-   * @param maxMs the maximum election timeout
-   * @param replicas n, 2 or more
-   * @param heartbeatMs the heartbeat interval
-   */
-  public static double textbookRaftMs(
-      double minMs, double maxMs, int replicas, double heartbeatMs) {
-    return minMs + (maxMs - minMs) / replicas - heartbeatMs / 2;
-  }
-
-  /**
-   * Returns an upper bound on the probability of a split vote, which needs the first two election
-   * timeouts to be close together.
-   *
-   * @param windowMs the difference between the maximum and the minimum election timeout
-   * @param closeMs the gap below which votes can split, which is about one round trip
-   * @param replicas n, 2 or more
-   */
-  public static double splitVoteBound(double windowMs, double closeMs, int replicas) {
-    return 1 - Math.pow(1 - closeMs / windowMs, replicas - 1.0);
-  }
+  private Detection() {}
 
   /**
    * Simulates the follower loop of Ratis 3.3.0. Each follower sleeps for a random timeout, and then

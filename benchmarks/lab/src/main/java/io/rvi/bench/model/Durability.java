@@ -1,7 +1,5 @@
 package io.rvi.bench.model;
 
-import org.apache.commons.math3.util.CombinatoricsUtils;
-
 /** Models the permanent loss of records. */
 public final class Durability {
   private Durability() {}
@@ -37,21 +35,5 @@ public final class Durability {
    */
   public static double unflushed(double ratePerSecond, double flushIntervalS) {
     return ratePerSecond * flushIntervalS / 2;
-  }
-
-  /**
-   * Returns the probability that a simultaneous loss of nodes destroys all copies of some data
-   * (Cidon et al., "Copysets", USENIX ATC 2013).
-   *
-   * @param nodes the number of nodes in the system
-   * @param lost the number of nodes that are lost at once
-   * @param copies the replication factor
-   * @param copysets the number of distinct replica sets
-   */
-  public static double copysetLoss(int nodes, int lost, int copies, double copysets) {
-    double one =
-        CombinatoricsUtils.binomialCoefficientDouble(lost, copies)
-            / CombinatoricsUtils.binomialCoefficientDouble(nodes, copies);
-    return -Math.expm1(copysets * Math.log1p(-one));
   }
 }

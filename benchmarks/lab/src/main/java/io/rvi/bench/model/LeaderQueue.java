@@ -9,17 +9,6 @@ package io.rvi.bench.model;
  * @param serviceS the leader's service time per record, above 0
  */
 public record LeaderQueue(double serviceS) {
-  /**
-   * Models a leader that serializes a record once for all followers. It handles two outgoing
-   * messages (the record and the response) and n incoming ones (the request and n - 1 acks).
-   *
-   * @param replicas n, 1 or more
-   * @param outS the time to send a message
-   * @param inS the time to receive a message
-   */
-  public static LeaderQueue ofMessages(int replicas, double outS, double inS) {
-    return new LeaderQueue(2 * outS + replicas * inS);
-  }
 
   /** Returns the rate at which the leader is saturated. */
   public double rateMax() {

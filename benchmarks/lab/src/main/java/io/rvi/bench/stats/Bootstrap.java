@@ -44,18 +44,6 @@ public final class Bootstrap {
   }
 
   /**
-   * Estimates the mean over forks.
-   *
-   * @param forks one value per fork; must not be empty, and is not modified
-   */
-  public Interval mean(double[] forks) {
-    requireForks(forks);
-    SplittableRandom random = new SplittableRandom(seed);
-    return interval(
-        Arrays.stream(forks).average().orElseThrow(), () -> resampledMean(forks, random));
-  }
-
-  /**
    * Estimates the ratio of the medians of two sets of forks, which are resampled independently.
    *
    * @param numerator one value per fork; must not be empty

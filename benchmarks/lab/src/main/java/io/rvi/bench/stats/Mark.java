@@ -107,6 +107,16 @@ public enum Mark {
   }
 
   /**
+   * Returns the marks of a percentile that is pooled over repetitions. They are those of a median,
+   * plus {@link #CPU_STARVED} if any repetition has it, because one starved repetition can account
+   * for the whole tail of the pooled times.
+   */
+  public static List<Mark> ofPooled(List<List<Mark>> repetitions) {
+    boolean isStarved = repetitions.stream().anyMatch(one -> one.contains(CPU_STARVED));
+    return union(ofMedian(repetitions), isStarved ? List.of(CPU_STARVED) : List.of());
+  }
+
+  /**
    * Returns the text to print after a value: a space and the labels of the marks in brackets.
    * Returns an empty string if there are no marks.
    */

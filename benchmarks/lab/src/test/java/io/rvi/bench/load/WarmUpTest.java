@@ -148,32 +148,14 @@ final class WarmUpTest {
     assertThat(curve.seconds()).isEqualTo(100);
   }
 
-  @ParameterizedTest
-  @CsvSource({"300, 25", "10, 90"})
-  void shouldCountEarlierOperationsInTheSameJvmsButStillPassC2sThreshold(
-      int earlierMaxS, int seconds) throws InterruptedException {
-    operationsPerWindow = 600;
-    WarmUp earlier =
-        warmUp(new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(earlierMaxS)), i -> 0);
-    var unused = earlier.apply(load(1, i -> 3));
-    WarmUp later = warmUp(AUTOMATIC, i -> 0);
-
-    later.continueFrom(earlier);
-
-    assertThat(later.apply(load(1, i -> 3)).seconds()).isEqualTo(seconds);
-  }
-
   @Test
   void shouldNeedFewerOperationsInProportionToLowerThresholds() throws InterruptedException {
     operationsPerWindow = 250;
-    WarmUp earlier = warmUp(AUTOMATIC, i -> 0);
-    WarmUp later = warmUp(AUTOMATIC, i -> 0);
+    WarmUp warmUp = warmUp(AUTOMATIC, i -> 0);
 
-    earlier.scaleThresholds(0.25);
-    assertThat(earlier.apply(load(1, i -> 3)).seconds()).isEqualTo(60);
-    later.scaleThresholds(0.25);
-    later.continueFrom(earlier);
-    assertThat(later.apply(load(1, i -> 3)).seconds()).isEqualTo(15);
+    warmUp.scaleThresholds(0.25);
+
+    assertThat(warmUp.apply(load(1, i -> 3)).seconds()).isEqualTo(60);
   }
 
   @Test

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
-import org.assertj.core.data.Offset;
+import java.util.stream.DoubleStream;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ModelTest {
-  private static final Offset<Double> SIX_DIGITS = within(1e-5);
   private static final Percentage ROUNDING = Percentage.withPercentage(0.01);
-  private static final Delay EXPONENTIAL = Delay.exponential(1);
 
   /** The fdatasync time of a cloud disk in microseconds, taken from published fio percentiles. */
   private static final Delay FSYNC =
@@ -24,27 +22,6 @@ class ModelTest {
           new double[] {
             534, 553, 578, 594, 627, 709, 750, 783, 1549, 1729, 1991, 2180, 2278, 2376, 9634, 15795
           });
-
-  @ParameterizedTest
-  @CsvSource({
-    "2, 1, 1",
-    "3, 1.5, 0.5",
-    "4, 1.833333, 0.833333",
-    "5, 2.083333, 0.583333",
-    "6, 2.283333, 0.783333",
-    "7, 2.45, 0.616667"
-  })
-  void shouldPredictTheMeanWaitForExponentialFollowers(int n, double inSync, double majority) {
-    assertThat(EXPONENTIAL.mean(AckWait.inSyncSet(n))).isCloseTo(inSync, SIX_DIGITS);
-    assertThat(EXPONENTIAL.mean(AckWait.majority(n))).isCloseTo(majority, SIX_DIGITS);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3, 5.295808, 2.302585", "5, 5.987700, 1.959935"})
-  void shouldPredictTheP99ForExponentialFollowers(int n, double inSync, double majority) {
-    assertThat(EXPONENTIAL.quantile(AckWait.inSyncSet(n), 0.99)).isCloseTo(inSync, SIX_DIGITS);
-    assertThat(EXPONENTIAL.quantile(AckWait.majority(n), 0.99)).isCloseTo(majority, SIX_DIGITS);
-  }
 
   @ParameterizedTest
   @CsvSource({
@@ -59,43 +36,28 @@ class ModelTest {
   })
   void shouldMapQuantilesOfTheWaitToThoseOfAFollower(
       double p, int n, double inSync, double majority) {
-    assertThat(AckWait.inSyncSet(n).nodeQuantile(p)).isCloseTo(inSync, within(6e-7));
-    assertThat(AckWait.majority(n).nodeQuantile(p)).isCloseTo(majority, within(6e-7));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "3, 0.5, .6934, .3606",
-    "5, 0.5, .9100, .4200",
-    "3, 0.99, 2.3439, 1.0787",
-    "5, 0.99, 2.6922, 0.9538",
-    "3, 0.999, 3.6007, 1.5240",
-    "5, 0.999, 4.0360, 1.2459"
-  })
-  void shouldPredictQuantilesForLogNormalFollowers(
-      int n, double p, double inSync, double majority) {
-    Delay follower = Delay.logNormal(0.5, 0.6);
-
-    assertThat(follower.quantile(AckWait.inSyncSet(n), p)).isCloseTo(inSync, within(6e-5));
-    assertThat(follower.quantile(AckWait.majority(n), p)).isCloseTo(majority, within(6e-5));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3, .79533, .40189", "5, 1.01663, .44622"})
-  void shouldPredictTheMeanForLogNormalFollowers(int n, double inSync, double majority) {
-    Delay follower = Delay.logNormal(0.5, 0.6);
-
-    assertThat(follower.mean(AckWait.fastest(1, 1))).isCloseTo(.59861, SIX_DIGITS);
-    assertThat(follower.mean(AckWait.inSyncSet(n))).isCloseTo(inSync, SIX_DIGITS);
-    assertThat(follower.mean(AckWait.majority(n))).isCloseTo(majority, SIX_DIGITS);
+    assertThat(AckWait.inSyncSet(n).cdf(inSync)).isCloseTo(p, within(3e-6));
+    assertThat(AckWait.majority(n).cdf(majority)).isCloseTo(p, within(3e-6));
   }
 
   @Test
   void shouldPredictFromSamples() {
     Delay follower = Delay.ofSamples(new double[] {10, 1, 3, 2, 4});
 
-    assertThat(follower.mean(AckWait.inSyncSet(3))).isCloseTo(5.6, within(2e-3));
-    assertThat(follower.mean(AckWait.majority(3))).isCloseTo(2.4, within(2e-3));
+    assertThat(DoubleStream.of(0.1, 0.3, 0.5, 0.7, 0.9).map(follower::quantile))
+        .containsExactly(1.0, 2.0, 3.0, 4.0, 10.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({".707107, .6934", ".292893, .3606", ".994987, 2.3439", ".9, 1.0787"})
+  void shouldGiveTheQuantilesOfALogNormalFollower(double share, double time) {
+    assertThat(Delay.logNormal(0.5, 0.6).quantile(share)).isCloseTo(time, within(1e-4));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.5, 783", "0.55, 1166", "0.9999, 15795"})
+  void shouldInterpolateBetweenQuantilesAndStopAtTheLast(double share, double time) {
+    assertThat(FSYNC.quantile(share)).isCloseTo(time, within(1e-6));
   }
 
   @ParameterizedTest
@@ -103,56 +65,6 @@ class ModelTest {
   void shouldPredictHowOftenAHiccupOfOneNodeShows(int n, double inSync, double majority) {
     assertThat(1 - AckWait.inSyncSet(n).cdf(0.99)).isCloseTo(inSync, within(5e-9));
     assertThat(1 - AckWait.majority(n).cdf(0.99)).isCloseTo(majority, within(5e-9));
-  }
-
-  @Test
-  void shouldPredictForFollowersThatDiffer() {
-    double[] answered = {.9, .5};
-
-    assertThat(Followers.atLeast(answered, 2)).isCloseTo(.45, within(1e-12));
-    assertThat(Followers.atLeast(answered, 1)).isCloseTo(.95, within(1e-12));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3, 1.833333, 1.166667, 0.833333", "5, 2.283333, 1.183333, 0.783333"})
-  void shouldPredictWithTheLeadersOwnWrite(int n, double all, double gated, double any) {
-    assertThat(EXPONENTIAL.mean(AckWait.inSyncSetWithLeader(n))).isCloseTo(all, SIX_DIGITS);
-    assertThat(EXPONENTIAL.mean(AckWait.majorityWithLeader(n))).isCloseTo(gated, SIX_DIGITS);
-    assertThat(EXPONENTIAL.mean(AckWait.anyMajority(n))).isCloseTo(any, SIX_DIGITS);
-  }
-
-  @Test
-  void shouldAddAConstantFloorToEachWait() {
-    Delay follower = EXPONENTIAL.plus(10);
-
-    double inSync = follower.mean(AckWait.inSyncSet(3));
-    double majority = follower.mean(AckWait.majority(3));
-
-    assertThat(inSync).isCloseTo(11.5, within(1e-4));
-    assertThat(majority).isCloseTo(10.5, within(1e-4));
-    assertThat(inSync / majority).isCloseTo(1.0952, within(5e-5));
-  }
-
-  @Test
-  void shouldPredictWhatPollingAdds() {
-    assertThat(Followers.pollMean(10, 2, 2)).isCloseTo(6.6667, within(5e-5));
-    assertThat(Followers.pollMean(10, 1, 2)).isCloseTo(3.3333, within(5e-5));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "3, 0.5, 1974, 1526, 783",
-    "3, 0.99, 12184, 2517, 2261",
-    "3, 0.999, 15795, 15795, 2355",
-    "5, 0.5, 2124, 1558, 783",
-    "5, 0.99, 14242, 2382, 2169",
-    "5, 0.999, 15795, 15795, 2284"
-  })
-  void shouldPredictHowFsyncTailsAreCollectedOrHidden(
-      int n, double p, double inSync, double gated, double any) {
-    assertThat(FSYNC.quantile(AckWait.inSyncSetWithLeader(n), p)).isCloseTo(inSync, within(1.0));
-    assertThat(FSYNC.quantile(AckWait.majorityWithLeader(n), p)).isCloseTo(gated, within(1.0));
-    assertThat(FSYNC.quantile(AckWait.anyMajority(n), p)).isCloseTo(any, within(1.0));
   }
 
   @ParameterizedTest
@@ -173,11 +85,10 @@ class ModelTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 40, 25000", "3, 50, 20000", "5, 70, 14286"})
-  void shouldPredictTheRateOfMessagesThatALeaderCanBear(int n, double serviceUs, double rateMax) {
-    LeaderQueue leader = LeaderQueue.ofMessages(n, 10e-6, 10e-6);
+  @CsvSource({"40, 25000", "50, 20000", "70, 14286"})
+  void shouldPredictTheRateOfMessagesThatALeaderCanBear(double serviceUs, double rateMax) {
+    LeaderQueue leader = new LeaderQueue(serviceUs / 1e6);
 
-    assertThat(leader.serviceS() * 1e6).isCloseTo(serviceUs, within(1e-9));
     assertThat(leader.rateMax()).isCloseTo(rateMax, within(0.5));
   }
 
@@ -185,17 +96,6 @@ class ModelTest {
   @CsvSource({"2, 1220703", "3, 610352", "5, 305176", "7, 203451"})
   void shouldPredictTheRateThatALinkCanBear(int n, double rateMax) {
     assertThat(LeaderQueue.linkRateMax(1_250e6, 1_024, n - 1)).isCloseTo(rateMax, within(1.0));
-  }
-
-  @Test
-  void shouldAddUpTheWholeLatency() {
-    // given 10,000 records/s, 0.2 ms to the leader, and followers at 0.3 ms + exponential(0.2 ms)
-    LeaderQueue leader = LeaderQueue.ofMessages(3, 10e-6, 10e-6);
-    double ownMs = (leader.waitConstantS(10_000) + leader.serviceS()) * 1e3;
-    Delay follower = Delay.exponential(0.2).plus(0.3);
-
-    assertThat(ownMs + 0.2 + follower.mean(AckWait.inSyncSet(3))).isCloseTo(.875, SIX_DIGITS);
-    assertThat(ownMs + 0.2 + follower.mean(AckWait.majority(3))).isCloseTo(.675, SIX_DIGITS);
   }
 
   @ParameterizedTest
@@ -226,8 +126,8 @@ class ModelTest {
     Cost majority = Cost.ofMajority(crashes);
     Cost inSync = Cost.ofInSyncSet(crashes);
 
-    assertThat(majority.storageRatio(inSync)).isCloseTo(storage, within(5e-4));
-    assertThat(majority.egressRatio(inSync)).isEqualTo(2);
+    assertThat((double) majority.replicas() / inSync.replicas()).isCloseTo(storage, within(5e-4));
+    assertThat(majority.egressCopies()).isEqualTo(2 * inSync.egressCopies());
   }
 
   @ParameterizedTest
@@ -258,16 +158,15 @@ class ModelTest {
   @ParameterizedTest
   @CsvSource({"2, 1.995009e-6", "3, 2.990020e-9", "4, 3.98311e-12"})
   void shouldPredictTheAvailabilityOfTheLastInSyncMember(int n, double down) {
-    assertThat(new Availability(1e-3, 1).lastInSyncMember(n)).isCloseTo(down, ROUNDING);
+    assertThat(new Availability(1e-3, 1).inSyncSet(n, 1)).isCloseTo(down, ROUNDING);
   }
 
   @Test
   void shouldPredictOtherAvailabilities() {
     Availability nodes = new Availability(1e-3, 1);
 
-    assertThat(nodes.belowOfWithSingleCrew(2, 3)).isCloseTo(5.98800e-6, ROUNDING);
     assertThat(nodes.belowOf(2, 3)).isCloseTo(2.99201e-6, ROUNDING);
-    assertThat(Availability.inSeries(nodes.lastInSyncMember(2), nodes.majority(3)))
+    assertThat(Availability.inSeries(nodes.inSyncSet(2, 1), nodes.majority(3)))
         .isCloseTo(4.98702e-6, ROUNDING);
   }
 
@@ -299,49 +198,6 @@ class ModelTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "18000, 2000, 12000, 16000, 20000",
-    "6000, 2000, 4000, 6000, 8000",
-    "2000, 200, 1333.33, 1766.67, 2200",
-    "600, 100, 400, 550, 700"
-  })
-  void shouldPredictWhenASessionExpires(
-      double timeoutMs, double tickMs, double minMs, double meanMs, double maxMs) {
-    Detection detection = Detection.ofSession(timeoutMs, tickMs);
-
-    assertThat(detection.minMs()).isCloseTo(minMs, within(0.01));
-    assertThat(detection.meanMs()).isCloseTo(meanMs, within(0.01));
-    assertThat(detection.maxMs()).isCloseTo(maxMs, within(0.01));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "150, 300, 75, 162.5, 142.5",
-    "1000, 2000, 100, 1283.3, 1150",
-    "12, 24, 6, 13.0, 11.4"
-  })
-  void shouldPredictTheTimeoutOfTextbookRaft(
-      double minMs, double maxMs, double heartbeatMs, double three, double five) {
-    assertThat(Detection.textbookRaftMs(minMs, maxMs, 3, heartbeatMs))
-        .isCloseTo(three, within(0.05));
-    assertThat(Detection.textbookRaftMs(minMs, maxMs, 5, heartbeatMs))
-        .isCloseTo(five, within(0.05));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "1, 3, .01329",
-    "2, 3, .02649",
-    "5, 3, .06556",
-    "1, 5, .02640",
-    "2, 5, .05228",
-    "5, 5, .12681"
-  })
-  void shouldBoundSplitVotes(double closeMs, int n, double bound) {
-    assertThat(Detection.splitVoteBound(150, closeMs, n)).isCloseTo(bound, within(5e-6));
-  }
-
-  @ParameterizedTest
   @CsvSource({"3, 75, 255.4, 425", "5, 75, 218.8, 355", "3, 0, 292.2, 453", "5, 0, 255.1, 381"})
   void shouldSimulateTheLoopOfRatis(int n, double heartbeatMs, double meanMs, double p99Ms) {
     Detection.RatisLoop loop = new Detection.RatisLoop(150, 300, n, heartbeatMs);
@@ -369,11 +225,5 @@ class ModelTest {
   @Test
   void shouldPredictWhatAPowerLossTakes() {
     assertThat(Durability.unflushed(1_000, 120)).isEqualTo(60_000);
-  }
-
-  @Test
-  void shouldPredictTheLossOfACopyset() {
-    assertThat(Durability.copysetLoss(5_000, 50, 3, 1e7)).isCloseTo(.99992, within(1e-5));
-    assertThat(Durability.copysetLoss(5_000, 50, 3, 1_667)).isCloseTo(.00157, within(5e-6));
   }
 }

@@ -159,21 +159,11 @@ final class OutlookTest {
         .isThrownBy(() -> Outlook.of(scenario, Protocol.IN_SYNC_SET, 3));
   }
 
-  @ParameterizedTest
-  @CsvSource({"3, 3.0", "5, 3.5714", "7, 3.9730"})
-  void shouldCompareTheMeanWaitsOfExponentialFollowers(int n, double ratio) {
-    Delay follower = Delay.exponential(1);
-
-    assertThat(follower.mean(AckWait.inSyncSet(n)) / follower.mean(AckWait.majority(n)))
-        .isCloseTo(ratio, within(6e-5));
-  }
-
   @Test
   void shouldPredictTheAvailabilityOfAnInSyncSetThatNeedsTwo() {
     Availability nodes = new Availability(1e-3, 1);
 
     assertThat(nodes.inSyncSet(3, 2)).isCloseTo(2.99301e-6, within(6e-12));
-    assertThat(nodes.inSyncSet(3, 1)).isEqualTo(nodes.lastInSyncMember(3));
   }
 
   @ParameterizedTest
@@ -183,7 +173,7 @@ final class OutlookTest {
 
     assertThat(n * Math.pow(nodes.nodeDown(), n))
         .isCloseTo(approximation, Percentage.withPercentage(0.001));
-    assertThat(nodes.lastInSyncMember(n)).isCloseTo(approximation, Percentage.withPercentage(0.06));
+    assertThat(nodes.inSyncSet(n, 1)).isCloseTo(approximation, Percentage.withPercentage(0.06));
   }
 
   @ParameterizedTest
@@ -191,7 +181,7 @@ final class OutlookTest {
   void shouldKeepTheDigitsOfSharesThatAreNextToNothing(int n) {
     Availability nodes = new Availability(1e-3, 1);
 
-    assertThat(nodes.lastInSyncMember(n))
+    assertThat(nodes.inSyncSet(n, 1))
         .isCloseTo(n * Math.pow(nodes.nodeDown(), n), Percentage.withPercentage(1));
     assertThat(Durability.meanTimeToLoss(n, 1e-6, 1)).isGreaterThan(Math.pow(10, 6 * (n - 1)));
   }

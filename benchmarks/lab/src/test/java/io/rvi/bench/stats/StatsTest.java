@@ -1,7 +1,6 @@
 package io.rvi.bench.stats;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
@@ -12,8 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StatsTest {
-  private static final double[][] A = {{10, 11, 12}, {11, 12, 13}, {9, 10, 11}};
-  private static final double[][] B = {{20, 22, 24}, {21, 23, 25}, {19, 21, 23}};
 
   @ParameterizedTest
   @CsvSource({"0.9, 29", "0.99, 299", "0.999, 2995", "0.9999, 29956"})
@@ -50,45 +47,6 @@ class StatsTest {
   }
 
   @Test
-  void shouldSplitVariationBetweenForksAndIterations() {
-    // when
-    TwoLevels a = TwoLevels.of(A);
-    TwoLevels b = TwoLevels.of(B);
-
-    // then
-    assertThat(a.mean()).isCloseTo(11, within(1e-12));
-    assertThat(a.withinForks()).isCloseTo(1, within(1e-12));
-    assertThat(a.ofForkMeans()).isCloseTo(1, within(1e-12));
-    assertThat(a.betweenForks()).isCloseTo(0.666667, within(5e-7));
-    assertThat(a.halfWidth()).isCloseTo(2.484138, within(5e-7));
-    assertThat(b.mean()).isCloseTo(22, within(1e-12));
-    assertThat(b.withinForks()).isCloseTo(4, within(1e-12));
-    assertThat(b.betweenForks()).isZero();
-  }
-
-  @Test
-  void shouldGiveARatioItsInterval() {
-    Interval ratio = TwoLevels.of(B).ratioTo(TwoLevels.of(A));
-
-    assertThat(ratio.estimate()).isCloseTo(2, within(1e-12));
-    assertThat(ratio.low()).isCloseTo(1.578091, within(5e-7));
-    assertThat(ratio.high()).isCloseTo(2.636870, within(5e-7));
-  }
-
-  @Test
-  void shouldRefuseARatioToWhatMayBeZero() {
-    TwoLevels noise = TwoLevels.of(new double[][] {{-5, -4}, {5, 6}});
-
-    assertThatExceptionOfType(ArithmeticException.class)
-        .isThrownBy(() -> TwoLevels.of(A).ratioTo(noise));
-  }
-
-  @Test
-  void shouldSayHowManyIterationsAForkIsWorth() {
-    assertThat(TwoLevels.bestIterations(60, 10, 4, 1)).isEqualTo(5);
-  }
-
-  @Test
   void shouldDrawTheSameIntervalFromTheSameSeed() {
     double[] forks = {10, 12, 11, 14, 9, 10, 13};
 
@@ -116,7 +74,7 @@ class StatsTest {
             }
             return 100 + 10 * (sum - 6);
           });
-      Interval interval = new Bootstrap(experiment).mean(forks);
+      Interval interval = new Bootstrap(experiment).median(forks);
       covered += interval.low() <= 100 && 100 <= interval.high() ? 1 : 0;
     }
 

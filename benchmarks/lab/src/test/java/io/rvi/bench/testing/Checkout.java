@@ -15,10 +15,22 @@ public final class Checkout {
 
   private Checkout() {}
 
-  /** Returns the directory of a published bundle, whether it is current or superseded. */
+  /**
+   * Returns the directory of a published bundle. A superseded one comes from {@link #released}, so
+   * only a slow test may ask for it.
+   */
   public static Path bundle(String id) {
     Path current = RESULTS.resolve(id);
-    return Files.isDirectory(current) ? current : RESULTS.resolve("superseded").resolve(id);
+    if (Files.isDirectory(current)) {
+      return current;
+    }
+    Path released = released().resolve(id);
+    return Files.isDirectory(released) ? released : released().resolve("superseded").resolve(id);
+  }
+
+  /** Returns the results directory of 1.0.0, with all its bundles. It needs git history. */
+  public static Path released() {
+    return ReleasedResults.directory();
   }
 
   private static Path findRoot() {

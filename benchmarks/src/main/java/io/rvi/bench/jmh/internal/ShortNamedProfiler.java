@@ -1,10 +1,12 @@
 package io.rvi.bench.jmh.internal;
 
-import io.rvi.bench.result.Sha256;
+import io.rvi.bench.lab.internal.host.Digests;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.AsyncProfiler;
@@ -15,7 +17,6 @@ import org.openjdk.jmh.profile.ProfilerException;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
-import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
 
 /**
@@ -68,33 +69,12 @@ public abstract class ShortNamedProfiler implements InternalProfiler, ExternalPr
     if (name.length <= NAME_BYTES_MAX) {
       return all;
     }
-    WorkloadParams kept = new WorkloadParams();
+    Map<String, String> kept = new TreeMap<>();
     KEPT.stream()
         .filter(all.getParamsKeys()::contains)
-        .forEach(key -> kept.put(key, all.getParam(key), 0));
-    kept.put("with", Sha256.of(name).substring(0, DIGEST_LENGTH), 0);
-    return new BenchmarkParams(
-        all.getBenchmark(),
-        all.generatedBenchmark(),
-        all.shouldSynchIterations(),
-        all.getThreads(),
-        all.getThreadGroups(),
-        all.getThreadGroupLabels(),
-        all.getForks(),
-        all.getWarmupForks(),
-        all.getWarmup(),
-        all.getMeasurement(),
-        all.getMode(),
-        kept,
-        all.getTimeUnit(),
-        all.getOpsPerInvocation(),
-        all.getJvm(),
-        all.getJvmArgs(),
-        all.getJdkVersion(),
-        all.getVmName(),
-        all.getVmVersion(),
-        all.getJmhVersion(),
-        all.getTimeout());
+        .forEach(key -> kept.put(key, all.getParam(key)));
+    kept.put("with", Digests.sha256(name).substring(0, DIGEST_LENGTH));
+    return ParamsCopy.of(all, kept, all.getJvm(), all.getJvmArgs());
   }
 
   @Override

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.Testbed;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,13 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class FloorTest {
-  private static final Floor.Timing SHORT =
-      new Floor.Timing(Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofMillis(200), 200);
+  private static final Duration SHORT = Duration.ofMillis(200);
 
   @TempDir private Path base;
 
@@ -36,39 +39,41 @@ class FloorTest {
   @MethodSource("floors")
   void shouldCarryEachOperationThroughAndLeaveNothingBehind(FloorSpec spec) throws Exception {
     // when
-    Floor.Result result = Floor.measure(spec, base, SHORT);
+    try (LocalHost local = new LocalHost();
+        RunningFloor baseline =
+            new RunningFloor(spec, Testbed.LOCAL, local.place(base), RunningFloor.DIRECT)) {
+      baseline.warmUp(SHORT);
+      assertThat(baseline.closed(SHORT).getTotalCount()).isPositive();
+      assertThat(
+              baseline
+                  .paced(new Arrivals.Constant(200), SHORT, () -> {})
+                  .counts()
+                  .of(Outcome.COMMITTED))
+          .isEqualTo(40);
+    }
 
     // then
-    assertThat(result.closed().getTotalCount()).isPositive();
-    assertThat(result.paced().counts().of(Outcome.COMMITTED)).isEqualTo(40);
     assertThat(base).isEmptyDirectory();
     assertThat(ProcessHandle.current().descendants()).noneMatch(ProcessHandle::isAlive);
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void shouldPassOnManyBatchesAtATimeAndLeaveNothingBehind(int replicas) throws Exception {
+  @CsvSource({"1, NONE", "3, NONE", "3, GROUP"})
+  void shouldPassOnManyBatchesAtATimeAndLeaveNothingBehind(int replicas, Flush flush)
+      throws Exception {
     // given
-    FloorSpec spec = new FloorSpec(replicas, replicas - 1, Flush.NONE, 64 << 10);
+    FloorSpec spec = new FloorSpec(replicas, replicas - 1, flush, 64 << 10);
 
     // when
-    double perSecond =
-        SaturatedFloor.perSecond(spec, 5, base, Duration.ofMillis(50), Duration.ofMillis(200));
+    try (LocalHost local = new LocalHost()) {
+      List<Place> places = List.of(local.place(base));
+      assertThat(SaturatedFloor.perSecond(spec, 5, places, SimulatedDisk.NONE, SHORT, SHORT))
+          .isPositive();
+    }
 
     // then
-    assertThat(perSecond).isPositive();
     assertThat(base).isEmptyDirectory();
     assertThat(ProcessHandle.current().descendants()).noneMatch(ProcessHandle::isAlive);
-  }
-
-  @Test
-  void shouldRefuseAPipelineThatWaitsForFewerFollowersOrAnFsync() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                BaselineChain.startPipelined(
-                    new FloorSpec(3, 1, Flush.NONE, 100), List.of(new LocalHost().place(base))))
-        .withMessageContaining("floor-n3-a1-none-100");
   }
 
   @Test

@@ -221,7 +221,7 @@ public final class Export {
     return CellFilter.cells(plan)
         .filter(cell -> ("-" + directory).endsWith("-" + cell.name()))
         .max(Comparator.comparingInt(cell -> cell.name().length()))
-        .orElseThrow(() -> new IOException("its cell is not in " + RunJson.PLAN_PATH));
+        .orElseThrow(() -> new IOException("its cell is not in " + RunFiles.PLAN));
   }
 
   private static OmbExport.Subject subject(

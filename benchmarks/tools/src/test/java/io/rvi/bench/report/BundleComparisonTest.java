@@ -3,6 +3,7 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.rvi.bench.internal.tools.compare.BundlePair;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Comparison;
@@ -26,7 +27,7 @@ final class BundleComparisonTest {
     slowed = SampleRun.write(temp, 10, 1.2);
   }
 
-  private static BundleComparison.Row row(BundleComparison comparison, FigureId id) {
+  private static BundlePair.Row row(BundlePair comparison, FigureId id) throws IOException {
     return comparison.rows().stream().filter(row -> row.id().equals(id)).findFirst().orElseThrow();
   }
 
@@ -34,10 +35,8 @@ final class BundleComparisonTest {
   void shouldCallABundleOfSlowedCellsSlowerAndTheOtherWayRoundFaster() throws IOException {
     Bundle plain = SharedRuns.of(10);
 
-    Comparison up =
-        Objects.requireNonNull(row(BundleComparison.of(plain, slowed), P50).comparison());
-    Comparison down =
-        Objects.requireNonNull(row(BundleComparison.of(slowed, plain), P50).comparison());
+    Comparison up = Objects.requireNonNull(row(new BundlePair(plain, slowed), P50).comparison());
+    Comparison down = Objects.requireNonNull(row(new BundlePair(slowed, plain), P50).comparison());
 
     assertThat(up.verdict()).isEqualTo(Comparison.Verdict.SLOWER);
     assertThat(up.ratio().estimate()).isCloseTo(1.2, within(1e-3));
@@ -48,8 +47,7 @@ final class BundleComparisonTest {
   void shouldCallABundleEquivalentToItself() throws IOException {
     Bundle plain = SharedRuns.of(10);
 
-    Comparison same =
-        Objects.requireNonNull(row(BundleComparison.of(plain, plain), P50).comparison());
+    Comparison same = Objects.requireNonNull(row(new BundlePair(plain, plain), P50).comparison());
 
     assertThat(same.verdict()).isEqualTo(Comparison.Verdict.EQUIVALENT);
     assertThat(same.a12()).isEqualTo(0.5);
@@ -57,7 +55,7 @@ final class BundleComparisonTest {
 
   @Test
   void shouldGiveNoVerdictOnCellsThatWereRepeatedTooSeldom() throws IOException {
-    BundleComparison comparison = BundleComparison.of(SharedRuns.of(4), slowed);
+    BundlePair comparison = new BundlePair(SharedRuns.of(4), slowed);
 
     assertThat(row(comparison, P50).ratio()).isNotNull();
     assertThat(comparison.rows()).allMatch(row -> row.comparison() == null);
@@ -67,7 +65,7 @@ final class BundleComparisonTest {
   void shouldGiveNoVerdictOnFiguresThatAreNoLatencies() throws IOException {
     Bundle plain = SharedRuns.of(10);
 
-    BundleComparison comparison = BundleComparison.of(plain, plain);
+    BundlePair comparison = new BundlePair(plain, plain);
 
     assertThat(comparison.rows())
         .filteredOn(row -> row.comparison() != null)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.tools.export.OmbExport;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
@@ -118,7 +119,7 @@ final class ExportTest {
 
     assertThat(files).hasSize(loads());
     assertThat(files.keySet()).filteredOn(name -> name.matches(".*-f0\\d\\.hgrm")).hasSize(14);
-    for (JsonNode found : Json.parse(bundle.read(RunJson.FINDINGS_PATH)).required("cells")) {
+    for (JsonNode found : Json.parse(bundle.read(RunFiles.FINDINGS)).required("cells")) {
       String name = found.path("cell").asString() + "-f0" + found.path("fork").asInt() + ".hgrm";
       String text = files.getOrDefault(name, "");
       String median = text.replaceFirst("(?s).*\\s(\\S+) 0\\.500000000000 .*", "$1");

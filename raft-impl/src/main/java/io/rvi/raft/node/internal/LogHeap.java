@@ -3,7 +3,6 @@ package io.rvi.raft.node.internal;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.config.RatisProperties;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.tuning.internal.ReplicaCaches;
 import io.rvi.spi.Settings;
 import java.util.List;
@@ -78,9 +77,6 @@ public final class LogHeap {
   /** Returns the most that {@link #update} will count for the logs of a planned load. */
   public static long plannedBytes(
       Settings settings, long heapBytes, int partitions, long entries, int recordBytes) {
-    if (RaftSettings.requiredTransport(settings).equals(Optional.of(Transport.GRPC))) {
-      return bytes(entries, entries);
-    }
     // Partitions are opened one by one, and each keeps the segment size of that time.
     long segmentBytes =
         IntStream.rangeClosed(1, partitions)

@@ -74,10 +74,6 @@ final class AppendFence {
     }
   }
 
-  boolean isLocked() {
-    return delivery.isLocked();
-  }
-
   /**
    * Runs a call while no vote can begin. Returns null at once if a vote or an append holds the
    * fence's lock.

@@ -6,7 +6,6 @@ import io.rvi.raft.transport.StepDown;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.TimeoutExecutor;
@@ -14,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops one appender of either transport. It registers the appender for leadership
- * checks, and corrects how Ratis's leader handles appenders during a voter change. Thread-safe.
+ * Starts and stops one appender. It registers the appender for leadership checks, and corrects how
+ * Ratis's leader handles appenders during a voter change. Thread-safe.
  */
 public final class AppenderLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(AppenderLifecycle.class);
@@ -62,10 +61,6 @@ public final class AppenderLifecycle {
     boolean stillNeeded = appender.isRunning() && followerIsVoter();
     T result = end.get();
     checks.ended(appender);
-    FollowerInfo follower = appender.getFollower();
-    if (follower.getLastRpcSendTime().compareTo(follower.getLastRpcResponseTime()) > 0) {
-      replicas.unanswered(follower.getId());
-    }
     if (stillNeeded) {
       StepDown.request(appender.getServer());
     }

@@ -17,8 +17,8 @@ public final class Candidacy {
   private Candidacy() {}
 
   /**
-   * Sends a vote request, and tells the node whether the voter answered. If the node vetoes the
-   * request, returns a rejection without sending it.
+   * Sends a vote request, and tells the node if the voter answers. If the node vetoes the request,
+   * returns a rejection without sending it.
    */
   public static RequestVoteReplyProto requestVote(
       RaftServer server,
@@ -34,14 +34,9 @@ public final class Candidacy {
       return rejection(request, veto.getAsLong());
     }
     RaftPeerId voter = RaftPeerId.valueOf(header.getReplyId());
-    try {
-      RequestVoteReplyProto reply = send.apply(request);
-      checks.contacted(replica, voter);
-      return reply;
-    } catch (IOException | RuntimeException e) {
-      checks.unanswered(voter);
-      throw e;
-    }
+    RequestVoteReplyProto reply = send.apply(request);
+    checks.contacted(replica, voter);
+    return reply;
   }
 
   static RequestVoteReplyProto rejection(RequestVoteRequestProto request, long term) {

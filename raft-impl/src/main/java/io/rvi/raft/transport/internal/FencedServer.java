@@ -5,7 +5,6 @@ import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.tuning.VoteFile;
 import io.rvi.raft.tuning.internal.DiscardedEntries;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,9 +27,7 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -41,7 +38,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Ratis server as a transport sees it. Appends, snapshots, votes and election requests pass
+ * The Ratis server as the transport sees it. Appends, snapshots, votes and election requests pass
  * through the node's {@link ReplicaChecks} and the replica's {@link AppendFence}. Every method may
  * block, except where it says otherwise. Thread-safe.
  */
@@ -49,7 +46,6 @@ public final class FencedServer {
   private final RaftServer server;
   private final ReplicaChecks checks;
   private final long timeoutNanos;
-  private final boolean isEager;
 
   /**
    * The guards of each replica. The key is the replica instance and not the group id, because the
@@ -59,22 +55,18 @@ public final class FencedServer {
 
   private record Guards(AppendFence fence, Refill refill, DivergedTail tail) {}
 
-  /**
-   * Creates the wrapper. If {@code isEager} is set, a client's request stays on the thread that
-   * submits it.
-   */
-  public FencedServer(RaftServer server, ReplicaChecks checks, boolean isEager) {
+  /** Wraps a server, whose properties give the timeout of its fences. */
+  public FencedServer(RaftServer server, ReplicaChecks checks) {
     this.server = server;
     this.checks = checks;
-    this.isEager = isEager;
     this.timeoutNanos =
         RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
             .toLong(TimeUnit.NANOSECONDS);
   }
 
   /**
-   * Submits a client's request. In eager mode it goes directly to the replica, because Ratis's
-   * server would pass it to a pool and block this thread until the pool has taken it.
+   * Submits a client's request. It goes directly to the replica, because Ratis's server would pass
+   * it to a pool and block this thread until the pool has taken it.
    */
   public CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {
     try {
@@ -90,10 +82,8 @@ public final class FencedServer {
                 .setMessage(Message.valueOf(answer.get()))
                 .build());
       }
-      return isEager
-          ? ((RaftClientAsynchronousProtocol) server.getDivision(request.getRaftGroupId()))
-              .submitClientRequestAsync(request)
-          : server.submitClientRequestAsync(request);
+      return ((RaftClientAsynchronousProtocol) server.getDivision(request.getRaftGroupId()))
+          .submitClientRequestAsync(request);
     } catch (IOException | RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -149,21 +139,6 @@ public final class FencedServer {
           new IOException(replica.getMemberId() + " could not store its term"));
     }
     return reply;
-  }
-
-  /**
-   * Returns the running followers that have received a request. Does not wait for a replica that is
-   * opening.
-   */
-  public synchronized Map<RaftGroupId, RaftServer.Division> following() {
-    Map<RaftGroupId, RaftServer.Division> following = new HashMap<>();
-    for (RaftServer.Division replica : guards.keySet()) {
-      DivisionInfo info = replica.getInfo();
-      if (info.getLifeCycleState() == LifeCycle.State.RUNNING && info.isFollower()) {
-        following.put(replica.getMemberId().getGroupId(), replica);
-      }
-    }
-    return following;
   }
 
   /** Answers a candidate. */
@@ -231,12 +206,6 @@ public final class FencedServer {
               + " can't read its log, or has yet to compare it with its peers' logs");
     }
     return guards(replica).fence().exclusively(() -> server.startLeaderElection(request));
-  }
-
-  /** Whether an append to this replica would have to wait for its fence. */
-  public synchronized boolean isFenced(RaftServer.Division replica) {
-    Guards own = guards.get(replica);
-    return own != null && own.fence().isLocked();
   }
 
   /**

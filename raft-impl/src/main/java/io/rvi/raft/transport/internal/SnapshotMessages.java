@@ -13,16 +13,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
 
-/**
- * The snapshot messages of both transports. A snapshot is sent as a single chunk in one Ratis
- * message.
- *
- * <p>The chunk deliberately has a number that Ratis rejects for a first chunk. Otherwise a node
- * that runs an older release, from before log retention and snapshots, would accept the chunk and
- * discard its log, although it cannot load a snapshot.
- */
+/** The snapshot messages. A snapshot is sent as a single chunk in one Ratis message. */
 public final class SnapshotMessages {
-  private static final int CHUNK_NUMBER = 1;
 
   private SnapshotMessages() {}
 
@@ -39,7 +31,6 @@ public final class SnapshotMessages {
         .setLeaderTerm(term)
         .setSnapshotChunk(
             SnapshotChunkProto.newBuilder()
-                .setRequestIndex(CHUNK_NUMBER)
                 .setTermIndex(snapshot.last().toProto())
                 .addFileChunks(
                     FileChunkProto.newBuilder().setData(ByteString.copyFrom(snapshot.encode()))))

@@ -1,5 +1,5 @@
 /**
- * The corrections to Ratis's leader and follower that both transports apply. Read {@link
+ * The corrections to Ratis's leader and follower that the transport applies. Read {@link
  * io.rvi.raft.transport.internal.FencedServer} first.
  */
 @NullMarked

@@ -4,14 +4,9 @@ import java.io.File;
 import java.util.List;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import org.apache.ratis.grpc.client.GrpcClientProtocolClient;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
-import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -23,10 +18,8 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.common.cache.Cache;
-import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
 import org.apache.ratis.util.AwaitToRun;
 import org.apache.ratis.util.BiWeakValueCache;
-import org.apache.ratis.util.DataQueue;
 import org.apache.ratis.util.MemoizedSupplier;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
@@ -51,20 +44,6 @@ public final class Members {
       new PrivateField<>(channel, "flushFuture", AtomicReference.class);
   public final PrivateMethod<Void> flushBuffer =
       new PrivateMethod<>(channel, "flushBuffer", void.class);
-
-  // gRPC
-  private final Class<?> peer = hidden("grpc.server.GrpcServerProtocolClient");
-  public final PrivateField<ExecutorService> replyPool =
-      new PrivateField<>(GrpcServicesImpl.class, "executor", ExecutorService.class);
-  public final PrivateField<?> peerStub = new PrivateField<>(peer, "asyncStub", AbstractStub.class);
-  public final PrivateMethod<Void> resetBackoff =
-      new PrivateMethod<>(peer, "resetConnectBackoff", void.class);
-  public final PrivateField<?> appendStreams =
-      new PrivateField<>(GrpcLogAppender.class, "appendLogRequestObserver", Object.class);
-  public final PrivateField<?> unsentEntries =
-      new PrivateField<>(LogAppenderBase.class, "buffer", DataQueue.class);
-  public final PrivateField<?> clientStub =
-      new PrivateField<>(GrpcClientProtocolClient.class, "asyncStub", AbstractStub.class);
 
   // Elections
   private final Class<?> timers = hidden("server.impl.DivisionPropertiesImpl");

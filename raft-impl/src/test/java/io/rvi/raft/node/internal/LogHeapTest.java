@@ -75,14 +75,6 @@ final class LogHeapTest {
   }
 
   @Test
-  void shouldCountEveryEntryAsCachedOnGrpc() throws IOException {
-    var settings = Map.of(SEGMENT, "16KiB", "raft.transport", "grpc");
-    try (var partition = new ScriptedPartition(root, settings)) {
-      assertOnlyCachedEntriesFit(partition);
-    }
-  }
-
-  @Test
   void shouldCountAsManySegmentsAsTheCacheMayHold() throws IOException {
     var settings = Map.of(SEGMENT, "16KiB", "raft.server.log.segment.cache.num.max", "20");
     try (var partition = new ScriptedPartition(root, settings)) {

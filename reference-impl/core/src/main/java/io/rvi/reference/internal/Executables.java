@@ -23,11 +23,7 @@ public record Executables(String backend, String remedy) {
   public Path find(String typed, Map<String, String> environment) throws StartException {
     String home = environment.getOrDefault("HOME", "");
     String name = typed.startsWith("~/") && !home.isEmpty() ? home + typed.substring(1) : typed;
-    return find(name, environment.getOrDefault("PATH", ""));
-  }
-
-  /** Resolves a name without a slash in {@code searchPath}, as a shell does. */
-  public Path find(String name, String searchPath) throws StartException {
+    String searchPath = environment.getOrDefault("PATH", "");
     boolean isPath = name.contains("/");
     try {
       for (String directory :

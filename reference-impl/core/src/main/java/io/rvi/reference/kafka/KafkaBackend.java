@@ -70,15 +70,6 @@ public final class KafkaBackend implements ServerBackend, Attachable, ProductPar
         Feature.EMBEDDED, "Kafka runs only as separate processes");
   }
 
-  /**
-   * Returns an empty map, because Kafka supports every experiment. The override is kept because it
-   * is part of this class's released API.
-   */
-  @Override
-  public Map<String, String> unsupportedExperiments() {
-    return Map.of();
-  }
-
   @Override
   public boolean electsLastLeader() {
     return true;
@@ -207,11 +198,7 @@ public final class KafkaBackend implements ServerBackend, Attachable, ProductPar
 
   @Override
   public ServerLaunch launch(ServerSite site) throws StartException {
-    String lacking = missingFeatures().get(Feature.of(site.settings().get(CommonSettings.FLUSH)));
-    if (lacking != null) {
-      throw new StartException(
-          StartException.Kind.CONFIGURATION, lacking + "; use flush none or each", null);
-    }
+
     try {
       checkNativeKeys(site.settings());
       return KafkaServers.launch(site, BackendJars.of(NAME).jars());

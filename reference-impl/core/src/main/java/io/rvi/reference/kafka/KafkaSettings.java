@@ -167,7 +167,7 @@ public final class KafkaSettings {
     Map<String, Object> config = new TreeMap<>();
     timers(settings).forEach((key, ms) -> config.put(key + ".ms", ms));
     config.put(MIN_INSYNC_REPLICAS.key(), settings.get(MIN_INSYNC_REPLICAS));
-    if (settings.get(CommonSettings.FLUSH) == Flush.EACH) {
+    if (settings.get(CommonSettings.FLUSH) != Flush.NONE) {
       config.put("log.flush.interval.messages", 1);
     }
     config.put("message.max.bytes", batchBytesMax(settings));

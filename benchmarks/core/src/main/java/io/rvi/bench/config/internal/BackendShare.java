@@ -4,7 +4,6 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.lab.ClusterSpec;
-import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
@@ -63,9 +62,9 @@ final class BackendShare {
   private boolean takesTogether(Map<String, String> texts) {
     try {
       Settings settings = settingsWith(texts);
-      for (Flush flush : new BackendSupport(backend).among(flushes)) {
-        KeyChecks.checkSettings(
-            backend, settings.with(CommonSettings.FLUSH, flush), ClusterSpec.NODES_MAX);
+      BackendSupport support = new BackendSupport(backend);
+      for (Flush flush : support.among(flushes)) {
+        KeyChecks.checkSettings(backend, support.withFlush(settings, flush), ClusterSpec.NODES_MAX);
       }
     } catch (SettingException e) {
       texts.keySet().forEach(key -> refuse(key, e));

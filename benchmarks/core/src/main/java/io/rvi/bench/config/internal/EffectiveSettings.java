@@ -2,14 +2,11 @@ package io.rvi.bench.config.internal;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.Assignment;
-import io.rvi.bench.config.ExperimentChoice;
-import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.secret.Secrets;
-import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
@@ -25,7 +22,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The values that a run's nodes really get, including those that backends derive. */
 public final class EffectiveSettings {
@@ -55,24 +51,7 @@ public final class EffectiveSettings {
   /** The sizes that the run's clusters of one backend can have, ascending. */
   public static List<Integer> nodeCounts(RunConfig config, LogBackend backend) {
     int least = Misfit.minInSync(backend, config.settingsOf(backend.name()));
-    return nodeCounts(config).stream().filter(nodes -> nodes >= least).toList();
-  }
-
-  /** The sizes that the run's clusters can have, ascending. */
-  public static List<Integer> nodeCounts(RunConfig config) {
-    ExperimentChoice chosen = config.experiments();
-    Set<Integer> counts = new TreeSet<>();
-    counts.addAll(chosen.has(ExperimentKind.SLOW) ? chosen.slow().replicas() : List.of());
-    counts.addAll(chosen.has(ExperimentKind.RATE) ? chosen.rate().replicas() : List.of());
-    counts.addAll(
-        chosen.has(ExperimentKind.DURABILITY) ? chosen.durability().replicas() : List.of());
-    if (counts.isEmpty()
-        || !config.faults().length().isZero()
-        || Stream.of(ExperimentKind.LATENCY, ExperimentKind.TOLERANCE, ExperimentKind.OUTAGE)
-            .anyMatch(chosen::has)) {
-      counts.addAll(config.grid().replicas());
-    }
-    return List.copyOf(counts);
+    return config.clusterSizes().stream().filter(nodes -> nodes >= least).toList();
   }
 
   /**
@@ -81,13 +60,11 @@ public final class EffectiveSettings {
    * @throws SettingException if its nodes could not start with these settings
    */
   public static Map<String, String> derived(RunConfig config, LogBackend backend) {
-    Set<Flush> flushes = new TreeSet<>(config.grid().flushes());
-    if (config.experiments().has(ExperimentKind.DURABILITY)) {
-      flushes.addAll(config.experiments().durability().flushes());
-    }
+    Set<Flush> flushes = new TreeSet<>(config.flushes());
     Map<String, List<Value>> values = new HashMap<>();
-    for (Flush flush : new BackendSupport(backend).among(flushes)) {
-      Settings settings = config.settingsOf(backend.name()).with(CommonSettings.FLUSH, flush);
+    BackendSupport support = new BackendSupport(backend);
+    for (Flush flush : support.among(flushes)) {
+      Settings settings = support.withFlush(config.settingsOf(backend.name()), flush);
       for (int nodes : nodeCounts(config, backend)) {
         Map<String, String> derived = backend.derivedSettings(settings, nodes);
         if (config.ownsZooKeeper()) {

@@ -12,10 +12,6 @@ import java.util.Set;
  *     -w} are on the command line
  */
 public record JmhRequest(List<Benchmark> benchmarks, Set<String> options) {
-  /**
-   * The request of a caller that needs only the JMH parameters, and does not know the benchmarks.
-   */
-  public static final JmhRequest UNKNOWN = new JmhRequest(List.of(), Set.of());
 
   /**
    * A selected benchmark, with the iteration counts that it declares.

@@ -1,11 +1,11 @@
 package io.rvi.bench.config.internal;
 
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.internal.secret.Shareable;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
 
 /** Types and checks that configuration keys share. A check returns "" for a valid value. */
 public final class KeyChecks {
+  /** The value that selects every event. */
+  public static final String EVERY_EVENT = "every";
+
   /** The maximum number of appends in a load that records data for each append. */
   public static final int APPENDS_MAX = Loads.RECORDED_APPENDS_MAX;
 
@@ -36,8 +39,30 @@ public final class KeyChecks {
   public static <T> SettingType<List<T>> listOf(SettingType<T> type) {
     return new SettingType<>(
         type.expected() + ", or several separated by commas",
-        text -> Arrays.stream(text.split(",", -1)).map(type::parse).toList(),
+        new ListReader<>(type),
         values -> values.stream().map(type.writer()).collect(Collectors.joining(", ")));
+  }
+
+  private record ListReader<T>(SettingType<T> item) implements Function<String, List<T>> {
+    @Override
+    public List<T> apply(String text) {
+      return Arrays.stream(text.split(",", -1)).map(item::parse).toList();
+    }
+  }
+
+  /**
+   * Whether one of rvi's own keys takes any text. Those of other types take only quantities, or
+   * words that rvi knows. So does a delay, whose default is a duration.
+   */
+  public static boolean isFreeText(Setting<?> key) {
+    return SettingType.TEXT.equals(
+            key.type().reader() instanceof ListReader<?> list ? list.item() : key.type())
+        && !Shareable.isQuantity(key.defaultText());
+  }
+
+  /** The type of a text in one of rvi's grammars, which the key's reader checks. */
+  public static SettingType<String> grammar(String expected) {
+    return new SettingType<>(expected, Function.identity(), Function.identity());
   }
 
   /** Whether the commas in a text could separate thousands, as in {@code 65,536}. */
@@ -94,13 +119,13 @@ public final class KeyChecks {
   public static void limitAppends(
       RunConfig config, String experiment, Setting<?> key, Duration load) {
     String remedy = ", or use experiment=latency, which has no such limit";
-    if (config.load().ratePerSecond() > Loads.RECORDED_RATE_MAX) {
+    if (config.value(RunKeys.RATE_PER_SECOND) > Loads.RECORDED_RATE_MAX) {
       throw config.refusal(
           RunKeys.RATE_PER_SECOND,
           "experiment %s takes at most %d; lower it%s"
               .formatted(experiment, Loads.RECORDED_RATE_MAX, remedy));
     }
-    if (config.load().ratePerSecond() * (load.toMillis() / 1_000.0) > APPENDS_MAX) {
+    if (config.value(RunKeys.RATE_PER_SECOND) * (load.toMillis() / 1_000.0) > APPENDS_MAX) {
       throw config.refusal(
           key,
           "exceeds %d appends per repetition of experiment %s at this ratePerSecond; lower either%s"
@@ -131,8 +156,9 @@ public final class KeyChecks {
 
   /** The events that a key names, in the order of {@code events}. */
   public static <T> List<T> named(
-      String key, List<String> names, List<T> events, Function<T, String> label) {
-    if (names.equals(List.of(ExperimentChoice.EVERY_EVENT))) {
+      String key, List<String> typed, List<T> events, Function<T, String> label) {
+    List<String> names = typed.stream().map(String::strip).toList();
+    if (names.equals(List.of(EVERY_EVENT))) {
       return events;
     }
     List<String> known = events.stream().map(label).toList();

@@ -41,17 +41,28 @@ public final class KeyHints {
   public static final String FLUSH_VALUES = "group to run with fsync, or none to run without it";
 
   private static final Pattern RATIS =
-      Pattern.compile("(?:raft\\.)?(raft\\.(?:server|client|grpc|netty|rpc)\\.(?:.*\\.)?)(.*)");
+      Pattern.compile("(?:raft\\.)?(raft\\.(?:server|client|netty|rpc)\\.(?:.*\\.)?)(.*)");
 
   private static final String MEANT = "; did you mean ";
 
   private KeyHints() {}
+
+  /** Returns what to do about a removed key or its variable, or empty for any other name. */
+  static Optional<String> removal(String typed) {
+    return List.of("jmh", KeyNames.variable("jmh")).contains(typed)
+        ? Optional.of("no such key; remove it, and run the benchmark with rvi jmh AppendLatency")
+        : Settings.removal(typed);
+  }
 
   static String complaint(String typed, KeyNames names, String otherwise) {
     Set<String> keys = names.all().keySet();
     List<String> rivals = names.candidates(typed).stream().map(KeyNames.Match::key).toList();
     if (!rivals.isEmpty()) {
       return "is ambiguous; write " + String.join(" or ", rivals);
+    }
+    Optional<String> remedy = removal(typed);
+    if (remedy.isPresent()) {
+      return remedy.get();
     }
     Matcher ratis = RATIS.matcher(typed);
     if (ratis.matches()) {

@@ -40,13 +40,16 @@ public final class Variables {
 
   /**
    * Removes from {@code inputs} the environment variables that match no key, and returns them. A
-   * variable that matches several keys is kept, because it was certainly meant for rvi.
+   * variable that matches several keys, or a removed one, is kept, because it was certainly meant
+   * for rvi.
    */
   public static List<Deviation> removeUnknown(List<Input> inputs, KeyNames names) {
     List<Deviation> unknown = new ArrayList<>();
     for (Input input : List.copyOf(inputs)) {
       String name = input.key();
-      if (input.origin().kind() != Origin.Kind.ENVIRONMENT || !names.candidates(name).isEmpty()) {
+      if (input.origin().kind() != Origin.Kind.ENVIRONMENT
+          || !names.candidates(name).isEmpty()
+          || KeyHints.removal(name).isPresent()) {
         continue;
       }
       boolean isOfService = OF_SERVICE.matcher(name).matches();

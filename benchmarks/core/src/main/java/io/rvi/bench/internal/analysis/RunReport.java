@@ -17,7 +17,6 @@ import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.BasisBuilder;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
-import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.judgements.VoidAttempts;
 import io.rvi.bench.internal.stored.Deviations;
@@ -28,6 +27,7 @@ import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.internal.stored.samples.Timeline;
 import io.rvi.bench.report.Conditions;
@@ -116,10 +116,24 @@ public final class RunReport {
   }
 
   private List<CitedFigure> stored(List<DescribedFigure> described) {
-    List<CitedFigure> figures = DescribedFigure.figures(described);
+    List<CitedFigure> figures =
+        described.stream()
+            .map(one -> SampleLimits.withoutMarks(one.figure(), one.unstoredMarks()))
+            .toList();
     return Rules.of(run.plan()).limitsClaimsToSamples()
         ? figures
         : figures.stream().map(SampleLimits::remove).toList();
+  }
+
+  /** Whether a run stores its figures with everything that is shown of them today. */
+  static boolean storesAllLimits(Plan plan) {
+    Rules rules = Rules.of(plan);
+    String zones = Analyses.bySubject().get(Subject.ZONES);
+    boolean timesPausesOrConsumers =
+        Layouts.of(plan.shape()).consumers() > 0
+            || plan.extras().stream().anyMatch(trial -> trial.experiment().equals(zones));
+    return rules.limitsClaimsToSamples()
+        && !(rules.understatesPooledMarks() && timesPausesOrConsumers);
   }
 
   /**
@@ -133,21 +147,27 @@ public final class RunReport {
 
   /** Returns stored figures for display, with their {@link SampleLimits} added. */
   List<CitedFigure> shown(List<CitedFigure> stored) throws IOException {
-    if (stored.isEmpty() || Rules.of(run.plan()).limitsClaimsToSamples()) {
+    if (stored.isEmpty() || storesAllLimits(run.plan())) {
       return stored;
     }
-    FigureIndex derived = index(Stream.concat(headline().stream(), others().stream()).toList());
+    Map<FigureId, DescribedFigure> derived = new HashMap<>();
+    Stream.concat(headline().stream(), others().stream())
+        .forEach(one -> derived.put(one.figure().id(), one));
     return stored.stream()
-        .map(one -> derived.find(one.id()).map(again -> SampleLimits.add(one, again)).orElse(one))
+        .map(
+            one ->
+                Optional.ofNullable(derived.get(one.id()))
+                    .map(again -> SampleLimits.add(one, again))
+                    .orElse(one))
         .toList();
   }
 
   /** Returns one stored figure for display, with its {@link SampleLimits} added. */
   CitedFigure shown(CitedFigure stored) throws IOException {
-    if (stored.value() == null || Rules.of(run.plan()).limitsClaimsToSamples()) {
+    if (stored.value() == null || storesAllLimits(run.plan())) {
       return stored;
     }
-    return find(stored.id()).map(again -> SampleLimits.add(stored, again.figure())).orElse(stored);
+    return find(stored.id()).map(again -> SampleLimits.add(stored, again)).orElse(stored);
   }
 
   /**
@@ -172,10 +192,6 @@ public final class RunReport {
       }
     }
     return Optional.empty();
-  }
-
-  private static FigureIndex index(List<DescribedFigure> described) {
-    return new FigureIndex(DescribedFigure.figures(described));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.analysis;
 
+import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
@@ -9,7 +10,8 @@ import java.util.List;
  * Adds or removes the attributes that describe the limits of a figure's sample: the kind of
  * interval, whether a stall equals the gap between writes that occurs even without a fault, and the
  * mark {@code SHORT_STEPS}. Experiments derive these attributes under every version of the {@code
- * Rules}, but bundles store them only from version 11 on.
+ * Rules}, but bundles store them only from version 11 on. Before version 20, some pooled
+ * percentiles were also stored without the mark {@code CPU_STARVED}.
  */
 final class SampleLimits {
 
@@ -24,10 +26,20 @@ final class SampleLimits {
   /**
    * Returns a stored figure with these attributes copied from a new derivation of the same figure.
    */
-  static CitedFigure add(CitedFigure stored, CitedFigure derived) {
+  static CitedFigure add(CitedFigure stored, DescribedFigure again) {
+    CitedFigure derived = again.figure();
     List<Mark> marks = derived.marks().stream().filter(mark -> mark == Mark.SHORT_STEPS).toList();
     return copy(
-        stored, Mark.union(stored.marks(), marks), derived.intervalKind(), derived.likeControl());
+            stored,
+            Mark.union(stored.marks(), marks),
+            derived.intervalKind(),
+            derived.likeControl())
+        .withMarks(again.unstoredMarks());
+  }
+
+  static CitedFigure withoutMarks(CitedFigure derived, List<Mark> unstored) {
+    List<Mark> marks = derived.marks().stream().filter(mark -> !unstored.contains(mark)).toList();
+    return copy(derived, marks, derived.intervalKind(), derived.likeControl());
   }
 
   private static CitedFigure copy(

@@ -132,7 +132,6 @@ public final class StepOrder {
 
   /**
    * Orders the steps of a plan without interleaved rounds, in which each cell has its own cluster.
-   * {@code RunJson.plan} relies on this order.
    */
   private List<Step> onOwnClusters(List<Cell> cells) {
     Map<Group, List<Cell>> groups = new LinkedHashMap<>();

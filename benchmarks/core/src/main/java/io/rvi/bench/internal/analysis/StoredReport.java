@@ -11,7 +11,6 @@ import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
-import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
@@ -171,7 +170,7 @@ public final class StoredReport {
    * already include those limits, returns empty to avoid reading the findings.
    */
   private static Optional<RunReport> forLimits(Bundle bundle) throws BundleException {
-    return bundle.has(RunFiles.FINDINGS) && !Rules.of(RunFiles.plan(bundle)).limitsClaimsToSamples()
+    return bundle.has(RunFiles.FINDINGS) && !RunReport.storesAllLimits(RunFiles.plan(bundle))
         ? report(bundle)
         : Optional.empty();
   }
@@ -187,11 +186,6 @@ public final class StoredReport {
   public static Conditions.Standing standing(Bundle bundle) throws BundleException {
     return new Conditions.Standing(
         bundle.id(), bundle.digest().orElse(""), bundle.validity(), bundle.reasons());
-  }
-
-  /** Returns the report sections that the experiments contribute. */
-  public static List<Section> sections(Bundle bundle) throws BundleException {
-    return derive(bundle, report(bundle), RunReport::tables, List.of());
   }
 
   /**

@@ -7,7 +7,7 @@ import io.rvi.bench.internal.documents.render.Block.Style;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
-import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Citing;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
@@ -15,7 +15,6 @@ import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
-import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,61 +26,32 @@ import java.util.stream.Stream;
  * as {@code NOT STEADY}).
  */
 public record Caveats(ReportData data) {
+  /** Says whether and how one of the run's figures may be cited. */
+  public Citing citing(CitedFigure figure) {
+    return new CitingRule(
+            data.meanings(),
+            data.rules(),
+            data.qualifiers(),
+            isInvalid(),
+            LegacyQualifiers.superseded(data.rules()))
+        .judge(figure);
+  }
+
+  /** Returns the reasons why a figure must not be cited. */
+  public Set<Uncitable> against(CitedFigure figure) {
+    return citing(figure).reasons();
+  }
+
   boolean isInvalid() {
     return data.conditions().standing().validity() == Validity.INVALID;
   }
 
-  /**
-   * Returns the reason why the warm-up makes timed figures uncitable, or empty if it does not.
-   * There are two possible reasons: the JVMs were cold, or the run used rules version 1, which did
-   * not check for a steady state.
-   */
+  /** Returns the reason why the warm-up makes this run's times uncitable, if it does. */
   private Optional<Uncitable> cold() {
-    if (data.qualifiers().coldJvms()) {
-      return Optional.of(Uncitable.COLD_JVMS);
-    }
-    return Optional.of(Uncitable.UNVERIFIED_WARM_UP).filter(any -> !data.rules().marksFigures());
-  }
-
-  private boolean isTimed(CitedFigure figure) {
-    return figure.value() != null && data.meanings().basis(figure).has(Basis.Trait.SPEED);
-  }
-
-  /**
-   * Returns the reasons why a figure must not be cited. The set is empty if the figure may be
-   * cited.
-   */
-  public Set<Uncitable> against(CitedFigure figure) {
-    Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);
-    if (isInvalid()) {
-      reasons.add(Uncitable.INVALID_RUN);
-    }
-    if (LegacyQualifiers.isSuperseded(figure, data.rules())) {
-      reasons.add(Uncitable.SUPERSEDED);
-    }
-    if (CitingRule.isPreview(figure, data.meanings().basis(figure))) {
-      reasons.add(Uncitable.PREVIEW);
-    }
-    if (CitingRule.isTime(figure) && ranInOneJvm(figure)) {
-      reasons.add(Uncitable.ONE_JVM);
-    }
-    cold().filter(any -> isTimed(figure)).ifPresent(reasons::add);
-    return reasons;
-  }
-
-  /**
-   * Whether a figure was measured with all nodes in one JVM. The cell's topology does not always
-   * show this: the setting {@code latencyInOneJvm} runs a cell's loads in one JVM, but the cell
-   * keeps the topology that its other trials use.
-   */
-  private boolean ranInOneJvm(CitedFigure figure) {
-    Basis basis = data.meanings().basis(figure);
-    boolean isOfGrid =
-        basis.has(Basis.Trait.UNDER_LOAD)
-            && SettingPhrases.BOOK.inOneJvm().contains(basis.subject().experiment());
-    return (isOfGrid && !new ConditionsText(data).oneJvm().isEmpty())
-        || data.rows(List.of(figure)).stream()
-            .anyMatch(row -> data.marks(row).contains(Mark.ONE_JVM));
+    return data.book().all().stream()
+        .flatMap(figure -> against(figure).stream())
+        .filter(one -> one == Uncitable.COLD_JVMS || one == Uncitable.UNVERIFIED_WARM_UP)
+        .findFirst();
   }
 
   /**
@@ -90,14 +60,18 @@ public record Caveats(ReportData data) {
    */
   public List<String> of(List<CitedFigure> figures) {
     Set<String> words = new LinkedHashSet<>();
-    figures.stream()
-        .flatMap(figure -> against(figure).stream())
-        .sorted()
-        .forEach(reason -> words.add(reason.label()));
+    List<Uncitable> reasons =
+        figures.stream().flatMap(one -> against(one).stream()).sorted().toList();
+    reasons.forEach(reason -> words.add(reason.label()));
     data.rows(figures).stream().flatMap(row -> marks(row).stream()).forEach(words::add);
+
     // Add only the problems that put a mark on a load. The other problems already appear in the
     // run's status or in the marks of the rows.
     figures.forEach(figure -> words.addAll(data.meanings().caveats(figure, Problem::marksLoad)));
+    Stream.of(Mark.values())
+        .filter(mark -> reasons.stream().anyMatch(one -> one.withholds() && one.standsFor(mark)))
+        .map(Mark::label)
+        .forEach(words::remove);
     return List.copyOf(words);
   }
 
@@ -169,7 +143,7 @@ public record Caveats(ReportData data) {
           .say("PREVIEW: too few repetitions for latency intervals, so do not cite the times.");
     }
     cold()
-        .filter(any -> !hasDaggers && data.book().all().stream().anyMatch(this::isTimed))
+        .filter(any -> !hasDaggers)
         .ifPresent(
             reason ->
                 text.separate(" ")

@@ -78,13 +78,6 @@ public final class Columns<R> {
     return value instanceof Figure figure ? figure.value() : value;
   }
 
-  /** The citable figures, row by row. */
-  public List<CitedFigure> figures(List<R> rows) {
-    return rows.stream()
-        .flatMap(row -> columns.stream().flatMap(column -> figure(column, row).stream()))
-        .toList();
-  }
-
   /**
    * Returns the citable figures with their meanings. The function {@code how} describes how a row
    * was measured. It must return a new {@code Measurement} on each call, because that class is

@@ -11,11 +11,13 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -92,7 +94,9 @@ public final class EndToEnd {
         .means("Median time from an append's intended start until a consumer has the record.");
     c.show("p99", row -> p99(row.loads()))
         .measured(
-            (row, how) -> how.pooledOver(PooledPercentile.operations(0.99, received(row.loads()))))
+            (row, how) ->
+                how.pooledOver(PooledPercentile.operations(0.99, received(row.loads())))
+                    .storedWithout(unstoredMarks(row.loads())))
         .cite(P99)
         .means(
             "The p99 of the time from an append's intended start until a consumer has the record.");
@@ -109,12 +113,26 @@ public final class EndToEnd {
   }
 
   private Figure p99(List<LoadFinding> loads) {
+    return pooled(loads, Mark::ofPooled).orElseGet(() -> percentile(loads, LoadFinding::p99));
+  }
+
+  private Optional<Figure> pooled(
+      List<LoadFinding> loads, Function<List<List<Mark>>, List<Mark>> rule) {
+    List<Mark> marks =
+        rule.apply(loads.stream().map(load -> ConditionMarks.ofConditions(load, 0.99)).toList());
     return PooledPercentile.p99(received(loads), new LoadFigures(plan))
-        .map(
-            pooled ->
-                new LoadFigures(plan)
-                    .marked(pooled, loads, load -> ConditionMarks.ofConditions(load, 0.99)))
-        .orElseGet(() -> percentile(loads, LoadFinding::p99));
+        .map(p99 -> plan.marksFigures() && p99.value() != null ? p99.withMarks(marks) : p99);
+  }
+
+  private List<Mark> unstoredMarks(List<LoadFinding> loads) {
+    if (!Rules.of(plan).understatesPooledMarks()) {
+      return List.of();
+    }
+    List<Mark> stored = pooled(loads, Mark::ofMedian).map(Figure::marks).orElse(List.of());
+    return pooled(loads, Mark::ofPooled).stream()
+        .flatMap(p99 -> p99.marks().stream())
+        .filter(mark -> !stored.contains(mark))
+        .toList();
   }
 
   private static Figure unreceived(List<LoadFinding> loads) {

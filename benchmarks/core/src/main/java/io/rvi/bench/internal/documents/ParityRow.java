@@ -6,9 +6,12 @@ import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.lab.internal.backend.SyncLimit;
 import io.rvi.bench.report.Conditions;
 import io.rvi.spi.ParityItem;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -35,6 +38,15 @@ public record ParityRow(
         values,
         row.path("equal").asBoolean(false),
         row.path("inherent").asBoolean(false));
+  }
+
+  /** Returns this row for only some backends, or empty if their values do not differ. */
+  public Optional<ParityRow> differingAmong(Collection<String> backends) {
+    SortedMap<String, String> own = new TreeMap<>(byBackend);
+    own.keySet().retainAll(backends);
+    return !isEqual && Set.copyOf(own.values()).size() > 1
+        ? Optional.of(new ParityRow(key, own, false, isInherent))
+        : Optional.empty();
   }
 
   /** Lists each backend's value, such as {@code isr 1, raft 8}. */

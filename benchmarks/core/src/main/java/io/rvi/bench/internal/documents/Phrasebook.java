@@ -41,9 +41,6 @@ public interface Phrasebook {
   /** The experiments that warm up and measure a steady load. */
   List<String> withLoads();
 
-  /** The experiments whose loads are affected by {@code latencyInOneJvm}. */
-  List<String> inOneJvm();
-
   /** Loads the implementation that is listed in {@code META-INF/services}. */
   static Phrasebook registered() {
     return ServiceLoader.load(Phrasebook.class, Phrasebook.class.getClassLoader())

@@ -6,7 +6,6 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.documents.render.Section;
-import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.internal.figures.Groups;
@@ -37,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -268,19 +268,15 @@ public record ReportData(
     return declared == null ? "" : Deployments.service(declared);
   }
 
-  /**
-   * Names the backends' servers that hold no records, such as {@code ZooKeeper and controllers}. It
-   * is empty if there are none.
-   */
-  public String services() {
-    return Sentence.names(
-        backends().stream().map(this::service).filter(name -> !name.isEmpty()).sorted());
-  }
-
   /** Whether a backend waits for an in-sync set. */
   public boolean usesInSyncSet(String backend) {
     Cell.Declaration declared = declarations.get(backend);
     return declared != null && declared.protocol() == ReplicationProtocol.IN_SYNC_SET;
+  }
+
+  /** Returns a backend's protocol and traits, or null if the run does not store them. */
+  public Cell.@Nullable Declaration declaration(String backend) {
+    return declarations.get(backend);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
@@ -64,7 +65,7 @@ public interface Experiment extends Registration {
    * round-trip time.
    */
   default boolean addsDistance(RunConfig config) {
-    return delaysLinks() && config.load().linkDelay().isPresent();
+    return delaysLinks() && CellKeys.linkDelay(config).isPresent();
   }
 
   /**

@@ -2,9 +2,9 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.Grid;
-import io.rvi.bench.config.LoadShape;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.MinInSyncSweep;
 import io.rvi.bench.config.internal.Misfit;
@@ -151,18 +151,23 @@ public final class PlanDraft {
   }
 
   /**
-   * The grid's points, for the backends that support the experiment. A point is a configured
-   * combination of backend, replica count and flush class.
+   * The grid's points that the key {@code deployments} selects, for the backends that support the
+   * experiment. A point is a configured combination of backend, replica count and flush class.
    */
   public List<Grid.Point> points() {
-    return config.grid().points().stream().filter(this::supports).toList();
-  }
 
-  /** The {@link #points} that remain after filtering by the {@code deployments} key. */
-  public List<Grid.Point> deployedPoints() {
     return FlushChoices.among(config, config.grid().points()).stream()
         .filter(this::supports)
         .toList();
+  }
+
+  /** Whether a point has the first of the flush classes in which its backend runs. */
+  public boolean hasFirstFlush(Grid.Point point) {
+    return FlushChoices.among(config, config.grid().points()).stream()
+        .filter(one -> one.backend().equals(point.backend()))
+        .filter(one -> BackendSupport.of(one.backend()).lacks(one.flush()).isEmpty())
+        .limit(1)
+        .anyMatch(first -> first.flush() == point.flush());
   }
 
   /** A cell for each replica count, record size and backend that supports the experiment. */
@@ -260,7 +265,7 @@ public final class PlanDraft {
    * backend's settings. If {@code minInSync} does not apply, returns the {@link #swept} cells.
    */
   public List<Cell> variants(Grid.Point point) {
-    Set<Integer> values = new TreeSet<>(config.experiments().minInSyncAt(point.replicas()));
+    Set<Integer> values = new TreeSet<>(CellKeys.minInSyncAt(config, point.replicas()));
     boolean hasKey =
         Lab.backend(point.backend()).settings().stream()
             .anyMatch(setting -> setting.key().equals(Cell.MIN_IN_SYNC));
@@ -283,7 +288,7 @@ public final class PlanDraft {
   public Cell cell(Grid.Point point, Map<String, String> overrides) {
     Map<String, String> settings = new TreeMap<>(config.settingsOf(point.backend()).given());
     settings.putAll(overrides);
-    int bytes = config.load().recordBytes();
+    int bytes = config.recordSizes().get(0);
     Cell cell =
         new Cell(
             point.backend(),
@@ -479,7 +484,7 @@ public final class PlanDraft {
 
   /** Returns the shape that defines how cells are warmed up and put under load. */
   public Shape shape() {
-    return shape(scope == null ? Duration.ZERO : config.load().duration());
+    return shape(scope == null ? Duration.ZERO : config.value(RunKeys.DURATION));
   }
 
   /**
@@ -487,18 +492,18 @@ public final class PlanDraft {
    * the given time.
    */
   public Shape shape(Duration measured) {
-    LoadShape load = config.load();
-    Workload.Rhythm rhythm = SettingType.oneOf(Workload.Rhythm.class).parse(load.arrivals());
+    Workload.Rhythm rhythm =
+        SettingType.oneOf(Workload.Rhythm.class).parse(config.value(CellKeys.ARRIVALS));
     Workload workload = new Workload(Workload.Kind.APPEND, rhythm, WorkloadKeys.layout(config));
     return new Shape(
-        load.ratePerSecond(),
-        load.warmup(),
+        config.value(RunKeys.RATE_PER_SECOND),
+        config.value(RunKeys.WARMUP),
         measured,
-        load.saturation(),
-        load.resumeMax(),
-        config.experiments().lossRecords(),
-        load.linkDelay().orElse(null),
-        load.warmupMax().isZero() ? null : load.warmupMax(),
+        config.value(CellKeys.SATURATION),
+        config.value(RunKeys.RESUME_MAX),
+        config.value(CellKeys.LOSS_RECORDS),
+        CellKeys.linkDelay(config).orElse(null),
+        config.value(RunKeys.WARMUP_MAX).isZero() ? null : config.value(RunKeys.WARMUP_MAX),
         workload.equals(Workload.APPENDS) ? null : workload,
         rounds);
   }

@@ -36,8 +36,6 @@ public record PlannedLoad(
    * @param warmSeconds afterwards
    */
   public record Unpaced(double coldSeconds, double warmSeconds) {
-    /** No such time. */
-    public static final Unpaced NONE = new Unpaced(0, 0);
 
     /**
      * Returns the share of one of {@code cells} in a warm-up of the given length. An automatic

@@ -8,24 +8,19 @@ import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.stored.Deviations;
-import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.ServiceSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
-import io.rvi.bench.lab.internal.secret.Secrets;
-import io.rvi.bench.result.Json;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.Installation;
 import io.rvi.spi.server.ServerBackend;
-import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,41 +47,9 @@ public record PlannedRun(
     Set<String> notes,
     List<String> warnings,
     Set<String> needVolumes) {
-  private static final int JMH_REPLICAS = 3;
 
   /** The seconds that it takes to build the class data sharing archive for the server JVMs. */
   public static final double REHEARSAL_S = 15;
-
-  /**
-   * The placeholder that replaces the address of an external ZooKeeper in a bundle. The placeholder
-   * is well-formed but never resolves (RFC 6761).
-   */
-  private static final String EXTERNAL_ZOOKEEPER = "external.invalid:2181";
-
-  /**
-   * Returns the cells that JMH also benchmarks, or none if links are delayed. There is one cell per
-   * backend, with the first configured flush setting and the smallest record size. It has three
-   * replicas if possible, otherwise the nearest lower count, and otherwise the nearest higher
-   * count.
-   */
-  public List<Cell> jmhCells() {
-    // JMH starts its own clusters without link delays, so its figures would not be comparable.
-    if (!config.jmh() || plan.shape().linkDelay() != null) {
-      return List.of();
-    }
-    Comparator<Cell> nearest =
-        Comparator.comparing((Cell cell) -> cell.replicas() > JMH_REPLICAS)
-            .thenComparingInt(cell -> Math.abs(cell.replicas() - JMH_REPLICAS));
-    return config.grid().backends().stream()
-        .flatMap(
-            backend ->
-                plan.cells().stream()
-                    .filter(cell -> cell.backend().equals(backend))
-                    .filter(cell -> cell.flush() == config.grid().mainFlush())
-                    .min(nearest)
-                    .stream())
-        .toList();
-  }
 
   /**
    * Returns the installed programs of the run's backends, keyed by backend name. This may run a
@@ -122,7 +85,7 @@ public record PlannedRun(
     Set<Deviations.ChangedGuarantee> changes = new LinkedHashSet<>();
     for (Cell cell : CellFilter.cells(plan).toList()) {
       Settings settings =
-          config.settingsOf(cell.backend()).with(CommonSettings.FLUSH, cell.flush());
+          config.settingsOf(cell.backend()).with(CommonSettings.FLUSH, cell.flushInEffect());
       new TreeMap<>(Lab.backend(cell.backend()).durabilityChanges(settings))
           .forEach(
               (key, phrase) ->
@@ -136,31 +99,6 @@ public record PlannedRun(
         config.deviations().stream().map(Deviation::stored).toList(),
         List.copyOf(changes),
         warnings);
-  }
-
-  /**
-   * Removes private details from JSON that goes into the bundle. A file path in a backend setting
-   * is reduced to the file's name, the address of an external ZooKeeper is replaced, and secrets
-   * and other paths are hidden.
-   */
-  public String withoutDirectories(String json) {
-    String text =
-        config.ownsZooKeeper()
-            ? json
-            : json.replace(quoted(config.zookeeper()), quoted(EXTERNAL_ZOOKEEPER));
-    for (Settings settings : config.settings().values()) {
-      for (String value : settings.given().values()) {
-        File file = new File(value);
-        if (file.getParent() != null && file.isFile()) {
-          text = text.replace(quoted(value), quoted(file.getName()));
-        }
-      }
-    }
-    return LocalPaths.redact(Secrets.inJson(text));
-  }
-
-  private static String quoted(String value) {
-    return Json.text(Json.object().stringNode(value)).strip();
   }
 
   /** How node JVMs are started. */
@@ -222,11 +160,5 @@ public record PlannedRun(
             times.merge(
                 trial.kind(), trial.task().likely(share.applyAsDouble(trial)), Duration::plus));
     return times;
-  }
-
-  /** The sum of {@link #times}, plus the time to build the class data sharing archive. */
-  public static Duration total(Map<String, Duration> times) {
-    long millis = times.values().stream().mapToLong(Duration::toMillis).sum();
-    return Duration.ofSeconds(Math.round(millis / 1e3 + REHEARSAL_S));
   }
 }

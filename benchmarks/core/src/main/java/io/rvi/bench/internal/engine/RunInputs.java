@@ -1,21 +1,22 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.internal.EffectiveSettings;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.internal.engine.survey.LinkOverhead;
 import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.host.Digests;
+import io.rvi.bench.lab.internal.secret.PrivateText;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
-import io.rvi.bench.result.Sha256;
 import io.rvi.spi.Capability;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.StartException;
@@ -39,28 +40,32 @@ public final class RunInputs {
   private RunInputs() {}
 
   /**
-   * Writes the configuration and environment. {@code file} is the configuration file, or null if
-   * there was none.
+   * Writes the configuration and environment. {@code input} has the keys for the stored
+   * configuration file, or is null if the user gave no file.
    */
   public static void write(
       BundleWriter writer,
       PlannedRun run,
-      @Nullable ConfigFile file,
+      @Nullable List<Assignment> input,
       ParitySheet parity,
       Calibration calibration,
       @Nullable FleetRecord hosts,
       String version)
       throws IOException, StartException {
     RunConfig config = run.config();
-    if (file != null) {
-      writer.add(Section.CONFIG, "input.yaml", file.withoutSecrets().bytes());
+    config
+        .settings()
+        .forEach((name, own) -> PrivateText.addSettings(Lab.backend(name), own.given()));
+    if (input != null) {
+      writer.add(Section.CONFIG, StoredSettings.INPUT, StoredSettings.input(input));
     }
-    writer.add(
-        Section.CONFIG,
-        "resolved.json",
-        run.withoutDirectories(ConfigJson.writePublic(EffectiveSettings.of(config))));
+    writer.add(Section.CONFIG, "resolved.json", StoredSettings.resolved(config));
     for (Map.Entry<String, String> own : run.files().entrySet()) {
-      writer.add(Section.CONFIG, own.getKey(), run.withoutDirectories(own.getValue()));
+      String name = own.getKey();
+      writer.add(
+          Section.CONFIG,
+          name,
+          name.equals(RunFiles.COMMAND) ? own.getValue() : StoredSettings.inJson(own.getValue()));
     }
     writer.add(Section.CONFIG, "backends.json", Json.text(backends(run)));
     Deviations deviations = run.deviations();
@@ -70,7 +75,7 @@ public final class RunInputs {
     ObjectNode sheet = Json.object();
     for (ParitySheet.Row row : parity.rows()) {
       ObjectNode node = sheet.putObject(row.key());
-      row.values().forEach(node::put);
+      row.values().forEach((backend, text) -> node.put(backend, Fleet.redact(text)));
       node.put("equal", row.isEqual());
       node.put("inherent", row.isInherent());
     }
@@ -116,7 +121,7 @@ public final class RunInputs {
         addHashes(installation.files(), node.putArray("files"));
       }
     }
-    run.notes().forEach(root.putArray("notes")::add);
+    run.notes().stream().map(Fleet::redact).forEach(root.putArray("notes")::add);
     addHashes(BackendPath.entries(), root.putArray("backendPath"));
     return root;
   }
@@ -134,14 +139,18 @@ public final class RunInputs {
    */
   private static String hash(Path entry) throws IOException {
     if (!Files.isDirectory(entry)) {
-      return Sha256.of(entry);
+      return Digests.sha256(entry);
     }
     StringBuilder listing = new StringBuilder();
     try (Stream<Path> files = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-        listing.append(Sha256.of(file)).append("  ").append(entry.relativize(file)).append('\n');
+        listing
+            .append(Digests.sha256(file))
+            .append("  ")
+            .append(entry.relativize(file))
+            .append('\n');
       }
     }
-    return Sha256.of(listing.toString().getBytes(StandardCharsets.UTF_8));
+    return Digests.sha256(listing.toString().getBytes(StandardCharsets.UTF_8));
   }
 }

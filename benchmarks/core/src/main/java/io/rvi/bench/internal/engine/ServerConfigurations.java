@@ -20,14 +20,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ServerConfigurations {
   private final BundleWriter writer;
-  private final PlannedRun run;
   private final int earlier;
   private final Set<ClusterSpec> seen = new HashSet<>();
 
   /** A recorder for one bundle. A resumed run continues the numbering of the existing files. */
-  public ServerConfigurations(BundleWriter writer, PlannedRun run) throws BundleException {
+  public ServerConfigurations(BundleWriter writer) throws BundleException {
     this.earlier = Bundle.open(writer.directory()).files("config/servers-").size();
-    this.run = run;
     this.writer = writer;
   }
 
@@ -53,7 +51,7 @@ public final class ServerConfigurations {
       writer.add(
           Section.CONFIG,
           "servers-" + (earlier + seen.size()) + ".json",
-          run.withoutDirectories(Json.text(root)));
+          StoredSettings.inJson(Json.text(root)));
     } catch (BundleException e) {
       throw new UncheckedIOException(e);
     }

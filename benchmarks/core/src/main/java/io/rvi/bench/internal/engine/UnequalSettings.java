@@ -138,7 +138,8 @@ public final class UnequalSettings {
   private static String stated(Cell cell, Map<String, String> texts, ParityItem item) {
     LogBackend backend = Lab.backend(cell.backend());
     Settings settings =
-        Settings.resolve(backend.settings(), texts).with(CommonSettings.FLUSH, cell.flush());
+        Settings.resolve(backend.settings(), texts)
+            .with(CommonSettings.FLUSH, cell.flushInEffect());
     return backend.effective(settings, cell.replicas()).getOrDefault(item, "no such setting");
   }
 }

@@ -12,7 +12,6 @@ import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Loads;
@@ -110,7 +109,7 @@ public final class DecisionTables {
         sweep != null
             && (Rules.of(plan).judgesSweepsAlone()
                 ? sweep.clusters() < LoadFigures.forksNeeded(plan)
-                : repetitions < Tables.FORKS_FOR_INTERVAL);
+                : repetitions < LoadFigures.FORKS_FOR_INTERVAL);
     return sweepsTooRarely
         || (Loads.hasLoad(plan.shape()) && repetitions < Pairing.repetitionsNeeded(plan));
   }
@@ -249,7 +248,7 @@ public final class DecisionTables {
       return Figure.atLeast(over / under, "x", p50.forks());
     }
     int forks = Math.min(p50.forks(), baseline.forks());
-    if (forks < Tables.FORKS_FOR_INTERVAL) {
+    if (forks < LoadFigures.FORKS_FOR_INTERVAL) {
       return Figure.of(over / under, "x", forks);
     }
     Interval interval =
@@ -304,6 +303,10 @@ public final class DecisionTables {
             .mapToInt(measure)
             .summaryStatistics();
     int trials = (int) decided.getCount();
+    if (decided.getMin() < 0) {
+      return new DecisionTable.Tolerance(
+          theory, null, trials, "records were missing before any disk was lost");
+    }
     return trials > 0
         ? new DecisionTable.Tolerance(theory, decided.getMin(), trials, "")
         : DecisionTable.Tolerance.notMeasured(theory, "no trial went to the end");

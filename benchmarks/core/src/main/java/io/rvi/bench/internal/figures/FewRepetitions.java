@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.figures;
 
-import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Comparison;
 import io.rvi.bench.stats.Interval;
@@ -25,7 +24,7 @@ public final class FewRepetitions {
    * the ratio of Student's t interval to the normal interval.
    */
   static Bootstrap bootstrap(long seed, int repetitions) {
-    if (repetitions >= Tables.FORKS_FOR_INTERVAL) {
+    if (repetitions >= LoadFigures.FORKS_FOR_INTERVAL) {
       return new Bootstrap(seed);
     }
     double deviations = Math.sqrt(repetitions / (repetitions - 1.0)) * student(repetitions - 1);
@@ -63,7 +62,7 @@ public final class FewRepetitions {
    */
   public static Comparison compare(double[] over, double[] under, long seed) {
     Comparison plain = Comparison.of(over, under, Comparison.DEFAULT_BAND, seed);
-    if (Math.min(over.length, under.length) >= Tables.FORKS_FOR_INTERVAL) {
+    if (Math.min(over.length, under.length) >= LoadFigures.FORKS_FOR_INTERVAL) {
       return plain;
     }
     double[] one = Arrays.stream(over).map(Math::log).toArray();

@@ -3,7 +3,6 @@ package io.rvi.bench.internal.figures;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.plan.Rules;
@@ -29,6 +28,13 @@ import org.apache.commons.math3.stat.StatUtils;
  * @param forksNeeded the minimum number of repetitions for a median to get a confidence interval
  */
 public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
+  /**
+   * The number of repetitions needed for a plain bootstrap confidence interval. Comparing loads
+   * that ran one after another requires this many repetitions; with fewer, the run is a preview.
+   * Loads that are interleaved with each other need fewer; see {@code Pairing}.
+   */
+  public static final int FORKS_FOR_INTERVAL = 10;
+
   /** The fewest repetitions whose range contains the true median with 95% confidence. */
   public static final int FORKS_FOR_RANKS = 6;
 
@@ -57,7 +63,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
     if (Rules.of(plan).usesStudentIntervals()) {
       return PairedRatio.REPETITIONS_MIN;
     }
-    return Rules.of(plan).pairsLoads() ? FORKS_FOR_RANKS : Tables.FORKS_FOR_INTERVAL;
+    return Rules.of(plan).pairsLoads() ? FORKS_FOR_RANKS : FORKS_FOR_INTERVAL;
   }
 
   /**
@@ -68,7 +74,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
     return loads.size()
         >= (loads.stream().allMatch(load -> load.slices() != null)
             ? forksNeeded
-            : Tables.FORKS_FOR_INTERVAL);
+            : FORKS_FOR_INTERVAL);
   }
 
   /** Adds the marks (warnings) of the summarized loads to a figure, and returns the result. */
@@ -134,7 +140,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
       return Figure.of(middle(values), unit, values.length);
     }
     Interval interval =
-        values.length < Tables.FORKS_FOR_INTERVAL
+        values.length < FORKS_FOR_INTERVAL
             ? FewRepetitions.median(values, middle(values))
             : new Bootstrap(seed).median(values);
     return withInterval(interval, unit, values, IntervalKind.CONFIDENCE);

@@ -4,7 +4,6 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.figures.PairedRatio.Series;
 import io.rvi.bench.internal.stored.legacy.LegacyPlans;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
@@ -34,7 +33,7 @@ public final class Pairing {
 
   /** The number of repetitions that are needed to compare the grid's loads. */
   public static int repetitionsNeeded(Plan plan) {
-    return applies(plan) ? LoadFigures.forksNeeded(plan) : Tables.FORKS_FOR_INTERVAL;
+    return applies(plan) ? LoadFigures.forksNeeded(plan) : LoadFigures.FORKS_FOR_INTERVAL;
   }
 
   /** Whether the grid's nodes run in the client's JVM while under load, whatever their topology. */
@@ -52,8 +51,7 @@ public final class Pairing {
 
   /**
    * Whether crash trials halt nodes inside the client's JVM, which the loads have already warmed
-   * up. Returns false if the plan has disk-loss trials, because those reuse the clusters of the
-   * crash trials and need separate processes.
+   * up. Disk-loss trials then run there too, because they reuse the clusters of the crash trials.
    */
   public static boolean haltsNodes(Plan plan) {
     boolean isAsked =
@@ -62,7 +60,7 @@ public final class Pairing {
             : LegacyPlans.haltsNodes(plan);
     return isAsked
         && isInOneJvm(plan)
-        && Loads.lossRecords(plan.shape()) == 0
+        && (Loads.lossRecords(plan.shape()) == 0 || Rules.of(plan).losesDisksOfHaltedNodes())
         && plan.cells().stream().anyMatch(Cell::crashes);
   }
 

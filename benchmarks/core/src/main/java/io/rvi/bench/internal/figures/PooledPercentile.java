@@ -86,7 +86,8 @@ public final class PooledPercentile {
     Ranking services = new Ranking(quantile, times, SlowestTimes::serviceNs);
     long valueNs = responses.at(once);
     String remark = remark(operations);
-    List<Mark> marks = Mark.union(marks(marksOfEach(quantile, loads)), SliceMarks.ofTrend(loads));
+    List<Mark> marks =
+        Mark.union(Mark.ofPooled(marksOfEach(quantile, loads)), SliceMarks.ofTrend(loads));
     if (SliceMarks.isFromFewSlices(SliceMarks.of(loads), quantile, valueNs)) {
       marks = Mark.union(marks, List.of(Mark.FEW_SLICES));
     }
@@ -155,17 +156,6 @@ public final class PooledPercentile {
 
   private static Figure tooSlow() {
     return Figure.missing("ms", "one repetition is too slow to pool; raise duration");
-  }
-
-  /**
-   * Returns the marks that apply to a median of these repetitions, plus {@code CPU_STARVED} if any
-   * repetition has it. One starved repetition is enough, because it can account for the whole tail
-   * of the pooled times.
-   */
-  private static List<Mark> marks(List<List<Mark>> repetitions) {
-    Stream<Mark> starved =
-        repetitions.stream().flatMap(List::stream).filter(mark -> mark == Mark.CPU_STARVED);
-    return Stream.concat(Mark.ofMedian(repetitions).stream(), starved).distinct().sorted().toList();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.input;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.Deviations.Kind;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,6 @@ public record Deviation(String key, Origin origin, Kind kind, String reason) {
         Problems.oneLine(origin.withoutDirectory().toString()),
         origin.line(),
         kind,
-        Problems.oneLine(reason));
+        Problems.oneLine(Fleet.redact(reason)));
   }
 }

@@ -1,12 +1,12 @@
 package io.rvi.bench.internal.stored;
 
+import io.rvi.bench.lab.internal.host.Digests;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
-import io.rvi.bench.result.Sha256;
 import io.rvi.bench.result.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -207,10 +207,26 @@ public final class Catalog {
         found = newest(runsOf(name), "run of " + name, standIns);
       }
       if (found.isEmpty()) {
-        throw new NoSuchBundleException(e.getMessage() + knownNames());
+        throw new NoSuchBundleException(explainRemoved(name).orElse(e.getMessage() + knownNames()));
       }
       return found.get().bundle();
     }
+  }
+
+  /** Like {@link BundleIndex#explainRemoved}, for the user's bundles and the published ones. */
+  public Optional<String> explainRemoved(String name) throws BundleException {
+    Optional<String> removed = new BundleIndex(own).explainRemoved(name);
+    return removed.isEmpty() && installed != null
+        ? new BundleIndex(installed).explainRemoved(name)
+        : removed;
+  }
+
+  /** Like {@link #explainRemoved}, but empty if the name also selects a bundle that is here. */
+  public Optional<String> explainMissing(String name) throws BundleException {
+    Optional<String> removed = explainRemoved(name);
+    return removed.isPresent() && named(name).isEmpty() && runsOf(name).isEmpty()
+        ? removed
+        : Optional.empty();
   }
 
   /** Returns the user's newest bundle among these, or else the newest current published one. */
@@ -291,7 +307,7 @@ public final class Catalog {
       return mayBeIdOrDigest
           || !settings.has("experiment")
           || name(settings).equals(name)
-          || !manifest.contains(Sha256.of(directory.resolve(SETTINGS)));
+          || !manifest.contains(Digests.sha256(directory.resolve(SETTINGS)));
     } catch (IOException | IllegalArgumentException e) {
       return true; // describe() reports the error.
     }

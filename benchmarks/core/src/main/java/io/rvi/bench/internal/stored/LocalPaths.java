@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.stored;
 
-import io.rvi.bench.result.Sha256;
+import io.rvi.bench.lab.internal.host.Digests;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -134,7 +134,7 @@ public final class LocalPaths {
   private static String standIn(String path) {
     String whole = path.replaceFirst("(?<=.)/+$", "");
     return "$LOCAL-"
-        + Sha256.of(whole.getBytes(StandardCharsets.UTF_8)).substring(0, DIGITS)
+        + Digests.sha256(whole.getBytes(StandardCharsets.UTF_8)).substring(0, DIGITS)
         + (HOME.matcher(whole).matches() ? "" : whole.substring(whole.lastIndexOf('/')));
   }
 }

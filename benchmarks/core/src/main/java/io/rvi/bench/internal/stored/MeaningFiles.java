@@ -3,11 +3,14 @@ package io.rvi.bench.internal.stored;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.stored.legacy.LegacyBases;
 import io.rvi.bench.internal.stored.legacy.LegacyProblems;
+import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.legacy.LegacyWording;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -15,6 +18,7 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
+import io.rvi.bench.result.Validity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -155,17 +159,6 @@ public final class MeaningFiles {
         problems);
   }
 
-  /**
-   * Infers the meanings for methods of the released public API, which receive only the plan's text,
-   * the figures and the reasons why the bundle is not valid.
-   */
-  public static Meanings inferred(String plan, List<CitedFigure> figures, List<String> reasons) {
-    LegacyBases bases =
-        new LegacyBases(
-            path -> path.equals(RunFiles.PLAN) ? Json.parse(plan) : Json.object(), figures);
-    return new Meanings(bases::of, LegacyProblems.of(reasons));
-  }
-
   private static LegacyBases inferred(Bundle bundle) throws BundleException {
     Map<String, JsonNode> files = new HashMap<>();
     for (String path : LegacyBases.FILES) {
@@ -174,5 +167,24 @@ public final class MeaningFiles {
       }
     }
     return new LegacyBases(path -> files.getOrDefault(path, Json.object()), bundle.figures());
+  }
+
+  /** Returns the rule that says which of a bundle's figures may be cited. */
+  public static CitingRule citingRule(Bundle bundle) throws BundleException {
+    int rules =
+        bundle.has(RunFiles.PLAN)
+            ? Json.parse(bundle.read(RunFiles.PLAN)).path("rules").asInt(1)
+            : 1;
+    Qualifiers qualifiers =
+        qualifiers(bundle)
+            .orElse(
+                new Qualifiers(
+                    Qualifiers.VERSION, false, bundle.hasColdJvms(), 0, Map.of(), Map.of()));
+    return new CitingRule(
+        of(bundle),
+        new Rules(rules),
+        qualifiers,
+        bundle.validity() == Validity.INVALID,
+        LegacyQualifiers.superseded(new Rules(rules)));
   }
 }

@@ -59,11 +59,14 @@ public record RecordedConditions(
   public FigureConditions of(FigureId id, Basis basis) {
     Optional<Cell> cell = cell(id.cell());
     Optional<MeasuredDesign> own = cell.map(this::design).or(() -> baseline(id.cell()));
+    // A baseline has group commit even if its backend has none.
+    Optional<MeasuredDesign> baseline =
+        own.map(one -> one.baseline(cell.map(Cell::flush).orElse(one.flush())));
     boolean isBaseline = basis.subject().cells().isEmpty() || LegacyRoles.isBaseline(id);
     return new FigureConditions(
-        own.map(one -> isBaseline ? one.baseline() : one).orElse(null),
+        (isBaseline ? baseline : own).orElse(null),
         LegacyRoles.isAgainstBaseline(id)
-            ? own.map(MeasuredDesign::baseline).orElse(null)
+            ? baseline.orElse(null)
             : cell.flatMap(one -> other(one, id, basis)).orElse(null),
         processor,
         basis.load(),
@@ -127,7 +130,7 @@ public record RecordedConditions(
         system(cell.backend()),
         waitsForAll,
         cell.replicas(),
-        cell.flush(),
+        cell.flushInEffect(),
         waitsForAll || cell.settings().containsKey(Cell.MIN_IN_SYNC)
             ? OptionalInt.of(cell.minInSync())
             : OptionalInt.empty(),

@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.trial;
 
-import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
 import io.rvi.bench.experiment.Cell;
@@ -49,12 +48,12 @@ public record BaselineTrials(
   private static final Duration WARM_AGAIN = Duration.ofSeconds(6);
 
   /** Measures latency with one append in flight. */
-  public FloorTrial.Result latency(Duration measured)
+  public FloorTrial latency(Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {
     Baselines baselines = new Baselines(lab.testbed(), base);
     Histogram before = baselines.closed(cell, limits.max(), measured);
     Histogram own = appends(measured);
-    return new FloorTrial.Result(before, own, baselines.closed(cell, limits.max(), measured));
+    return new FloorTrial(before, own, baselines.closed(cell, limits.max(), measured));
   }
 
   private Histogram appends(Duration measured)
@@ -117,20 +116,19 @@ public record BaselineTrials(
   }
 
   /** Measures throughput with a full pipeline. */
-  public SaturationTrial.Result saturation(int inFlight, Duration measured)
+  public SaturationTrial saturation(int inFlight, Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {
-    requireNoFlush(cell);
+
     int requests = Math.min(inFlight, CellSettings.get(cell, CommonSettings.IN_FLIGHT));
     int fit = CellSettings.get(cell, CommonSettings.BATCH_BYTES) / cell.recordBytes();
     int batchRecords = Math.max(1, Math.min(inFlight / requests, fit));
     FloorSpec spec =
         new FloorSpec(
-            cell.replicas(), cell.replicas() - 1, Flush.NONE, batchRecords * cell.recordBytes());
+            cell.replicas(), cell.replicas() - 1, cell.flush(), batchRecords * cell.recordBytes());
     double before = new Baselines(lab.testbed(), base).saturated(spec, requests, measured);
     double own = appendsPerSecond(inFlight, measured);
     double after = new Baselines(lab.testbed(), base).saturated(spec, requests, measured);
-    return new SaturationTrial.Result(
-        batchRecords, before * batchRecords, own, after * batchRecords);
+    return new SaturationTrial(batchRecords, before * batchRecords, own, after * batchRecords);
   }
 
   private double appendsPerSecond(int inFlight, Duration measured)
@@ -160,12 +158,5 @@ public record BaselineTrials(
       throw new TrialException("appends failed, or none was committed: " + result.counts(), null);
     }
     return result.committedPerSecond();
-  }
-
-  /** Rejects a cell for which there is no saturated baseline. */
-  public static void requireNoFlush(Cell cell) {
-    if (cell.flush() != Flush.NONE) {
-      throw new IllegalArgumentException("the saturated baseline supports only flush class none");
-    }
   }
 }

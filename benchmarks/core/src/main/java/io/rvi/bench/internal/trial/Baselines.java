@@ -171,6 +171,7 @@ public final class Baselines {
         spec,
         inFlight,
         testbed.fleet().placesOr(new LocalHost().place(base)),
+        testbed.disk(),
         LONG_WARM_UP,
         measured);
   }

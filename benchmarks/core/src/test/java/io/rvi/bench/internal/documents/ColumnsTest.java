@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +25,13 @@ final class ColumnsTest {
   void shouldDeriveDisplayCsvAndFiguresFromOneDeclaration() {
     Columns<Trial> c = new Columns<>(row -> "x/" + row.cell() + "/");
     c.show("cell", Trial::cell).csv("cell");
-    c.show("time", Trial::time).csv("time_ms").cite("p50");
-    c.csv("lost", Trial::lost).cite("lost", "records");
+    c.show("time", Trial::time).csv("time_ms").cite("p50").means("The median time.");
+    c.csv("lost", Trial::lost).cite("lost", "records").means("The records lost.");
 
     assertThat(c.csvText(ROWS)).isEqualTo("cell,time_ms,lost\r\na,1.500,7\r\nb,,\r\n");
-    assertThat(c.figures(ROWS))
+    assertThat(
+            DescribedFigure.figures(
+                c.described(ROWS, row -> Measurement.ofTrials("x", row.cell(), 1))))
         .extracting(figure -> figure.id() + " " + figure.text())
         .containsExactly("x/a/p50 1.5 ms [NOT STEADY]", "x/a/lost 7 records", "x/b/p50 n/a");
     assertThat(TextRenderer.render(c.section("Title", "", ROWS, List.of()).blocks(), 80))

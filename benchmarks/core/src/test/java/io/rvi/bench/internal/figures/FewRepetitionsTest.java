@@ -45,8 +45,8 @@ class FewRepetitionsTest {
     double[] six = clusters(6);
     double[] ten = clusters(10);
 
-    assertThat(FewRepetitions.bootstrap(1, 6).mean(six).high())
-        .isGreaterThan(new Bootstrap(1).mean(six).high());
-    assertThat(FewRepetitions.bootstrap(1, 10).mean(ten)).isEqualTo(new Bootstrap(1).mean(ten));
+    assertThat(FewRepetitions.bootstrap(1, 6).median(six).high())
+        .isGreaterThan(new Bootstrap(1).median(six).high());
+    assertThat(FewRepetitions.bootstrap(1, 10).median(ten)).isEqualTo(new Bootstrap(1).median(ten));
   }
 }

@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,6 +111,7 @@ final class LoadFiguresTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldHoldTheMedianOfRecordedRepetitionsInNineOfTenDrawsOfFive() throws IOException {
     Findings recorded =
         RunFiles.read(

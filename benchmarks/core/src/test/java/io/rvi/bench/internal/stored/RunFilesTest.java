@@ -6,9 +6,11 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the layout of a bundle's findings file. */
+@Tag("slow")
 final class RunFilesTest {
   @Test
   void shouldStoreEachFindingWholeOnOneLine() throws IOException {

@@ -54,8 +54,8 @@ final class UnjudgedClaims {
               "C31",
               "Ratis's minimum wait between appends to a follower affects results more than"
                   + " the protocol does",
-              "not judged; measure it with rvi sensitivity --vary"
-                  + " raft.raft.server.log.appender.wait-time.min=10ms"),
+              "not judged; measure it with rvi sensitivity -P backend=isr,ratis -P flush=group --vary"
+                  + " ratis.raft.server.log.appender.wait-time.min=10ms"),
           Verdicts.notRun(
               "C32",
               "a closed loop hides stalls that an open loop shows",

@@ -64,9 +64,4 @@ public final class ExperimentPhrases implements Phrasebook {
   public List<String> withLoads() {
     return List.of(LOADS);
   }
-
-  @Override
-  public List<String> inOneJvm() {
-    return List.of("latency", "tolerance");
-  }
 }

@@ -6,15 +6,17 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.ClaimJudge;
+import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.load.OutcomeCounts;
@@ -55,7 +57,7 @@ final class LinkClaimsTest {
   private static Plan plan(double rate, @Nullable String delay, Cell... cells) {
     Duration second = Duration.ofSeconds(1);
     Shape shape = new Shape(rate, second, second, Duration.ZERO, second, null, delay);
-    return Plan.of("test", 1, 3, shape, List.of(cells), null).withCalibration(CALIBRATION);
+    return Plans.of("test", 1, 3, shape, List.of(cells), null).withCalibration(CALIBRATION);
   }
 
   private static CellFinding finding(Cell cell, int fork, double p50Ms, double p99Ms) {
@@ -72,10 +74,32 @@ final class LinkClaimsTest {
     LoadConditions conditions =
         leaderMoves == null
             ? null
-            : new LoadConditions(1, true, 0.0, 0.0, leaderMoves, List.of(), null);
+            : new LoadConditions(1, true, 0.0, 0.0, leaderMoves, List.of(), null, null, null, null);
     LoadFinding load =
         new LoadFinding(
-            5, 5, p50, p99, p99, 0, 0, COUNTS, saturated, false, false, 0, COUNTS, conditions);
+            5,
+            5,
+            p50,
+            p99,
+            p99,
+            0,
+            0,
+            COUNTS,
+            saturated,
+            false,
+            false,
+            0,
+            COUNTS,
+            conditions,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
     return new CellFinding(cell.name(), fork, load, null, null, null);
   }
 
@@ -85,7 +109,7 @@ final class LinkClaimsTest {
 
   private static Claim claim(String id, Plan plan, List<CellFinding> cells) {
     Findings findings = new Findings(cells, List.of(), List.of(), true);
-    return Claims.of(plan, findings).claims().stream()
+    return ClaimJudge.of(new RunData(plan, findings, null)).claims().stream()
         .filter(some -> some.id().equals(id))
         .findFirst()
         .orElseThrow();

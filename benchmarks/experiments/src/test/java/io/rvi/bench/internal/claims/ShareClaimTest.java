@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.JvmPauses;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
@@ -35,7 +36,8 @@ final class ShareClaimTest {
 
   private static LoadConditions conditions(long leaderMoves, long stoppedNs) {
     JvmPauses node = new JvmPauses("n1", 0, stoppedNs, 0);
-    return new LoadConditions(1_000, true, 0.0, 0.0, leaderMoves, List.of(node), null);
+    return new LoadConditions(
+        1_000, true, 0.0, 0.0, leaderMoves, List.of(node), null, null, null, null);
   }
 
   private static CellFinding finding(
@@ -43,14 +45,36 @@ final class ShareClaimTest {
     Percentile p50 = new Percentile(0.5, (long) (p50Ms * 1e6), false, true, 5_000);
     LoadFinding load =
         new LoadFinding(
-            5, 5, p50, p50, p50, 0, 0, COUNTS, false, false, isUnsteady, 0, COUNTS, conditions);
+            5,
+            5,
+            p50,
+            p50,
+            p50,
+            0,
+            0,
+            COUNTS,
+            false,
+            false,
+            isUnsteady,
+            0,
+            COUNTS,
+            conditions,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
     return new CellFinding(cell.name(), fork, load, null, null, null);
   }
 
   private static Claim claim(String delay, List<CellFinding> cells) {
     Duration second = Duration.ofSeconds(1);
     Shape shape = new Shape(5, second, second, Duration.ZERO, second, null, delay);
-    Plan plan = Plan.of("test", 1, 3, shape, List.of(cell(1), cell(3)), null);
+    Plan plan = Plans.of("test", 1, 3, shape, List.of(cell(1), cell(3)), null);
     return new ShareClaim(plan, new Findings(cells, List.of(), List.of(), true)).judge();
   }
 

@@ -15,12 +15,16 @@ import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
-import io.rvi.bench.report.RunJson;
+import io.rvi.bench.internal.analysis.ClaimJudge;
+import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +45,7 @@ final class SlowClaimsTest {
   @SafeVarargs
   @SuppressWarnings("varargs") // The array is only passed to a method that reads it.
   private static Claim claim(String id, List<SlowFinding>... found) {
-    return Claims.of(plan(LEVELS), findings(found)).claims().stream()
+    return ClaimJudge.of(new RunData(plan(LEVELS), findings(found), null)).claims().stream()
         .filter(claim -> claim.id().equals(id))
         .findFirst()
         .orElseThrow();
@@ -196,9 +200,11 @@ final class SlowClaimsTest {
             three(MAJORITY, delay(20, 1), 0),
             three(MAJORITY, delay(100, 1), 2));
 
-    String stored = RunJson.write(Claims.of(plan(LEVELS).withRules(rules), found));
+    String stored =
+        RunFiles.write(
+            ClaimJudge.of(new RunData(Plans.withRules(plan(LEVELS), rules), found, null)));
 
-    assertThat(RunJson.read(stored, Claims.class).claims())
+    assertThat(RunFiles.read(stored, Claims.class).claims())
         .filteredOn(claim -> claim.id().equals("C19"))
         .singleElement()
         .returns(status, Claim::status)
@@ -219,11 +225,11 @@ final class SlowClaimsTest {
             false);
     SlowPlan slow = new SlowPlan(List.of(strict), LEVELS, Duration.ofSeconds(10), 3, 100);
     Plan plan =
-        Plan.ofAll(
+        Planner.plan(
             "test", 1, 3, plan(LEVELS).shape(), List.of(), new Plan.Trials(null, null, slow, null));
     Findings evicted = findings(three(strict, delay(100, 1), 0, new Roles(1, 1, 0, 0, 100, 1), 10));
 
-    assertThat(Claims.of(plan.withRules(rules), evicted).claims())
+    assertThat(ClaimJudge.of(new RunData(Plans.withRules(plan, rules), evicted, null)).claims())
         .filteredOn(claim -> claim.id().equals("C20"))
         .singleElement()
         .returns(status, Claim::status);

@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
@@ -34,14 +35,14 @@ final class ThroughputClaimTest {
     LoadFinding load =
         new LoadFinding(
             5, 5, ONE_MS, ONE_MS, ONE_MS, 0, 0, COUNTS, false, false, false, perSecond, COUNTS,
-            null);
+            null, null, null, null, null, null, null, null, null, null);
     return new CellFinding(cell.name(), 0, load, null, null, null);
   }
 
   private static Claim claim(CellFinding... cells) {
     Duration second = Duration.ofSeconds(1);
     Shape shape = new Shape(5, second, second, second, second, null);
-    Plan plan = Plan.of("test", 1, 1, shape, List.of(SET, MAJORITY), null);
+    Plan plan = Plans.of("test", 1, 1, shape, List.of(SET, MAJORITY), null);
     return new ThroughputClaim(plan, new Findings(List.of(cells), List.of(), List.of(), true))
         .judge();
   }

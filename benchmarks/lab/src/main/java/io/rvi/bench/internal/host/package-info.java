@@ -1,7 +1,6 @@
 /**
- * The interfaces for controlling a local or remote machine. Start with {@code Host}. Some of these
- * types appear in released method signatures, so they cannot be moved next to their implementations
- * in {@code lab.internal.host}.
+ * The interfaces for controlling a local or remote machine. Start with {@code Host}. The
+ * implementations are in {@code lab.internal.host}.
  */
 @NullMarked
 package io.rvi.bench.internal.host;

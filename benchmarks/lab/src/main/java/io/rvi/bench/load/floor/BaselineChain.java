@@ -1,6 +1,5 @@
 package io.rvi.bench.load.floor;
 
-import io.rvi.api.Flush;
 import io.rvi.bench.check.internal.Payloads;
 import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.Place;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A running baseline: its processes, and the client's connection to the leader. */
 final class BaselineChain implements AutoCloseable {
@@ -24,6 +24,9 @@ final class BaselineChain implements AutoCloseable {
   private static final int IDLE_POLLS_MAX = 100;
 
   private static final long PAYLOAD_SEED = 1;
+
+  /** How long a baseline may stall before it is killed. No healthy machine stalls this long. */
+  static final Duration STALL_MAX = Duration.ofSeconds(30);
 
   /**
    * The nodes' JVM flags. A node allocates almost nothing, so a small heap is enough. With these
@@ -45,22 +48,22 @@ final class BaselineChain implements AutoCloseable {
   private final ByteBuffer answer = ByteBuffer.allocateDirect(Long.BYTES);
   private final BaselineSocket client;
   private volatile byte spared;
-  private long sent;
-  private long answered;
+
+  /** Counts records: {@code received <= acknowledged <= sent}. */
+  private final AtomicLong sent = new AtomicLong();
+
+  private long acknowledged;
+  private long received;
 
   private BaselineChain(
-      FloorSpec spec,
-      List<Place> places,
-      SimulatedDisk disk,
-      String leaderRole,
-      RunningFloor.Route route)
+      FloorSpec spec, List<Place> places, SimulatedDisk disk, RunningFloor.Route route)
       throws IOException {
     this.disk = disk;
     // Use the same records as the backends, so that a compressing file system favors neither.
     this.payloads = new Payloads(spec.recordBytes(), PAYLOAD_SEED);
     this.record = ByteBuffer.allocateDirect(spec.recordBytes());
     try {
-      this.client = launch(spec, places, leaderRole, route);
+      this.client = launch(spec, places, route);
     } catch (IOException | RuntimeException e) {
       kill();
       throw e;
@@ -76,45 +79,32 @@ final class BaselineChain implements AutoCloseable {
   static BaselineChain start(
       FloorSpec spec, List<Place> places, SimulatedDisk disk, RunningFloor.Route route)
       throws IOException {
-    return new BaselineChain(spec, places, disk, FloorMain.LEADER, route);
+    return new BaselineChain(spec, places, disk, route);
   }
 
-  /**
-   * Like {@link #start}, but with {@link PipelinedLeader}, a leader that blocks when a follower is
-   * slow.
-   */
-  static BaselineChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
-    if (spec.acks() != spec.replicas() - 1 || spec.syncs()) {
-      throw new IllegalArgumentException(
-          "a pipelined baseline waits for all followers and no fsync, unlike " + spec.name());
-    }
-    return new BaselineChain(
-        spec, places, SimulatedDisk.NONE, FloorMain.PIPELINED_LEADER, RunningFloor.DIRECT);
-  }
-
-  private BaselineSocket launch(
-      FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
+  private BaselineSocket launch(FloorSpec spec, List<Place> places, RunningFloor.Route route)
       throws IOException {
     for (int i = 1; i < spec.replicas(); i++) {
-      launch(FloorMain.FOLLOWER, spec, places.get(i % places.size()), List.of());
+      launch(spec, places.get(i % places.size()), List.of());
     }
-    List<String> more = new ArrayList<>(List.of(Integer.toString(spec.acks())));
+    List<String> more = new ArrayList<>();
+    if (spec.replicas() > 1) {
+      more.add(Integer.toString(spec.acks()));
+    }
     for (int i = 1; i < spec.replicas(); i++) {
       more.add(endpoint(processes.get(i - 1), places.get(i % places.size()), route));
     }
-    launch(leaderRole, spec, places.get(0), more);
+    launch(spec, places.get(0), more);
     return BaselineSocket.connect(
         endpoint(processes.get(spec.replicas() - 1), places.get(0), route));
   }
 
-  private void launch(String role, FloorSpec spec, Place place, List<String> more)
-      throws IOException {
+  private void launch(FloorSpec spec, Place place, List<String> more) throws IOException {
     List<String> arguments =
         new ArrayList<>(
             List.of(
-                role,
                 Integer.toString(spec.recordBytes()),
-                spec.flush() == Flush.GROUP ? FloorMain.GROUP : Boolean.toString(spec.syncs()),
+                Boolean.toString(spec.syncs()),
                 // The node unlinks this file as soon as it has opened it.
                 place.directory().resolve("floor-" + UUID.randomUUID()).toString(),
                 place.address()));
@@ -161,16 +151,16 @@ final class BaselineChain implements AutoCloseable {
 
   /** Sends the next payload. Only one thread may send. */
   void send() throws IOException {
-    client.write(record.clear().put(0, payloads.stamped(sent++)).put(0, spared));
+    client.write(record.clear().put(0, payloads.stamped(sent.getAndIncrement())).put(0, spared));
   }
 
   /** Waits for the oldest outstanding acknowledgement. Only one thread may receive. */
   void receive() throws IOException {
-    client.fill(answer.clear());
-    if (answer.getLong(0) != answered) {
-      throw new IOException("the baseline answered " + answer.getLong(0) + " to " + answered);
+    if (received == acknowledged) {
+      client.fill(answer.clear());
+      acknowledged = BaselineSocket.checkedAck(answer.getLong(0), acknowledged, sent.get());
     }
-    answered++;
+    received++;
   }
 
   /**

@@ -10,8 +10,14 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
-/** A blocking TCP connection with Nagle's algorithm disabled. */
+/**
+ * A blocking TCP connection with Nagle's algorithm disabled. Records of one size flow downstream,
+ * without framing. Each acknowledgement is the total number of records stored, in eight bytes.
+ */
 final class BaselineSocket implements AutoCloseable {
+  /** The size of a node's receive buffer, which need not hold a whole record. */
+  static final int READ_MAX = 1 << 20;
+
   private final SocketChannel channel;
 
   private BaselineSocket(SocketChannel channel) throws IOException {
@@ -52,10 +58,32 @@ final class BaselineSocket implements AutoCloseable {
   /** Reads until the buffer is full. */
   void fill(ByteBuffer bytes) throws IOException {
     while (bytes.hasRemaining()) {
-      if (channel.read(bytes) < 0) {
-        throw new EOFException("the baseline's peer closed the connection");
-      }
+      read(bytes);
     }
+  }
+
+  /** Waits for at least one byte, and returns how many it has read. */
+  int read(ByteBuffer bytes) throws IOException {
+    int length = channel.read(bytes);
+    if (length < 0) {
+      throw new EOFException("the baseline's peer closed the connection");
+    }
+    return length;
+  }
+
+  /** Whether a read would return without waiting. */
+  boolean hasInput() throws IOException {
+    return channel.socket().getInputStream().available() > 0;
+  }
+
+  /** Returns an acknowledgement, unless it does not advance or covers unsent records. */
+  static long checkedAck(long ack, long previous, long sent) throws IOException {
+    if (ack <= previous || ack > sent) {
+      throw new IOException(
+          "the baseline acknowledged %d records after %d, of %d sent"
+              .formatted(ack, previous, sent));
+    }
+    return ack;
   }
 
   @Override

@@ -8,8 +8,8 @@ import java.util.Locale;
  *
  * @param replicas the number of nodes including the leader, at least 1
  * @param acks the number of followers that the leader waits for, from 0 to {@code replicas - 1}
- * @param flush the fsync policy; with {@code GROUP}, records that arrive during an fsync share the
- *     next one
+ * @param flush the fsync policy; with either kind of fsync, records that arrive during one share
+ *     the next, as they can in a backend's request
  * @param recordBytes the record size, from 8 B to 16 MiB
  */
 public record FloorSpec(int replicas, int acks, Flush flush, int recordBytes) {

@@ -134,7 +134,7 @@ public final class RunningFloor implements AutoCloseable {
 
   /** Returns a closed loop's latencies in nanoseconds. */
   public Histogram backToBack(Duration length) throws IOException {
-    CompletableFuture<Void> watchdog = chain.killAfter(length.plus(Floor.STALL_MAX));
+    CompletableFuture<Void> watchdog = chain.killAfter(length.plus(BaselineChain.STALL_MAX));
     try {
       Histogram histogram = new Histogram(DIGITS);
       long endNs = System.nanoTime() + length.toNanos();
@@ -161,8 +161,10 @@ public final class RunningFloor implements AutoCloseable {
   /** Runs an open loop that starts with an unmeasured lead-in. */
   public LoadResult paced(Arrivals arrivals, Duration leadIn, Duration length, Meanwhile meanwhile)
       throws IOException, InterruptedException {
-    OpenLoopPlan plan = new OpenLoopPlan(arrivals, leadIn, length, IN_FLIGHT_MAX, Floor.STALL_MAX);
-    CompletableFuture<Void> watchdog = chain.killAfter(leadIn.plus(length).plus(Floor.STALL_MAX));
+    OpenLoopPlan plan =
+        new OpenLoopPlan(arrivals, leadIn, length, IN_FLIGHT_MAX, BaselineChain.STALL_MAX);
+    CompletableFuture<Void> watchdog =
+        chain.killAfter(leadIn.plus(length).plus(BaselineChain.STALL_MAX));
     try (RunningLoad load = RunningLoad.start(plan, index -> send())) {
       meanwhile.run();
       LoadResult result = load.await();

@@ -1,10 +1,8 @@
 package io.rvi.bench.load.floor;
 
 import io.rvi.bench.internal.host.Place;
-import io.rvi.bench.lab.internal.ImpliedTestbed;
-import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,27 +15,20 @@ public final class SaturatedFloor {
   /**
    * Returns the payloads acknowledged per second. No process is left running, even after a failure.
    *
-   * @param spec the baseline, which must wait for all followers and must not fsync
    * @param underWay the number of payloads in flight, at least 1
-   * @param base an existing directory on the same file system as the cells' data
+   * @param places the locations to which nodes are assigned round-robin, starting with the leader
    */
   public static double perSecond(
-      FloorSpec spec, int underWay, Path base, Duration warmUp, Duration measured)
+      FloorSpec spec,
+      int underWay,
+      List<Place> places,
+      SimulatedDisk disk,
+      Duration warmUp,
+      Duration measured)
       throws IOException {
-    List<Place> places = ImpliedTestbed.get().fleet().placesOr(new LocalHost().place(base));
-    return perSecond(spec, underWay, places, warmUp, measured);
-  }
-
-  /**
-   * Returns the payloads acknowledged per second when the nodes run at the given places. Nodes are
-   * assigned to the places round-robin, starting with the leader.
-   */
-  public static double perSecond(
-      FloorSpec spec, int underWay, List<Place> places, Duration warmUp, Duration measured)
-      throws IOException {
-    try (BaselineChain chain = BaselineChain.startPipelined(spec, places)) {
+    try (BaselineChain chain = BaselineChain.start(spec, places, disk, RunningFloor.DIRECT)) {
       CompletableFuture<Void> watchdog =
-          chain.killAfter(warmUp.plus(measured).plus(Floor.STALL_MAX));
+          chain.killAfter(warmUp.plus(measured).plus(BaselineChain.STALL_MAX));
       Semaphore window = new Semaphore(underWay);
       Thread sender = new Thread(() -> send(chain, window), "floor-sender");
       sender.setDaemon(true);

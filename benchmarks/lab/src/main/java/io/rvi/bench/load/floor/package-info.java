@@ -5,7 +5,7 @@
  * writes the payload to a file and acknowledges it, using the same flush class (fsync policy) as
  * the log. The difference between a log's latency and the baseline's is the log's overhead.
  *
- * <p>Start with {@code RunningFloor}, the client, and then read {@code BaselineNode}.
+ * <p>Start with {@code RunningFloor}, the client, and then read {@code BaselineLeader}.
  */
 @NullMarked
 package io.rvi.bench.load.floor;

@@ -26,13 +26,6 @@ public final class WarmUp {
   private static final long FIRST_LOAD_OPERATIONS = 60_000;
 
   /**
-   * The number of operations that warm JVMs must run after their nodes were replaced. The new
-   * nodes' settings can exercise code that has not run before, and that code still has to reach
-   * C2's highest threshold.
-   */
-  private static final long RENEWED_NODES_OPERATIONS = 15_000;
-
-  /**
    * The minimum number of windows per load if the warm-up ends by operation count. A new load shape
    * deoptimizes some code, and recompiling it takes this many windows.
    */
@@ -49,7 +42,6 @@ public final class WarmUp {
   private final LoadClock clock;
   private final List<Window> windows = new ArrayList<>();
   private long operationsNeeded = FIRST_LOAD_OPERATIONS;
-  private double thresholdScaling = 1;
   private long elapsedMs;
   private int emptyWindows;
   private boolean countsOnly;
@@ -119,10 +111,9 @@ public final class WarmUp {
 
   /**
    * Scales the required number of operations by the factor that was applied to the compilation
-   * thresholds of every cold JVM. Call it before {@link #continueFrom} and before any load.
+   * thresholds of every cold JVM. Call it before any load.
    */
   public void scaleThresholds(double factor) {
-    thresholdScaling = factor;
     operationsNeeded = Math.round(factor * FIRST_LOAD_OPERATIONS);
   }
 
@@ -133,16 +124,6 @@ public final class WarmUp {
    */
   public void endByCount() {
     countsOnly = true;
-  }
-
-  /**
-   * Reduces the required number of operations to account for an earlier warm-up. That warm-up must
-   * have run in the same JVMs with the same roles, on nodes that have since been replaced. Nothing
-   * else about this warm-up changes. Call this before any load.
-   */
-  public void continueFrom(WarmUp earlier) {
-    operationsNeeded =
-        Math.max(earlier.operationsNeeded, Math.round(thresholdScaling * RENEWED_NODES_OPERATIONS));
   }
 
   private boolean run(WarmUpLoad load, long untilMs) throws InterruptedException {

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.Testbed;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
@@ -22,6 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the baseline's open loop against real processes. */
 final class RunningFloorTest {
@@ -52,6 +57,23 @@ final class RunningFloorTest {
         RunningFloor baseline = new RunningFloor(PAIR, places(), faults::proxy)) {
       baseline.closed(SHORT);
       faults.delay(1, Delay.parse("200ms"));
+
+      assertAllCommitted(baseline);
+    }
+  }
+
+  /**
+   * A backend's request holds many records, so no flush class may cost the baseline an fsync for
+   * each. Those 200 fsyncs would take 50 s, far beyond the load's deadline.
+   */
+  @ParameterizedTest
+  @CsvSource({"1, GROUP", "1, EACH", "3, EACH"})
+  void shouldShareFsyncsBetweenRecords(int replicas, Flush flush) throws Exception {
+    FloorSpec spec = new FloorSpec(replicas, replicas - 1, flush, 100);
+    Testbed slowDisk = new Testbed(Fleet.NONE, SimulatedDisk.of("250ms"));
+    try (RunningFloor baseline =
+        new RunningFloor(spec, slowDisk, local.place(base), RunningFloor.DIRECT)) {
+      baseline.closed(SHORT);
 
       assertAllCommitted(baseline);
     }

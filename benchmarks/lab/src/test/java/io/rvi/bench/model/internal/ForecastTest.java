@@ -58,7 +58,7 @@ final class ForecastTest {
   @ValueSource(ints = {1, 2, 3, 5, 9})
   void shouldWaitForTheLastInSyncReplicaIfZooKeeperNeverFails(int n) {
     assertThat(FailureChain.ofIsr(n, n, 1, 0).unavailability(usual(3)))
-        .isCloseTo(new Availability(0.99e-3, 1).lastInSyncMember(n), EXACT);
+        .isCloseTo(new Availability(0.99e-3, 1).inSyncSet(n, 1), EXACT);
   }
 
   @ParameterizedTest

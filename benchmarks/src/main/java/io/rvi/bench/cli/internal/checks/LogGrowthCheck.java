@@ -2,6 +2,7 @@ package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
@@ -161,7 +162,7 @@ public record LogGrowthCheck(PlannedRun run) {
 
   private Stream<List<PlannedLoad>> loadsOf(Trial trial) {
     Plan plan = run.plan();
-    double duration = Estimates.seconds(run.config().load().duration());
+    double duration = Estimates.seconds(run.config().value(RunKeys.DURATION));
     if (trial.step() instanceof Step.LoadStep step) {
       // Record sizes take turns, each on its own clusters.
       return Groups.by(step.cells(), Cell::recordBytes).stream()

@@ -2,6 +2,7 @@ package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.internal.engine.HarnessNoise;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
@@ -45,7 +46,7 @@ public final class MachineCheck {
 
   /** Runs the calibration in the work directory, which must exist. */
   public Calibration calibrate() throws IOException, StartException, InterruptedException {
-    int bytes = config.load().recordBytes();
+    int bytes = config.recordSizes().get(0);
     Calibration found = new Calibrator(config.work(), bytes, each(), testbed.disk()).measure();
     Path scratch = Files.createTempDirectory("rvi-noise");
     try (Lab lab = Lab.open(config.work(), testbed)) {
@@ -60,14 +61,14 @@ public final class MachineCheck {
    */
   public @Nullable FleetRecord survey() throws IOException {
     List<RemoteHost> hosts = testbed.fleet().hosts();
-    return hosts.isEmpty() ? null : FleetRecord.measure(hosts, config.load().recordBytes(), each());
+    return hosts.isEmpty() ? null : FleetRecord.measure(hosts, config.recordSizes().get(0), each());
   }
 
   private Duration each() {
     if (config.preset() == Preset.STANDARD || config.preset() == Preset.FULL) {
       return LONG;
     }
-    Duration share = config.load().duration().dividedBy(CELL_SHARE);
+    Duration share = config.value(RunKeys.DURATION).dividedBy(CELL_SHARE);
     return share.compareTo(SHORT) < 0 ? share : SHORT;
   }
 }

@@ -34,10 +34,10 @@ final class LogGrowthCheckTest {
 
   @TempDir private Path temp;
 
-  /** On this transport, every entry counts with its largest size. */
-  private static final String GRPC = " raft.raft.transport=grpc";
+  /** With this cache, every entry counts with its largest size. */
+  private static final String CACHED = " raft.raft.server.log.segment.cache.num.max=100000";
 
-  private static final String TIGHT = MILLION + GRPC + " nodeHeap=64MiB";
+  private static final String TIGHT = MILLION + CACHED + " nodeHeap=64MiB";
 
   /** Two minutes in which a log grows by about 600 MiB. */
   private static final String RETAINED =
@@ -76,7 +76,7 @@ final class LogGrowthCheckTest {
 
   @Test
   void shouldAcceptExactlyTheHeapThatItNames() {
-    String keys = MILLION + GRPC + " saturation=0s nodeHeap=";
+    String keys = MILLION + CACHED + " saturation=0s nodeHeap=";
     long needed = mebibytes(1_005_000);
 
     assertThat(check(keys + needed + "MiB").heap(GIB)).isEmpty();
@@ -91,7 +91,7 @@ final class LogGrowthCheckTest {
   @ParameterizedTest
   @ValueSource(strings = {"log.retention.bytes=64MiB", "log.retention.ms=2min"})
   void shouldAcceptALoadWhoseRetainedPartFits(String retention) {
-    String keys = MILLION + GRPC + " nodeHeap=" + Math.max(64, mebibytes(200_000)) + "MiB ";
+    String keys = MILLION + CACHED + " nodeHeap=" + Math.max(64, mebibytes(200_000)) + "MiB ";
     LogGrowthCheck check = check(keys + retention);
 
     assertThat(check(keys.strip()).heap(GIB)).isPresent();
@@ -120,12 +120,12 @@ final class LogGrowthCheckTest {
   @Test
   void shouldWarnIfTheIndexCanFillBeforeRetentionDeletesAnything() {
     assertThat(
-            check(LONG + GRPC + " nodeHeap=" + mebibytes(2_076_180) + "MiB")
+            check(LONG + CACHED + " nodeHeap=" + mebibytes(2_076_180) + "MiB")
                 .heap(GIB)
                 .orElseThrow()
                 .text())
         .contains("its retention keeps too much", "lower log.retention.bytes, raise nodeHeap");
-    assertThat(check(LONG + GRPC + " nodeHeap=" + mebibytes(2_300_000) + "MiB").heap(GIB))
+    assertThat(check(LONG + CACHED + " nodeHeap=" + mebibytes(2_300_000) + "MiB").heap(GIB))
         .isEmpty();
   }
 
@@ -135,7 +135,6 @@ final class LogGrowthCheckTest {
     "seed=1, false",
     "nodeHeap=128MiB, true",
     "log.retention.bytes=4GiB, true",
-    "raft.raft.transport=grpc, true",
     "raft.raft.server.log.segment.size.max=128MiB, true",
     "raft.raft.server.log.segment.cache.num.max=20, true",
     "partitions=24 log.retention.bytes=8MiB, true"

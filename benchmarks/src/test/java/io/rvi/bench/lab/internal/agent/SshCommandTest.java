@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.rvi.bench.result.Sha256;
+import io.rvi.bench.lab.internal.host.Digests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -125,7 +125,7 @@ final class SshCommandTest {
     Path cached = cache(at("~", JAVA), jar);
     Object inode = Files.getAttribute(cached, "unix:ino");
 
-    assertThat(cached).hasFileName(Sha256.of(jar) + ".jar");
+    assertThat(cached).hasFileName(Digests.sha256(jar) + ".jar");
     assertThat(Files.getAttribute(cache(at("~", JAVA), jar), "unix:ino")).isEqualTo(inode);
     Files.writeString(cached, "damaged");
     assertThat(cache(at("~", JAVA), jar)).hasContent("content");
@@ -166,6 +166,23 @@ final class SshCommandTest {
     }
   }
 
+  /** The agent must know whether the user wrote the address, so it gets both. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void shouldPassTheWrittenAndTheAcceptingAddressSeparately() throws IOException {
+    Path java =
+        Files.writeString(home.resolve("java"), "#!/bin/sh\nIFS=,; echo \"rvi: ready $*\"\n");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+
+    for (String written : List.of("", "127.0.0.2")) {
+      HostSpec host = new HostSpec("a", LOGIN, written, "~", java.toString(), false);
+      try (AgentSession session = new AgentSession(host, shell(host))) {
+        var unused = session.cache(List.of());
+        assertThat(session.start("Main")).endsWith("/rvi-work," + written + ",false,,::1");
+      }
+    }
+  }
+
   private static HostSpec at(String work, String java) {
     return new HostSpec("a", LOGIN, "", work, java, false);
   }
@@ -175,6 +192,7 @@ final class SshCommandTest {
     List<String> line = new SshCommand(host).line();
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", line.get(line.size() - 1));
     shell.environment().put("HOME", home.toString());
+    shell.environment().put("SSH_CONNECTION", "::1 50000 ::1 22");
     return shell.directory(home.toFile()).start();
   }
 

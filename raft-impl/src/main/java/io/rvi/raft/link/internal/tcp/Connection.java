@@ -363,10 +363,7 @@ public final class Connection {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      end(
-          cause instanceof GrpcPeerException mismatch
-              ? mismatch
-              : new IOException("the connection to " + endpoint + " failed: " + cause, cause));
+      end(new IOException("the connection to " + endpoint + " failed: " + cause, cause));
     }
   }
 }

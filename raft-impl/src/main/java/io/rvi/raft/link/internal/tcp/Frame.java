@@ -39,19 +39,18 @@ public record Frame(Kind kind, long id, MessageLite body) {
   /** The key of the property that limits the size of a body that a connection sends or accepts. */
   public static final String BODY_BYTES_MAX_KEY = "raft.tcp.frame.size.max";
 
-  /**
-   * The first byte of every frame. It differs from the first byte that an HTTP/2 client or server
-   * sends, so a gRPC peer can be recognized.
-   */
-  static final byte MAGIC = 'r';
-
-  static final byte VERSION = 1;
-  static final int HEADER_BYTES = 3 + Long.BYTES + Integer.BYTES;
+  /** The first byte of every frame. */
+  public static final byte MAGIC = 'r';
 
   /**
-   * Version 1 of the progress report, which says that the node is still receiving or serving
-   * requests. No request has its id, so a receiver that does not know the report ignores it.
+   * The version of the frames and of the messages in them. The header must keep its layout in every
+   * version, so that a node can tell a peer of another version why it is refused.
    */
+  public static final byte VERSION = 2;
+
+  public static final int HEADER_BYTES = 3 + Long.BYTES + Integer.BYTES;
+
+  /** Says that the node is still receiving or serving requests. No request has its id. */
   public static final Frame PROGRESS = new Frame(Kind.PING_REPLY, -1, Empty.getDefaultInstance());
 
   /** The type of message in a frame. The numeric code of each kind is part of the wire format. */
@@ -91,7 +90,8 @@ public record Frame(Kind kind, long id, MessageLite body) {
       this.parser = parser;
     }
 
-    static @Nullable Kind of(int code) {
+    /** Returns the kind with this code, or null if there is none. */
+    public static @Nullable Kind of(int code) {
       return code >= 0 && code < BY_CODE.size() ? BY_CODE.get(code) : null;
     }
 

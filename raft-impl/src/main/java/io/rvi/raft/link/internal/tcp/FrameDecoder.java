@@ -26,11 +26,6 @@ public final class FrameDecoder extends ByteToMessageDecoder {
   /** The bytes of a frame that a connection gathers without asking. Several batches fit. */
   static final int FIRST_PART_BYTES = 256 << 10;
 
-  /** The length and type of a short SETTINGS frame, which a gRPC server sends first. */
-  private static final int GRPC_SERVER = 0x04;
-
-  private static final int GRPC_SERVER_MASK = 0xffff00ff;
-
   /**
    * Decides when a frame may take memory. After a refusal, the gate's owner must stop the channel's
    * reads, and later call {@link #resume}. Each method gets the start of the body as {@code head},
@@ -125,10 +120,6 @@ public final class FrameDecoder extends ByteToMessageDecoder {
    */
   private @Nullable Frame next(ChannelHandlerContext context, ByteBuf in) throws IOException {
     int start = in.readerIndex();
-    int first = in.getInt(start);
-    if ((first & GRPC_SERVER_MASK) == GRPC_SERVER) {
-      throw new GrpcPeerException(context.channel().remoteAddress());
-    }
     if (in.getByte(start) != Frame.MAGIC) {
       throw new MalformedFrameException(
           "the bytes are not a frame of rvi's Raft backend; check the address");
@@ -139,7 +130,7 @@ public final class FrameDecoder extends ByteToMessageDecoder {
               + in.getUnsignedByte(start + 1)
               + ", but this release reads only version "
               + Frame.VERSION
-              + "; upgrade it");
+              + "; give all nodes and clients the same release");
     }
     Frame.Kind kind = Frame.Kind.of(in.getByte(start + 2));
     if (kind == null) {

@@ -3,7 +3,6 @@ package io.rvi.raft.transport.internal.tcp;
 import io.rvi.raft.link.Addresses;
 import io.rvi.raft.link.internal.tcp.Connection;
 import io.rvi.raft.link.internal.tcp.Frame;
-import io.rvi.raft.link.internal.tcp.GrpcPeerException;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.spi.Endpoint;
@@ -179,9 +178,6 @@ final class Peer implements Connection.Listener {
 
   @Override
   public void ended(Connection connection, IOException cause) {
-    if (cause instanceof GrpcPeerException mismatch) {
-      checks.transportMismatch(String.valueOf(mismatch.getMessage()));
-    }
     if (connection.equals(entries()) || connection.equals(control())) {
       replaceBoth();
     }

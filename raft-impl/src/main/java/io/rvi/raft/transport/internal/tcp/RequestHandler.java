@@ -73,7 +73,7 @@ final class RequestHandler {
   RequestHandler(RaftServer server, ReplicaChecks checks) {
     this.server = server;
     this.checks = checks;
-    this.fenced = new FencedServer(server, checks, true);
+    this.fenced = new FencedServer(server, checks);
     this.routine = new RoutineAppends(server.getProperties());
   }
 

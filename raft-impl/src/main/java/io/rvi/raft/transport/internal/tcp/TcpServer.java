@@ -4,7 +4,6 @@ import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.transport.internal.Candidacy;
-import io.rvi.raft.transport.internal.grpc.GrpcClients;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -61,7 +60,6 @@ public final class TcpServer implements RaftServerRpc {
   private final Map<RaftPeerId, Peer> peers = new ConcurrentHashMap<>();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final NetworkThread network;
-  private final GrpcClients grpcClients;
   private final long tickNanos;
 
   // The remaining fields are accessed only on the network thread.
@@ -81,13 +79,6 @@ public final class TcpServer implements RaftServerRpc {
     this.handler = new RequestHandler(server, checks);
     this.network = new NetworkThread("raft-" + listen.port());
     this.tickNanos = HeartbeatTimes.of(server.getProperties()).tickNanos();
-    this.grpcClients =
-        new GrpcClients(
-            "raft-" + listen.port(),
-            network.blocking(),
-            Frame.bodyBytesMax(server.getProperties()),
-            request -> handler.handle(new Frame(Frame.Kind.CLIENT, 0, request)),
-            checks::transportMismatch);
   }
 
   @Override
@@ -98,7 +89,7 @@ public final class TcpServer implements RaftServerRpc {
         listen,
         bodyBytesMax,
         channel -> {
-          grpcClients.watch(channel);
+          channel.pipeline().addFirst(new ReleaseCheck(checks::incompatiblePeer));
           InboundRequests requests =
               new InboundRequests(channel, network, handler, budgets, bodyBytesMax);
           inbound.add(requests);
@@ -191,7 +182,6 @@ public final class TcpServer implements RaftServerRpc {
 
   @Override
   public void close() {
-    grpcClients.close(); // First, so that nothing is acknowledged once the port has closed.
     if (closed.compareAndSet(false, true)) {
       network.release();
     }

@@ -148,12 +148,12 @@ final class FrameTest {
   @ParameterizedTest
   @CsvSource({
     "71010200000000000000070000000000, not a frame",
-    "72020200000000000000070000000000, version 2",
-    "72011000000000000000070000000000, unknown kind 16",
-    "720102000000000000000700002001, 8193 bytes",
-    "7201020000000000000007ffffffff, 4294967295 bytes",
-    "72010400000000000000070000000107, body of APPEND is invalid",
-    "000012040000000000, raft.transport=grpc"
+    "72010200000000000000070000000000, version 1",
+    "72021000000000000000070000000000, unknown kind 16",
+    "720202000000000000000700002001, 8193 bytes",
+    "7202020000000000000007ffffffff, 4294967295 bytes",
+    "72020400000000000000070000000107, body of APPEND is invalid",
+    "000012040000000000, not a frame"
   })
   void shouldNameWhatIsWrongAndReadNothingAfterIt(String hex, String problem) throws IOException {
     Random random = new Random(1);
@@ -166,11 +166,11 @@ final class FrameTest {
   }
 
   @Test
-  void shouldKeepVersion1OfTheFormat() throws IOException {
+  void shouldKeepVersion2OfTheFormat() throws IOException {
     assertThat(HexFormat.of().formatHex(bytesOf(List.of(Frame.failure(7, "no")))))
-        .isEqualTo("720100" + "0000000000000007" + "00000004" + "0a026e6f");
+        .isEqualTo("720200" + "0000000000000007" + "00000004" + "0a026e6f");
     assertThat(HexFormat.of().formatHex(bytesOf(List.of(Frame.PROGRESS))))
-        .isEqualTo("720101" + "ffffffffffffffff" + "00000000");
+        .isEqualTo("720201" + "ffffffffffffffff" + "00000000");
     assertThat(IntStream.range(0, 16).mapToObj(Frame.Kind::of).map(String::valueOf))
         .containsExactly(
             ("FAILURE PING_REPLY PING APPEND_REPLY APPEND VOTE_REPLY VOTE TAKE_OVER_REPLY TAKE_OVER"

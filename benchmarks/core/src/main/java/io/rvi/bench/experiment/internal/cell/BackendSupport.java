@@ -8,6 +8,7 @@ import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.LogBackend;
+import io.rvi.spi.Settings;
 import io.rvi.spi.server.ServerBackend;
 import java.util.Collection;
 import java.util.List;
@@ -46,12 +47,24 @@ public record BackendSupport(LogBackend backend) {
       case NO_FIXED_MEMBERSHIP -> lacks(Feature.FIXED_MEMBERSHIP).isPresent();
       case NEEDS_OWN_JVM -> !has(Trait.EXTERNAL) && lacks(Feature.EMBEDDED).isPresent();
       case NO_OFFLINE_READING -> lacksOfflineReading().isPresent();
+      case NO_GROUP_COMMIT ->
+          lacks(Feature.FLUSH_GROUP).isPresent() && lacks(Feature.FLUSH_EACH).isEmpty();
     };
   }
 
   /** Returns why the backend lacks a feature, or empty if it has the feature. */
   public Optional<String> lacks(Feature feature) {
     return Optional.ofNullable(backend.missingFeatures().get(feature));
+  }
+
+  /** Returns the backend's settings for a run in a flush class. */
+  public Settings withFlush(Settings settings, Flush flush) {
+    return settings.with(CommonSettings.FLUSH, inEffect(flush));
+  }
+
+  /** The class {@code group} asks for fsync, in the cheapest way that the backend has. */
+  private Flush inEffect(Flush flush) {
+    return flush == Flush.GROUP && has(Trait.NO_GROUP_COMMIT) ? Flush.EACH : flush;
   }
 
   /**
@@ -61,10 +74,10 @@ public record BackendSupport(LogBackend backend) {
   public Optional<String> lacks(Flush flush) {
     String others =
         Stream.of(Flush.values())
-            .filter(one -> lacks(Feature.of(one)).isEmpty())
+            .filter(one -> lacks(Feature.of(inEffect(one))).isEmpty())
             .map(CommonSettings.FLUSH.type().writer())
             .collect(Collectors.joining(" or "));
-    return lacks(Feature.of(flush))
+    return lacks(Feature.of(inEffect(flush)))
         .map(why -> why.contains("; use ") ? why : why + "; use flush " + others);
   }
 

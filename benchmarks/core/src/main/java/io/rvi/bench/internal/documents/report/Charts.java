@@ -40,12 +40,13 @@ record Charts(ReportData data, Readings run) {
   private Optional<Block.Answer> answer(Topic topic) {
     Topic.Across across = topic.across;
     int sizesMax = across == Topic.Across.REPLICAS ? Integer.MAX_VALUE : 1;
-    List<Reading> readings =
+    List<Reading> all =
         Metrics.ALL.stream()
             .filter(metric -> metric.topics.contains(topic))
             .flatMap(metric -> Readings.ofUsualSizes(run.shown(metric), sizesMax).stream())
             .filter(one -> across == null || !isLogarithmic(one) || one.value() > 0)
             .toList();
+    List<Reading> readings = all.stream().filter(one -> one.withholding().isEmpty()).toList();
     if (readings.isEmpty()) {
       return Optional.empty();
     }
@@ -60,7 +61,8 @@ record Charts(ReportData data, Readings run) {
             run.samples(readings),
             loads.size() == 1 ? loads.get(0) : "",
             topic.setup.inWords(setup),
-            missedRates(readings));
+            missedRates(readings),
+            withheld(all));
     return Optional.of(
         new Block.Answer(
             Summary.caveats(readings),
@@ -75,6 +77,19 @@ record Charts(ReportData data, Readings run) {
                 .filter(own -> readings.stream().anyMatch(one -> run.missedRate(own, one.figure())))
                 .map(own -> own.fullName(run.designs())));
     return names.isEmpty() ? "" : "no value where " + names + " missed the rate";
+  }
+
+  /** Names the designs of which the chart leaves out a value, with the reason. */
+  private String withheld(List<Reading> all) {
+    List<Reading> withheld = all.stream().filter(one -> one.withholding().isPresent()).toList();
+    return Groups.by(withheld, Reading::withholding).stream()
+        .map(
+            alike ->
+                "values of "
+                    + Sentence.names(
+                        alike.stream().map(one -> one.design().fullName(run.designs())))
+                    + (" left out (" + alike.get(0).withholding().orElseThrow().label() + ")"))
+        .collect(Collectors.joining(", "));
   }
 
   private static boolean isLogarithmic(Reading one) {

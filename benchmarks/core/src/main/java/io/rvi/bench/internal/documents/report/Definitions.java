@@ -2,7 +2,6 @@ package io.rvi.bench.internal.documents.report;
 
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.report.Metric.Kind;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -13,7 +12,7 @@ record Definitions(Summary summary, Medium medium) {
   String text() {
     Stream<String> fixed = summary.readings().stream().map(one -> one.metric().definition);
     Stream<String> first = Stream.of(unlessInTerminal(crashes()));
-    Stream<String> last = Stream.of(stalls(), latency(), ratios(), followers(), repeats());
+    Stream<String> last = Stream.of(stalls(), latency(), followers(), repeats());
     return TableConditions.sentences(Stream.of(first, fixed, last).flatMap(all -> all).distinct());
   }
 
@@ -37,13 +36,6 @@ record Definitions(Summary summary, Medium medium) {
     return summary.shows(Kind.CONTROL)
         ? unlessInTerminal(stall)
         : stall + " No gap without a failure was measured.";
-  }
-
-  private String ratios() {
-    List<Design> designs = summary.readings().stream().map(Reading::design).toList();
-    return summary.shows(Kind.RATIO) && Design.varies(designs, Design::flush)
-        ? "A ratio compares designs with the same fsync setting."
-        : "";
   }
 
   private String repeats() {

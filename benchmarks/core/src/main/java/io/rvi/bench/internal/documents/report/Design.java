@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas the replica count; 0 for an existing cluster, of which only the name is known
  * @param minInSync the min ISR; 0 if the backend has no such setting
  * @param row the design's row in the decision table; null if there is no stored table
+ * @param declared the backend's protocol and traits; null if they are not known
  */
 record Design(
     String cell,
@@ -32,7 +33,8 @@ record Design(
     int minInSync,
     Flush flush,
     int recordBytes,
-    @Nullable Row row) {
+    @Nullable Row row,
+    Cell.@Nullable Declaration declared) {
   static final Comparator<Design> ORDER =
       Comparator.comparing(Design::backend)
           .thenComparingInt(Design::recordBytes)
@@ -43,7 +45,9 @@ record Design(
   private static final Map<String, String> RATIS =
       Map.of("raft", "modified Ratis", "ratis", "unmodified");
 
-  static Design of(Row row, boolean usesInSyncSet) {
+  static Design of(Row row, Cell.@Nullable Declaration declared) {
+    boolean usesInSyncSet =
+        declared != null && declared.protocol() == ReplicationProtocol.IN_SYNC_SET;
     int least = CellName.of(row).minInSync();
     return new Design(
         row.cell(),
@@ -52,7 +56,8 @@ record Design(
         usesInSyncSet || least > 1 ? least : 0,
         CommonSettings.FLUSH.parse(row.flush()),
         row.recordBytes(),
-        row);
+        row,
+        declared);
   }
 
   static Design of(Cell cell) {
@@ -65,11 +70,12 @@ record Design(
         hasMinimum ? cell.minInSync() : 0,
         cell.flush(),
         cell.recordBytes(),
-        null);
+        null,
+        cell.declaration());
   }
 
   static Design existing(String name) {
-    return new Design(name, name, 0, 0, Flush.NONE, 0, null);
+    return new Design(name, name, 0, 0, Flush.NONE, 0, null, null);
   }
 
   boolean waitsForAll() {
@@ -96,7 +102,7 @@ record Design(
         ? backend
         : backend
             + " ("
-            + ConditionsText.join(size(), minIsr(List.of(this)), Figures.flush(flush), bytes(all))
+            + ConditionsText.join(size(), minIsr(List.of(this)), fsync(), bytes(all))
             + ")";
   }
 
@@ -108,15 +114,44 @@ record Design(
     return ConditionsText.join(backend, minIsr(all), storage(all));
   }
 
-  /** Returns the name, and tells the two builds of Ratis apart if both are among the designs. */
+  /**
+   * Returns the name. It warns of a majority protocol without fsync, and tells the two builds of
+   * Ratis apart if both are among the designs. If one heading names its fsync setting, all do, or
+   * the others would seem to have a different one.
+   */
   String heading(List<Design> all) {
     boolean hasBoth = all.stream().map(Design::backend).toList().containsAll(RATIS.keySet());
-    return ConditionsText.join(name(all), hasBoth ? RATIS.getOrDefault(backend, "") : "");
+    String name =
+        all.stream().anyMatch(one -> one.isUnsafe() || one.syncsEachInstead())
+            ? ConditionsText.join(
+                backend,
+                minIsr(all),
+                fsync() + (isUnsafe() ? " (can lose records)" : ""),
+                bytes(all))
+            : name(all);
+    return ConditionsText.join(name, hasBoth ? RATIS.getOrDefault(backend, "") : "");
   }
 
-  /** Describes the flush class and the record size, each only if it varies among the designs. */
+  private boolean isUnsafe() {
+    return flush == Flush.NONE
+        && declared != null
+        && declared.protocol() == ReplicationProtocol.MAJORITY;
+  }
+
+  private boolean syncsEachInstead() {
+    return flush == Flush.GROUP
+        && declared != null
+        && declared.traits().contains(Cell.Trait.NO_GROUP_COMMIT);
+  }
+
+  private String fsync() {
+    return Figures.flush(flush) + (syncsEachInstead() ? " (per request)" : "");
+  }
+
+  /** Describes the flush class and the record size, each only if the run's conditions do not. */
   String storage(List<Design> all) {
-    return ConditionsText.join(varies(all, Design::flush) ? Figures.flush(flush) : "", bytes(all));
+    return ConditionsText.join(
+        varies(all, Design::flush) || syncsEachInstead() ? fsync() : "", bytes(all));
   }
 
   private String bytes(List<Design> all) {

@@ -11,7 +11,6 @@ import io.rvi.bench.internal.documents.render.MarkdownRenderer;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.render.Table;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
@@ -78,14 +77,6 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
     return MarkdownRenderer.fragment(quoted(notes(Medium.QUOTATION), source));
   }
 
-  /**
-   * Returns the blocks of a quotation for use in a decision record. They omit the definitions of
-   * the rows, because the report already has them.
-   */
-  List<Block> options() {
-    return quoted(conditions().differences(), "");
-  }
-
   private List<Block> quoted(String notes, String source) {
     boolean isGrave = new Caveats(data).isGrave();
     List<Block> blocks = new ArrayList<>(results(Medium.QUOTATION));
@@ -105,14 +96,21 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
    */
   private List<Block> results(Medium medium) {
     List<Block> blocks = new ArrayList<>(tables(medium));
-    if (!data.warnings().isEmpty()) {
-      blocks.add(Items.of(data.warnings().stream().map(one -> warning(one, medium)).toList()));
+    SkippedWork skipped = new SkippedWork(data.cells().stream().map(Design::of).toList());
+    List<String> notes =
+        data.warnings().stream()
+            .flatMap(
+                one ->
+                    medium == Medium.TERMINAL
+                        ? Stream.of("Warning: " + one)
+                        : skipped.note(one).stream())
+            .map(note -> note + ".")
+            .distinct()
+            .toList();
+    if (!notes.isEmpty()) {
+      blocks.add(Items.of(notes));
     }
     return blocks;
-  }
-
-  private static String warning(String stored, Medium medium) {
-    return (medium == Medium.TERMINAL ? "Warning: " + stored : PlainWords.ofWarning(stored)) + ".";
   }
 
   private List<Block> tables(Medium medium) {
@@ -149,13 +147,13 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
 
   private String intervals() {
     List<IntervalKind> kinds =
-        summary.readings().stream()
+        summary.numbers().stream()
             .map(Reading::figure)
             .filter(Figures::hasInterval)
             .map(CitedFigure::intervalKind)
             .toList();
     if (kinds.isEmpty()) {
-      return summary.readings().stream().anyMatch(one -> one.figure().unit().equals("ms"))
+      return summary.numbers().stream().anyMatch(one -> one.figure().unit().equals("ms"))
           ? "The times have no intervals, so a difference between them may be chance."
           : "";
     }

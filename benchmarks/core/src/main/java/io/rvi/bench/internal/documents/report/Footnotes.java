@@ -6,8 +6,10 @@ import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,13 +19,17 @@ final class Footnotes {
   private static final List<String> CAUTIONS = List.of("*", "‡", "§", "¶", "‖");
 
   private static final String UNCITABLE = "†";
+  private static final String NO_NUMBER = "Left out";
 
   private final Readings run;
   private final List<CitedFigure> figures;
+  private final List<Uncitable> withheld;
   private final Medium medium;
   private final List<String> doubts;
 
-  Footnotes(Readings run, List<CitedFigure> figures, Medium medium) {
+  /** Takes the figures that the table shows, and the reasons for which it leaves out others. */
+  Footnotes(Readings run, List<CitedFigure> figures, List<Uncitable> withheld, Medium medium) {
+    this.withheld = withheld;
     this.run = run;
     this.figures = figures;
     this.medium = medium;
@@ -31,7 +37,14 @@ final class Footnotes {
   }
 
   private Stream<String> doubts(CitedFigure figure) {
+    Set<Uncitable> reasons = run.against(figure);
+    List<String> stated =
+        Stream.of(Mark.values())
+            .filter(mark -> reasons.stream().anyMatch(reason -> reason.standsFor(mark)))
+            .map(Mark::label)
+            .toList();
     return run.doubts(figure).stream()
+        .filter(doubt -> !stated.contains(doubt))
         .map(medium == Medium.QUOTATION ? PlainWords::of : PlainWords::withName);
   }
 
@@ -56,7 +69,9 @@ final class Footnotes {
             .sorted()
             .map(Uncitable::explanation);
     return Stream.of(
-            footnote("Use with caution", cautions), footnote(UNCITABLE + " Not citable", reasons))
+            footnote(NO_NUMBER, withheld.stream().sorted().map(Uncitable::explanation)),
+            footnote("Use with caution", cautions),
+            footnote(UNCITABLE + " Not citable", reasons))
         .flatMap(Optional::stream)
         .toList();
   }

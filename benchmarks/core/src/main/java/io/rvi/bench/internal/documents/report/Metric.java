@@ -63,7 +63,6 @@ final class Metric {
   boolean countsLostRecords;
   boolean countsUnreadRecords;
   boolean showsEverySize;
-  boolean isEssential;
   boolean namesLoad;
   boolean isOfFollower;
   boolean showsValues = true;
@@ -167,15 +166,6 @@ final class Metric {
    */
   Metric everySize() {
     showsEverySize = true;
-    return essentialIf(true);
-  }
-
-  /**
-   * If the condition is true, keeps this metric in a decision record, which omits other metrics to
-   * stay short.
-   */
-  Metric essentialIf(boolean condition) {
-    isEssential = condition;
     return this;
   }
 
@@ -233,11 +223,32 @@ final class Metric {
     return this;
   }
 
-  /** Says so in place of a ratio for the backend that the others are compared with. */
+  /**
+   * Shows only the ratios to the first backend in the same flush class, and names that reference.
+   */
   Metric relativeToFirst() {
     absence =
-        (run, design) -> design.backend().equals(run.designs().get(0).backend()) ? "reference" : "";
+        (run, design) ->
+            isOfFirst(run, design)
+                    && run.all(this).stream()
+                        .filter(filter)
+                        .anyMatch(one -> one.design().flush() == design.flush())
+                ? "reference"
+                : "";
     return onlyIf(one -> one.level().equals(one.run().designs().get(0).backend()));
+  }
+
+  /** Shows only the ratios to an ISR backend without fsync, of the designs that need fsync. */
+  Metric relativeToIsrWithoutFsync() {
+    return onlyIf(
+        one ->
+            !one.design().waitsForAll()
+                && one.run().designs().stream()
+                    .anyMatch(other -> other.backend().equals(one.level()) && other.waitsForAll()));
+  }
+
+  private static boolean isOfFirst(Readings run, Design design) {
+    return design.backend().equals(run.designs().get(0).backend());
   }
 
   /**

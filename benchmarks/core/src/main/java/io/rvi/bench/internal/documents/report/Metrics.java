@@ -267,9 +267,6 @@ public final class Metrics {
     boolean isPlanned = event == OutageEvent.LEADER_STOP || event == OutageEvent.ROLLING_RESTART;
     row(median, medians)
         .summary(event == OutageEvent.NONE ? Kind.CONTROL : Kind.STALL)
-        .essentialIf(
-            List.of(OutageEvent.NONE, OutageEvent.LEADER_KILL, OutageEvent.FOLLOWER_KILL)
-                .contains(event))
         .definition(isPlanned ? PLANNED_STOPS : "")
         .ofFollowerIf(event == OutageEvent.FOLLOWER_KILL)
         .absentIf(row -> Objects.equals(row.faults().writesResume().measured(), 0), "writes stop");
@@ -326,12 +323,7 @@ public final class Metrics {
         .everySize()
         .onlyIf(isComparable);
     rules("", "ratio/p50.against-majority");
-    row("Median latency relative to #", "ratio/p50.against-*", JMH_LATENCY + "p50.against-*")
-        .unit("x")
-        .summary(Kind.RATIO)
-        .everySize()
-        .relativeToFirst()
-        .caveat("Relative latencies compare loads that took turns.");
+    relativeMedians();
     row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99")
         .underLoad()
         .summary(Kind.LATENCY);
@@ -358,6 +350,23 @@ public final class Metrics {
         .underLoad()
         .summary()
         .chart(Topic.END_TO_END);
+  }
+
+  private void relativeMedians() {
+    row("Median latency relative to #", "ratio/p50.against-*", JMH_LATENCY + "p50.against-*")
+        .unit("x")
+        .summary(Kind.RATIO)
+        .everySize()
+        .relativeToFirst()
+        .caveat("Relative latencies compare loads that took turns.");
+    row(
+            "Median latency relative to # without fsync",
+            "ratio/p50.against-*-flush-none",
+            JMH_LATENCY + "p50.against-*-flush-none")
+        .unit("x")
+        .summary(Kind.RATIO)
+        .everySize()
+        .relativeToIsrWithoutFsync();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.documents.report;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
@@ -24,6 +25,11 @@ record Reading(
 
   boolean isCitable() {
     return run.against(figure).isEmpty();
+  }
+
+  /** Returns the reason why tables and charts leave out this number, if they do. */
+  Optional<Uncitable> withholding() {
+    return run.against(figure).stream().filter(Uncitable::withholds).findFirst();
   }
 
   /** Returns another figure of the same design, given its id as {@code experiment/metric}. */

@@ -97,7 +97,7 @@ final class Readings {
   static Readings of(ReportData data) {
     return new Readings(
         data.table().rows().stream()
-            .map(row -> Design.of(row, data.usesInSyncSet(row.backend())))
+            .map(row -> Design.of(row, data.declaration(row.backend())))
             .toList(),
         data.book(),
         data,

@@ -29,7 +29,6 @@ public final class ReportDocument {
   public static final String HTML = "report.html";
   public static final String MARKDOWN = "report.md";
   public static final String REFERENCE = "reference.md";
-  public static final String DECISION_RECORD = "decision-record.md";
 
   private final ReportData data;
   private final FirstScreen first;
@@ -57,10 +56,6 @@ public final class ReportDocument {
     Map<String, String> files = new LinkedHashMap<>();
     files.put(HTML, HtmlRenderer.render(document(head, page)));
     files.putAll(texts(".."));
-    files.put(
-        DECISION_RECORD,
-        DecisionRecord.markdown(
-            data, new FirstScreen(first.reports(), data, first.summary().forSizing()).options()));
     files.putAll(chartFiles());
     return files;
   }

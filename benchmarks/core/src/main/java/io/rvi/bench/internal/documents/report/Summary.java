@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.documents.report;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
@@ -17,11 +17,10 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,10 +39,12 @@ public final class Summary {
 
   private final Readings run;
   private final List<Reading> shown;
+  private final boolean showsEveryValue;
 
   private Summary(Readings run, int sizesMax) {
     this(
         run,
+        false,
         Metrics.ALL.stream()
             .filter(metric -> metric.isInSummary)
             .sorted(Comparator.comparing(metric -> metric.kind != Metric.Kind.RATE_REACHED))
@@ -51,8 +52,9 @@ public final class Summary {
             .toList());
   }
 
-  private Summary(Readings run, List<Reading> shown) {
+  private Summary(Readings run, boolean showsEveryValue, List<Reading> shown) {
     this.run = run;
+    this.showsEveryValue = showsEveryValue;
     this.shown = shown;
   }
 
@@ -81,23 +83,16 @@ public final class Summary {
     return new Summary(new Readings(designs, figures, reasons), SIZES_MAX);
   }
 
-  /** The summary of the rows of a stored decision table. */
-  public static Summary of(DecisionTable table, List<CitedFigure> figures) {
-    List<Design> designs = table.rows().stream().map(row -> Design.of(row, false)).toList();
-    return new Summary(
-        new Readings(designs, new FigureIndex(figures), figure -> against(figure, Set.of())),
-        Integer.MAX_VALUE);
+  private static Set<Uncitable> against(CitedFigure figure, Set<String> cellsInOneJvm) {
+    boolean isPreview = figure.forks() < CitingRule.MEASUREMENTS_MIN;
+    boolean isInOneJvm = cellsInOneJvm.contains(figure.id().cell());
+    return CitingRule.judge(figure, new CitingRule.Setup(false, isPreview, isInOneJvm, false))
+        .reasons();
   }
 
-  private static Set<Uncitable> against(CitedFigure figure, Set<String> cellsInOneJvm) {
-    Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);
-    if (CitingRule.isTime(figure) && figure.forks() < CitingRule.MEASUREMENTS_MIN) {
-      reasons.add(Uncitable.PREVIEW);
-    }
-    if (CitingRule.isTime(figure) && cellsInOneJvm.contains(figure.id().cell())) {
-      reasons.add(Uncitable.ONE_JVM);
-    }
-    return reasons;
+  /** Returns a summary of every replica count that withholds no number. */
+  public Summary ofEverything() {
+    return new Summary(run, true, ofEverySize().shown);
   }
 
   /** Returns a summary of the same run that shows every replica count. */
@@ -108,28 +103,22 @@ public final class Summary {
   /** Returns a summary of only the replica counts that this summary leaves out. */
   Summary ofOtherSizes() {
     return new Summary(
-        run, ofEverySize().shown.stream().filter(one -> !shown.contains(one)).toList());
-  }
-
-  /**
-   * If the run compares replica counts, returns a summary of only the metrics that help to choose a
-   * count. Otherwise returns this summary.
-   */
-  Summary forSizing() {
-    Predicate<List<Reading>> comparesSizes =
-        some -> Design.varies(some.stream().map(Reading::design).toList(), Design::replicas);
-    return !comparesSizes.test(shown)
-        ? this
-        : new Summary(
-            run,
-            Groups.by(shown, Reading::metric).stream()
-                .filter(own -> own.get(0).metric().isEssential || comparesSizes.test(own))
-                .flatMap(List::stream)
-                .toList());
+        run,
+        showsEveryValue,
+        ofEverySize().shown.stream().filter(one -> !shown.contains(one)).toList());
   }
 
   List<Reading> readings() {
     return shown;
+  }
+
+  /** Returns the readings whose numbers the table shows. */
+  List<Reading> numbers() {
+    return shown.stream().filter(one -> withholding(one).isEmpty()).toList();
+  }
+
+  private Optional<Uncitable> withholding(Reading one) {
+    return one.withholding().filter(any -> !showsEveryValue);
   }
 
   /** Returns the table and its footnotes, or an empty list if no metric was measured. */
@@ -142,9 +131,15 @@ public final class Summary {
       return List.of();
     }
     List<Reading> tabled = medium == Medium.QUOTATION ? withoutNeedlessGaps(shown) : shown;
-    Footnotes footnotes = new Footnotes(run, tabled.stream().map(Reading::figure).toList(), medium);
+    Footnotes footnotes =
+        new Footnotes(
+            run,
+            tabled.stream().filter(one -> withholding(one).isEmpty()).map(Reading::figure).toList(),
+            tabled.stream().flatMap(one -> withholding(one).stream()).toList(),
+            medium);
     Warnings warnings = new Warnings(run, shown, medium);
-    List<List<Design>> columns = Groups.by(run.designs(), one -> one.name(run.designs()));
+    List<List<Design>> columns =
+        Groups.by(withFsyncFirst(run.designs()), one -> one.name(run.designs()));
     boolean showsSizes = Design.varies(run.designs(), Design::replicas);
     List<Table.Heading> headings = new ArrayList<>();
     headings.add(new Table.Heading(showsSizes ? "" : run.designs().get(0).size(), false, false));
@@ -173,6 +168,11 @@ public final class Summary {
     List<Block> blocks = new ArrayList<>(List.of(table));
     blocks.addAll(footnotes.blocks());
     return blocks;
+  }
+
+  /** Puts the designs that give the same guarantee side by side, and those with fsync first. */
+  private static List<Design> withFsyncFirst(List<Design> designs) {
+    return designs.stream().sorted(Comparator.comparing(one -> one.flush() == Flush.NONE)).toList();
   }
 
   /**
@@ -209,10 +209,15 @@ public final class Summary {
     }
     CitedFigure figure = own.get(0).figure();
     // A stall that is like the control already has a parenthesis.
-    boolean showsInterval = Figures.hasInterval(figure) && !figure.likeControl();
+    boolean showsInterval =
+        Figures.hasInterval(figure) && !figure.likeControl() && withholding(own.get(0)).isEmpty();
     return new Table.Cell(
         own.stream()
-            .map(one -> one.text().text() + footnotes.signs(one.figure()))
+            .map(
+                one ->
+                    withholding(one)
+                        .map(Uncitable::label)
+                        .orElseGet(() -> one.text().text() + footnotes.signs(one.figure())))
             .collect(Collectors.joining(" or ")),
         own.stream().flatMap(one -> one.figures().stream()).map(CitedFigure::id).toList(),
         ConditionsText.join(

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Describes the conditions under which a table's figures were measured: the machine, the settings
- * and the backends.
+ * and the backends. A note names only the backends that have a cell which it explains.
  */
 record TableConditions(ReportData data, Summary summary) {
   /**
@@ -111,7 +111,61 @@ record TableConditions(ReportData data, Summary summary) {
   String differences() {
     return sentences(
         Stream.of(
-            machine(), minInSync(), windows(), backgroundFsync(), products(), services(), zones()));
+            ratios(),
+            machine(),
+            minInSync(),
+            windows(),
+            backgroundFsync(),
+            products(),
+            services(),
+            zones()));
+  }
+
+  /** Returns the backends that have such a cell in the table. */
+  private List<String> backends(Predicate<Reading> isWanted) {
+    return summary.readings().stream()
+        .filter(isWanted)
+        .map(one -> one.design().backend())
+        .distinct()
+        .toList();
+  }
+
+  /** A table of an experiment's own has no readings, and stands for all backends. */
+  private List<String> backends() {
+    return summary.readings().isEmpty() ? data.backends() : backends(any -> true);
+  }
+
+  private static boolean isLatency(Reading one) {
+    return one.metric().kind == Kind.LATENCY
+        || one.metric().kind == Kind.QUEUED_LATENCY
+        || one.metric().topics.contains(Topic.DEPLOYMENT_PAUSES);
+  }
+
+  private static boolean isStall(Reading one) {
+    return one.metric().kind == Kind.STALL
+        || Stream.of(Topic.DEPLOYMENT_ZONE_LOSS, Topic.DEPLOYMENT_NODE_KILL)
+            .anyMatch(one.metric().topics::contains);
+  }
+
+  private String ratios() {
+    List<Design> designs = summary.readings().stream().map(Reading::design).toList();
+    List<Boolean> areAlike =
+        summary.readings().stream()
+            .filter(one -> one.metric().kind == Kind.RATIO)
+            .map(this::comparesOneFlush)
+            .toList();
+    if (!Design.varies(designs, Design::flush) || !areAlike.contains(true)) {
+      return "";
+    }
+    return "A ratio compares designs with the same fsync setting"
+        + (areAlike.contains(false) ? ", unless its row names another." : ".");
+  }
+
+  private boolean comparesOneFlush(Reading ratio) {
+    List<String> compared = data.meanings().basis(ratio.figure()).subject().cells();
+    return data.cells().stream()
+        .filter(cell -> compared.contains(cell.name()))
+        .allMatch(cell -> cell.flush() == ratio.design().flush());
   }
 
   private boolean isOnOneHost() {
@@ -127,7 +181,10 @@ record TableConditions(ReportData data, Summary summary) {
     boolean isSimulated = !new ConditionsText(data).simulatedDisk().isEmpty();
     return sentences(
         Stream.of(
-            isOnOneHost() && !isInOneJvm() && Design.varies(loaded, Design::replicas)
+            isOnOneHost()
+                    && !isInOneJvm()
+                    && Groups.by(loaded, Design::backend).stream()
+                        .anyMatch(own -> Design.varies(own, Design::replicas))
                 ? "More replicas are slower partly because they share CPUs."
                 : "",
             isSimulated && loaded.stream().anyMatch(one -> one.flush() != Flush.NONE)
@@ -137,7 +194,7 @@ record TableConditions(ReportData data, Summary summary) {
 
   private String backgroundFsync() {
     return row(ParityItem.UNAWAITED_FSYNC)
-        .filter(row -> !row.isEqual())
+        .flatMap(row -> row.differingAmong(backends(one -> one.design().flush() == Flush.NONE)))
         .map(row -> "Background fsync is " + row.withExceptions() + ".")
         .orElse("");
   }
@@ -180,7 +237,7 @@ record TableConditions(ReportData data, Summary summary) {
     return sentences(
         Stream.of(
             row(ParityItem.REPLICATION_WINDOW)
-                .filter(row -> !row.isEqual())
+                .flatMap(row -> row.differingAmong(backends()))
                 .filter(row -> canQueue() || summary.shows(Topic.THROUGHPUT_BY_REPLICAS))
                 .map(
                     row ->
@@ -188,7 +245,7 @@ record TableConditions(ReportData data, Summary summary) {
                             + row.values().replaceAll("\\w+ not stated, |, \\w+ not stated", "")
                             + ".")
                 .orElse(""),
-            canQueue() && isPipelined
+            canQueue() && isPipelined && backends(TableConditions::isLatency).contains("kafka")
                 ? "On slow links or at high rates, Kafka's latency includes one producer's queue."
                 : ""));
   }
@@ -198,16 +255,17 @@ record TableConditions(ReportData data, Summary summary) {
    */
   private String products() {
     List<String> products = having(Cell.Trait.EXTERNAL).toList();
-    boolean showsLatency = summary.shows(Kind.LATENCY, Kind.QUEUED_LATENCY);
-    boolean showsStalls =
-        summary.shows(Kind.STALL)
-            || summary.shows(Topic.DEPLOYMENT_ZONE_LOSS, Topic.DEPLOYMENT_NODE_KILL);
+    List<String> stalled = backends(TableConditions::isStall);
+
     boolean hasPlainRatis =
-        data.backends().containsAll(List.of("raft", "ratis"))
+        backends().containsAll(List.of("raft", "ratis"))
             && !hasJmhSettings()
             && new SettingPhrases(data.conditions(), data.backends()).of("ratis").isEmpty();
     List<ParityRow> limits =
-        data.parity().stream().filter(row -> row.isProductsLimit() && decides(row)).toList();
+        data.parity().stream()
+            .filter(row -> row.isProductsLimit() && decides(row))
+            .flatMap(row -> row.differingAmong(backends()).stream())
+            .toList();
     Predicate<ParityRow> isPlacement = row -> row.key().equals(ParityItem.LEADER_PLACEMENT.key());
     String unmatched =
         limits.stream()
@@ -216,7 +274,7 @@ record TableConditions(ReportData data, Summary summary) {
             .collect(Collectors.joining(", "));
     return sentences(
         Stream.of(
-            showsLatency && products.contains("kafka")
+            backends(TableConditions::isLatency).contains("kafka")
                 ? "Kafka ran with "
                     + ConditionsText.join(
                         stated(ParityItem.LINGER, "kafka").map(time -> "linger " + time).orElse(""),
@@ -230,13 +288,18 @@ record TableConditions(ReportData data, Summary summary) {
                     + "."
                 : "",
             hasPlainRatis ? "ratis has mostly default settings, whereas raft has tuned ones." : "",
-            showsStalls ? timeouts(products) : "",
+            timeouts(products.stream().filter(stalled::contains).toList()),
             limits.stream().anyMatch(isPlacement)
                 ? about(products.stream(), "Leaders of %s may be unbalanced.")
                 : "",
             unmatched.isEmpty() ? "" : "Settings differ: " + unmatched + ".",
-            about(having(Cell.Trait.NOTICES_KILLS), "%s can notice a kill at once."),
-            about(having(Cell.Trait.FIXED_DETECTION), "Timers are fixed in %s.")));
+            about(
+                having(Cell.Trait.NOTICES_KILLS).filter(any -> hasFailures()),
+                "%s can notice a kill at once."),
+            about(
+                having(Cell.Trait.FIXED_DETECTION)
+                    .filter(any -> hasFailures() || summary.shows(Topic.SLOW_FOLLOWER)),
+                "Timers are fixed in %s.")));
   }
 
   private static String name(ParityRow row) {
@@ -251,7 +314,11 @@ record TableConditions(ReportData data, Summary summary) {
 
   private String timeouts(List<String> products) {
     List<String> restored =
-        data.cells().stream().filter(SettingWords::hasKafkasTimers).map(Cell::backend).toList();
+        data.cells().stream()
+            .filter(SettingWords::hasKafkasTimers)
+            .map(Cell::backend)
+            .filter(products::contains)
+            .toList();
     return sentences(
         Stream.of(
             about(
@@ -294,11 +361,14 @@ record TableConditions(ReportData data, Summary summary) {
         isColocated || summary.shows(Topic.DEPENDENCY, Topic.DEPLOYMENT_ZONE_LOSS)
             ? " unless stated"
             : "";
-    return data.services().isEmpty()
+    String services =
+        Sentence.names(
+            backends().stream().map(data::service).filter(name -> !name.isEmpty()).sorted());
+    return services.isEmpty()
         ? ""
         : "Replicas exclude "
-            + (data.backends().contains("zookeeper") ? "separate " : "")
-            + data.services()
+            + (backends().contains("zookeeper") ? "separate " : "")
+            + services
             + (hasFailures() ? ", which stayed up" + kept : "")
             + ".";
   }
@@ -309,14 +379,32 @@ record TableConditions(ReportData data, Summary summary) {
     }
     boolean lostOneNode =
         data.cells().stream().anyMatch(cell -> !data.rules().losesWholeZone(cell.replicas()));
-    return "A zone loss pauses rvi's ZooKeeper there, but no other coordinator."
-        + (data.rules().separatesDeploymentFailures()
-                && data.cells().stream().noneMatch(cell -> cell.topology() == Topology.EMBEDDED)
-            ? " Failure trials ran without the optimizing compiler."
-            : "")
-        + (lostOneNode
-            ? " Each node had a zone of its own, so a zone loss took only one replica."
-            : "");
+    return sentences(
+        Stream.of(
+            coordinatorsInZoneLoss(),
+            data.rules().separatesDeploymentFailures()
+                    && data.cells().stream().noneMatch(cell -> cell.topology() == Topology.EMBEDDED)
+                ? "Failure trials ran without the optimizing compiler."
+                : "",
+            lostOneNode
+                ? "Each node had a zone of its own, so a zone loss took only one replica."
+                : ""));
+  }
+
+  private String coordinatorsInZoneLoss() {
+    List<String> coordinated =
+        backends(one -> one.metric().topics.contains(Topic.DEPLOYMENT_ZONE_LOSS)).stream()
+            .filter(name -> !data.service(name).isEmpty())
+            .toList();
+    boolean ownsZooKeeper = data.conditions().value("zookeeper").orElse("own").equals("own");
+    Predicate<String> isHit = name -> ownsZooKeeper && !data.has(name, Cell.Trait.CONTROLLERS);
+    String effects =
+        Stream.of(
+                about(coordinated.stream().filter(isHit), "pauses %s's ZooKeeper there"),
+                about(coordinated.stream().filter(isHit.negate()), "spares %s's coordinators"))
+            .filter(effect -> !effect.isEmpty())
+            .collect(Collectors.joining(", but "));
+    return effects.isEmpty() ? "" : "A zone loss " + effects + ".";
   }
 
   /**
@@ -347,7 +435,7 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   private Stream<String> having(Cell.Trait trait) {
-    return data.backends().stream().filter(name -> data.has(name, trait));
+    return backends().stream().filter(name -> data.has(name, trait));
   }
 
   private static String about(Stream<String> backends, String sentence) {

@@ -41,7 +41,7 @@ record TableProblems(ReportData data, Summary summary) {
         && summary.readings().stream()
             .filter(one -> CitingRule.isTime(one.figure()))
             .filter(one -> data.meanings().isInPreview(one.figure()))
-            .noneMatch(one -> one.run().against(one.figure()).isEmpty());
+            .noneMatch(Reading::isCitable);
   }
 
   private boolean leftNoFigure(Problem problem) {

@@ -7,8 +7,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The charts of a report, in display order. The constants' names determine file names that earlier
- * releases have published.
+ * The charts of a report, in display order. The constants' names determine the names of the files
+ * in a bundle.
  */
 enum Topic {
   TOLERANCE("How many crashes does a cluster survive?", Setup.FAILURES),

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.engine.resume;
 
-import io.rvi.bench.result.Sha256;
+import io.rvi.bench.lab.internal.host.Digests;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -52,7 +52,7 @@ final class ClassPathDigest {
       }
       listing.append(checksums);
     }
-    return Sha256.of(listing.toString().getBytes(StandardCharsets.UTF_8));
+    return Digests.sha256(listing.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   /**

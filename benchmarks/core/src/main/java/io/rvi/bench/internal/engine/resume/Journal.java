@@ -3,6 +3,7 @@ package io.rvi.bench.internal.engine.resume;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.stored.Directories;
 import io.rvi.bench.internal.stored.Interruptions;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +40,6 @@ public final class Journal implements AutoCloseable {
    * adds a hash of the location that the path resolves to.
    */
   private static final int VERSION = 2;
-
-  private static final String INPUT = "config/input.yaml";
 
   private final JournalFile file;
   private final Start start;
@@ -81,15 +79,21 @@ public final class Journal implements AutoCloseable {
 
   /** Returns the path of the run's configuration file, whether or not the run had one. */
   public Path input() {
-    return Files.exists(input(bundle)) ? input(bundle) : bundle.resolve(INPUT);
+    return Files.exists(input(bundle))
+        ? input(bundle)
+        : bundle.resolve(Section.CONFIG.directory()).resolve(StoredSettings.INPUT);
   }
 
-  /** Keeps the configuration file beside the journal, if the bundle's copy has lost its paths. */
+  /**
+   * Keeps the configuration file beside the journal, because the bundle's copy lacks its paths and
+   * hosts. Only the owner may read it.
+   */
   public void keepInput(byte[] content) throws IOException {
-    if (!Arrays.equals(content, Files.readAllBytes(bundle.resolve(INPUT)))) {
-      Files.write(input(bundle), content, StandardOpenOption.CREATE, StandardOpenOption.SYNC);
-      Directories.syncParent(input(bundle));
-    }
+    // A temporary file is created with those permissions.
+    Path draft = Files.createTempFile(bundle.resolve("..").normalize(), "resume-", ".tmp");
+    Files.write(draft, content, StandardOpenOption.SYNC);
+    Files.move(draft, input(bundle));
+    Directories.syncParent(input(bundle));
   }
 
   private static JournalFile lock(Path bundle) throws IOException {
@@ -235,7 +239,7 @@ public final class Journal implements AutoCloseable {
     kept.check(bundle);
     String stored = Files.readString(bundle.resolve(RunFiles.PLAN));
     Plan plan = planned.withPredictions(RunFiles.plan(stored).predictions());
-    if (!Json.parse(run.withoutDirectories(RunFiles.write(plan))).equals(Json.parse(stored))) {
+    if (!Json.parse(StoredSettings.inJson(RunFiles.write(plan))).equals(Json.parse(stored))) {
       throw RunIdentity.refusal(RunIdentity.Kind.CONFIGURATION, "the options give another plan");
     }
     return plan;

@@ -4,10 +4,10 @@ import io.rvi.bench.internal.stored.Directories;
 import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.lab.internal.host.Digests;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Section;
-import io.rvi.bench.result.Sha256;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ final class KeptFiles {
       if (!hashes.containsKey(path) && !REWRITTEN.contains(path)) {
         // Sealing would otherwise change a file whose hash the journal already has.
         LocalPaths.redactFile(bundle.resolve(path));
-        added.put(path, Sha256.of(bundle.resolve(path)));
+        added.put(path, Digests.sha256(bundle.resolve(path)));
       }
     }
     sync(bundle, added.keySet());
@@ -74,7 +74,7 @@ final class KeptFiles {
     Set<String> present = list(bundle);
     for (Map.Entry<String, String> kept : hashes.entrySet()) {
       if (!present.contains(kept.getKey())
-          || !Sha256.of(bundle.resolve(kept.getKey())).equals(kept.getValue())) {
+          || !Digests.sha256(bundle.resolve(kept.getKey())).equals(kept.getValue())) {
         throw BundleException.damaged(
             "cannot resume "
                 + bundle

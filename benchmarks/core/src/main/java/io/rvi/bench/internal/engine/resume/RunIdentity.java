@@ -8,17 +8,17 @@ import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.engine.survey.Survey;
+import io.rvi.bench.internal.stored.LocalPaths;
 import io.rvi.bench.internal.stored.Places;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
+import io.rvi.bench.lab.internal.host.Digests;
 import io.rvi.bench.lab.internal.host.Linux;
 import io.rvi.bench.lab.internal.kubernetes.Pod;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.result.Environment;
-import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Sha256;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +76,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   }
 
   private static String hash(String value) {
-    return Sha256.of(("rvi " + value).getBytes(StandardCharsets.UTF_8));
+    return Digests.sha256(("rvi " + value).getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -90,7 +90,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     List<String> options = new ArrayList<>();
     parts.add(Part.hidden(Kind.BUILD, "the build of rvi", ClassPathDigest.get()));
     for (Assignment given : assignments(run).toList()) {
-      if (isHidden(given, run)) {
+      if (isHidden(given)) {
         parts.add(
             new Part(
                 Kind.CONFIGURATION, given.key(), hash(given.text()), true, place(given, home)));
@@ -129,7 +129,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
    */
   public static List<String> hiddenOptions(PlannedRun run) {
     return assignments(run)
-        .filter(given -> isSecret(given) || (isOption(given) && isHidden(given, run)))
+        .filter(given -> isSecret(given) || (isOption(given) && isHidden(given)))
         .map(given -> given.key() + "=" + (isSecret(given) ? Secrets.HIDDEN : given.text()))
         .toList();
   }
@@ -146,15 +146,14 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     return run.config().assignments().stream().filter(given -> !given.key().equals("output"));
   }
 
-  private static boolean isHidden(Assignment given, PlannedRun run) {
-    String json = Json.object().stringNode(given.text()).toString();
+  private static boolean isHidden(Assignment given) {
     return RunKeys.isPath(given.key())
-        || Secrets.isKey(given.key())
-        || !run.withoutDirectories(json).equals(json);
+        || !given.isShareable()
+        || !LocalPaths.redact(given.text()).equals(given.text());
   }
 
   /**
-   * Whether the user set a key outside the configuration file. The bundle keeps that file, so only
+   * Whether the user set a key outside the configuration file. The journal keeps that file, so only
    * the other keys must be given again.
    */
   private static boolean isOption(Assignment given) {

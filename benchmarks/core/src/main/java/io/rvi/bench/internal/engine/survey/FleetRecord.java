@@ -149,8 +149,8 @@ public record FleetRecord(
                 + " ("
                 + e.getMessage()
                 + (target.spec().pod() == null
-                    ? "); allow TCP ports from 10000 up, or give its data address as in hosts=name=10.0.0.5"
-                    : "); run rvi in a pod of the cluster, and let network policies admit TCP between these pods"),
+                    ? "); allow TCP ports from 10000 up between your machines, or give its data address as in hosts=name=10.0.0.5"
+                    : "); run rvi in a pod of the cluster, and let network policies such as network.yaml admit TCP from it and between the hosts"),
             e);
       }
     }

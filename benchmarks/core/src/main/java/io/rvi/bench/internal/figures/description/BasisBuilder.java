@@ -153,7 +153,7 @@ public final class BasisBuilder {
         ", ",
         cell.backend(),
         Figures.count(cell.replicas(), "replica", "replicas"),
-        Figures.flush(cell.flush()),
+        Figures.flush(cell.flushInEffect()),
         cell.recordBytes() + " B records");
   }
 

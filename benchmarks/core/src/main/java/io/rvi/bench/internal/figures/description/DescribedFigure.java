@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.figures.description;
 
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,6 +20,11 @@ public record DescribedFigure(
     if (meaning.isBlank()) {
       throw new IllegalArgumentException(figure.id() + " needs a sentence that says what it is");
     }
+  }
+
+  /** See {@link Measurement#storedWithout}. */
+  public List<Mark> unstoredMarks() {
+    return measurement.unstoredMarks;
   }
 
   /** Returns the figures without their descriptions. */

@@ -8,6 +8,7 @@ import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -43,6 +44,9 @@ public final class Measurement {
 
   /** The number of operations that the percentile is pooled over; 0 if it is not pooled. */
   long pooled;
+
+  /** See {@link #storedWithout}. */
+  List<Mark> unstoredMarks = List.of();
 
   /**
    * Whether the description of a figure's sample states how many trials contributed to the figure,
@@ -138,6 +142,15 @@ public final class Measurement {
   }
 
   /**
+   * Records the marks that the figure has today, but that the rules of its run did not store. They
+   * are shown, whereas {@code verify} expects the bundle to lack them.
+   */
+  public Measurement storedWithout(List<Mark> marks) {
+    unstoredMarks = marks;
+    return this;
+  }
+
+  /**
    * Records that this is a baseline. It ran on bare sockets, so the cell's problems do not apply to
    * it.
    */
@@ -165,8 +178,7 @@ public final class Measurement {
 
   /**
    * Records that the load was an open loop at the rate of {@code planned}, which is a part of the
-   * plan. Does nothing if {@code planned} is null, which can happen when the call comes through the
-   * released public API.
+   * plan. Does nothing if {@code planned} is null.
    */
   public <T> Measurement atRate(@Nullable T planned, ToDoubleFunction<T> perSecond) {
     return planned == null ? this : atRate(perSecond.applyAsDouble(planned));

@@ -2,17 +2,12 @@ package io.rvi.bench.internal.stored.legacy;
 
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
-import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,13 +22,6 @@ public final class LegacyProblems {
       List.of("PROMISE BROKEN", "VIOLATED", "FAILED", "NOT RUN");
   private static final List<String> EXPERIMENTS =
       List.of("outage", "rate", "slow", "detection", "deployment");
-
-  /**
-   * Matches a reason that is a mark on a cell, with an optional {@code rate} prefix and an optional
-   * explanation.
-   */
-  private static final Pattern MARK =
-      Pattern.compile("(?:rate, )?[a-z0-9-]+: ([A-Z][A-Z ]+[A-Z])(?:: .*)?");
 
   private LegacyProblems() {}
 
@@ -86,31 +74,5 @@ public final class LegacyProblems {
                 .map(name -> new Problem.Scope(name, cell, "", false))
                 .orElse(new Problem.Scope("", cell, where, false));
     return new Problem(severity, scope, mark, label, reason);
-  }
-
-  /**
-   * Builds the text for the released method {@code Standing.summary}. That method has no {@code
-   * Problem} objects, so it must work from the text of the reasons.
-   */
-  public static String summary(Validity validity, List<String> reasons) {
-    List<Matcher> marks = reasons.stream().map(MARK::matcher).filter(Matcher::matches).toList();
-    if (!reasons.isEmpty() && marks.size() == reasons.size()) {
-      return marks.stream()
-          .map(mark -> mark.group(1))
-          .distinct()
-          .sorted()
-          .collect(
-              Collectors.joining(
-                  ", ",
-                  validity + ": latencies and rates are approximate (",
-                  "); counts of crashes and losses are not touched by that"));
-    }
-    Map<String, Integer> counts = new LinkedHashMap<>();
-    reasons.forEach(
-        reason -> counts.merge(reason.replaceFirst("^\\S+: (?=[A-Z ]+$)", ""), 1, Integer::sum));
-    List<String> words = new ArrayList<>();
-    counts.forEach(
-        (reason, count) -> words.add(count == 1 ? reason : reason + " in " + count + " cells"));
-    return words.isEmpty() ? validity.toString() : validity + ": " + String.join("; ", words);
   }
 }

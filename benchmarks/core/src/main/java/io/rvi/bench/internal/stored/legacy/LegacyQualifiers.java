@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -67,13 +68,14 @@ public final class LegacyQualifiers {
   }
 
   /**
-   * Whether a figure comes from a method that later runs replaced. Until rules version 14, a
-   * follower's power loss raced with the leader's crash, so chance decided what was lost.
+   * Selects the figures whose method later runs replaced. Until rules version 14, a follower's
+   * power loss raced with the leader's crash, so chance decided what was lost.
    */
-  public static boolean isSuperseded(CitedFigure figure, Rules rules) {
-    return !rules.ordersFailures()
-        && figure.id().experiment().equals("durability")
-        && figure.id().metric().startsWith("acker-with-laggards.");
+  public static Predicate<CitedFigure> superseded(Rules rules) {
+    return figure ->
+        !rules.ordersFailures()
+            && figure.id().experiment().equals("durability")
+            && figure.id().metric().startsWith("acker-with-laggards.");
   }
 
   /** Extracts the marks and numbers from a sentence, in order. */

@@ -1,13 +1,31 @@
 package io.rvi.bench.internal.stored.meaning;
 
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Decides which figures may be cited. The same rule applies to runs and to JMH benchmarks. A count
- * needs only one trial. A time needs five measurements, on at least two clusters.
+ * Decides which figures of a run may be cited. Every table, chart, citation and review asks this
+ * rule, for runs and for JMH benchmarks alike. A count needs only one trial. A time needs five
+ * measurements on at least two clusters, warm JVMs of their own, spare CPU time, and all replicas.
+ *
+ * @param isSuperseded whether a figure comes from a method that later runs replaced
  */
-public final class CitingRule {
+public record CitingRule(
+    Meanings meanings,
+    Rules rules,
+    Qualifiers qualifiers,
+    boolean isInvalid,
+    Predicate<CitedFigure> isSuperseded) {
+
   /** The minimum number of repetitions, forks or trials for a time to be citable. */
   public static final int MEASUREMENTS_MIN = 5;
 
@@ -20,7 +38,91 @@ public final class CitingRule {
   /** The units of times, and of the rates and ratios that follow from them. */
   private static final Set<String> TIMES = Set.of("ns", "us", "ms", "s", "records/s", "ops/s", "x");
 
-  private CitingRule() {}
+  /** How a figure was measured, for a table that is printed before or without a bundle. */
+  public record Setup(boolean isInvalid, boolean isPreview, boolean isInOneJvm, boolean isCold) {}
+
+  /** Judges a figure of a bundle. */
+  public Citing judge(CitedFigure figure) {
+    Basis basis = meanings.basis(figure);
+    boolean isSpeed = figure.value() != null && basis.has(Basis.Trait.SPEED);
+    // Early bundles, and figures without marks of their own, have the marks as problems.
+    Set<Mark> marks = EnumSet.noneOf(Mark.class);
+    marks.addAll(figure.marks());
+    meanings.problems().stream()
+        .filter(problem -> problem.concerns(basis))
+        .flatMap(problem -> Stream.ofNullable(problem.mark()))
+        .forEach(marks::add);
+    boolean isInOneJvm =
+        basis.conditions().contains(Basis.ONE_JVM)
+            || marks.contains(Mark.ONE_JVM)
+            || qualifiers.marksOf(figure.id().cell()).contains(Mark.ONE_JVM);
+    boolean hasColdJvms = qualifiers.coldJvms();
+    Set<Uncitable> reasons =
+        reasons(
+            figure,
+            marks,
+            new Setup(isInvalid, isPreview(figure, basis), isInOneJvm, isSpeed && hasColdJvms));
+    if (isSpeed && !hasColdJvms && !rules.marksFigures()) {
+      reasons.add(Uncitable.UNVERIFIED_WARM_UP);
+    }
+    if (isSuperseded.test(figure)) {
+      reasons.add(Uncitable.SUPERSEDED);
+    }
+    return citing(figure, reasons, meanings.caveats(figure, one -> !isStated(one, reasons)));
+  }
+
+  /** Judges a figure that is in no bundle. */
+  public static Citing judge(CitedFigure figure, Setup setup) {
+    return citing(figure, reasons(figure, figure.marks(), setup), List.of());
+  }
+
+  /** Returns why a table shows no number for a time with these marks, or empty if it does. */
+  public static Optional<Uncitable> withholding(Collection<Mark> marks) {
+    return Stream.of(Uncitable.values())
+        .filter(reason -> reason.withholds() && marks.stream().anyMatch(reason::standsFor))
+        .findFirst();
+  }
+
+  private static Set<Uncitable> reasons(CitedFigure figure, Collection<Mark> marks, Setup setup) {
+    boolean isTime = isTime(figure);
+    // A count is never withheld, because it may be one of lost records. A marked percentage is a
+    // share of a time. A sweep's sustained rate is never marked as starved, because the sweep looks
+    // for the rate at which the CPUs run out.
+    boolean followsTimes = isTime || (figure.value() != null && figure.unit().equals("%"));
+    Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);
+    for (Uncitable reason : Uncitable.values()) {
+      boolean applies =
+          switch (reason) {
+            case INVALID_RUN -> setup.isInvalid();
+            case REPLICA_DROPPED, CPU_STARVED ->
+                followsTimes && marks.stream().anyMatch(reason::standsFor);
+            case PREVIEW -> isTime && setup.isPreview();
+            case ONE_JVM -> isTime && setup.isInOneJvm();
+            case COLD_JVMS -> setup.isCold();
+            // Only bundles of earlier rules have these.
+            case SUPERSEDED, UNVERIFIED_WARM_UP -> false;
+          };
+      if (applies) {
+        reasons.add(reason);
+      }
+    }
+    return reasons;
+  }
+
+  private static boolean isStated(Problem problem, Set<Uncitable> reasons) {
+    return reasons.stream().anyMatch(reason -> reason.standsFor(problem.mark()))
+        || (reasons.contains(Uncitable.PREVIEW) && Problem.onlyPreview(List.of(problem)));
+  }
+
+  private static Citing citing(CitedFigure figure, Set<Uncitable> reasons, List<String> caveats) {
+    List<String> stated = reasons.stream().map(Uncitable::label).toList();
+    return new Citing(
+        Collections.unmodifiableSet(reasons),
+        figure.marks().stream()
+            .filter(mark -> reasons.stream().noneMatch(reason -> reason.standsFor(mark)))
+            .toList(),
+        caveats.stream().filter(caveat -> !stated.contains(caveat)).toList());
+  }
 
   /** Whether a sample is large enough to cite a time, and to give it an interval. */
   public static boolean isEnough(long measurements, long clusters) {
@@ -36,7 +138,7 @@ public final class CitingRule {
    * Whether a figure is a time with too small a sample. Measurements of an existing cluster are
    * exempt, because they can never cover more than that one cluster.
    */
-  public static boolean isPreview(CitedFigure figure, Basis basis) {
+  private static boolean isPreview(CitedFigure figure, Basis basis) {
     Sample sample = basis.sample();
     if (sample == null || !isTime(figure) || figure.id().experiment().equals("attach")) {
       return false;

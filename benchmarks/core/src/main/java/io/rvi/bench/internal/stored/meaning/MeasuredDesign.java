@@ -19,8 +19,8 @@ public record MeasuredDesign(
     OptionalInt minIsr,
     int recordBytes) {
   /** Returns the baseline that acknowledges by this design's rule. */
-  public MeasuredDesign baseline() {
-    return new MeasuredDesign(null, waitsForAll, replicas, flush, OptionalInt.empty(), recordBytes);
+  public MeasuredDesign baseline(Flush syncs) {
+    return new MeasuredDesign(null, waitsForAll, replicas, syncs, OptionalInt.empty(), recordBytes);
   }
 
   /** Returns a copy that does not state its min ISR. */

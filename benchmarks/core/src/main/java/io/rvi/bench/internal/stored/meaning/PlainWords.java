@@ -35,9 +35,6 @@ public final class PlainWords {
 
   private static final String ELSEWHERE = " in another cell";
 
-  /** A plan's warning about work that it left out, which may end in advice after a semicolon. */
-  private static final Pattern SKIP = Pattern.compile("^([\\w-]+) skips ([^;]+?: [^;]+)(; .*)?$");
-
   private PlainWords() {}
 
   /** Says what a mark means for the figure that has it. */
@@ -89,13 +86,5 @@ public final class PlainWords {
 
   private static Optional<Mark> mark(String label) {
     return Stream.of(Mark.values()).filter(one -> one.label().equals(label)).findFirst();
-  }
-
-  /** Words a plan's warning for the reader of the results, who cannot follow its advice. */
-  public static String ofWarning(String warning) {
-    return SKIP.matcher(warning)
-        .replaceFirst("$1 was not run with $2")
-        .replaceFirst("with flush=group: (Kafka has no group commit)", "with fsync, because $1")
-        .replaceFirst(": min.insync.replicas: (\\d+) exceeds .*, so", " at min ISR $1, because");
   }
 }

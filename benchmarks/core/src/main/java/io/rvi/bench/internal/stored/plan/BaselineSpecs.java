@@ -36,7 +36,7 @@ public final class BaselineSpecs {
   public static final String OWN_JITTER = "this ratio follows from this setup's own jitter";
 
   /**
-   * The highest rate of a baseline beside a long load. The baseline does not batch, so on two cores
+   * The highest rate of a baseline beside a long load. Its client does not batch, so on two cores
    * it misses rates that the backends sustain for hours.
    */
   private static final int LONG_LOAD_RATE_MAX = 5_000;

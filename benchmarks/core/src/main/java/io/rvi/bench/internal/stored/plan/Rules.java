@@ -150,6 +150,13 @@ public record Rules(int version) {
   }
 
   /**
+   * Whether the pooled p99s of pauses and of consumers are stored with only the marks of a median.
+   */
+  public boolean understatesPooledMarks() {
+    return version < 20;
+  }
+
+  /**
    * Whether a rate sweep counts as a preview based on its own number of clusters, instead of the
    * run's number of repetitions.
    */
@@ -296,6 +303,11 @@ public record Rules(int version) {
    */
   public boolean countsMarkedForks() {
     return version >= 19;
+  }
+
+  /** Whether nodes may be halted in a plan with disk-loss trials, instead of being killed. */
+  public boolean losesDisksOfHaltedNodes() {
+    return version >= 20;
   }
 
   /** Whether a trial that is void before its fault is replaced. */

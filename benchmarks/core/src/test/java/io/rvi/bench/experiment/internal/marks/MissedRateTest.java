@@ -63,6 +63,15 @@ final class MissedRateTest {
         false,
         0,
         new OutcomeCounts(Map.of()),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 }

@@ -27,6 +27,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +42,7 @@ final class SliceMarksTest {
    * The raw files of a run of the {@code standard} preset on a shared host. It has ten repetitions
    * of 20 warm cells, each measured in nine rounds.
    */
-  private static final Path RECORDED = Checkout.bundle("20261226T083233Z-a03e4f2d").resolve("raw");
+  private static final String RECORDED = "20261226T083233Z-a03e4f2d";
 
   private static final long LEAD_IN_NS = 630_000_000;
   private static final int RUNS = 400;
@@ -72,6 +73,7 @@ final class SliceMarksTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldMarkUnderFivePercentOfRecordedWarmLoads() throws IOException {
     Random random = new Random(43);
     List<Boolean> marked = new ArrayList<>();
@@ -79,7 +81,9 @@ final class SliceMarksTest {
       List<Slices> repetitions = new ArrayList<>();
       for (int fork = 0; fork < 10; fork++) {
         repetitions.add(
-            recordedLoad(RECORDED.resolve(RunData.place(cell, fork) + "latency.csv.gz")));
+            recordedLoad(
+                Checkout.bundle(RECORDED)
+                    .resolve("raw/" + RunData.place(cell, fork) + "latency.csv.gz")));
       }
       for (int draw = 0; draw < 50; draw++) {
         Collections.shuffle(repetitions, random);
@@ -95,13 +99,16 @@ final class SliceMarksTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
+  @Tag("slow")
   void shouldMarkRecordedWarmUpCurves(String backend) throws IOException {
     List<Slices> curves = new ArrayList<>();
     for (int fork = 0; fork < 6; fork++) {
       String cell = backend + "-n5-" + ((fork + 1) / 2 % 2 == 0 ? "none" : "group") + "-1024";
       List<WarmUpCurve.Window> windows =
           RunFiles.read(
-                  Files.readString(RECORDED.resolve(RunData.place(cell, fork) + "warm-up.json")),
+                  Files.readString(
+                      Checkout.bundle(RECORDED)
+                          .resolve("raw/" + RunData.place(cell, fork) + "warm-up.json")),
                   WarmUpCurve.class)
               .windows();
       curves.add(

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.lab.Topology;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +21,7 @@ final class RateGroupsTest {
     Cell cell = new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
     Shape shape = new Shape(200, length, Duration.ZERO, Duration.ZERO, length, 0);
     RatePlan rate = new RatePlan(List.of(cell), List.of(2_000), length, length, length, 0, 1);
-    return Plan.ofAll("test", 1, 1, shape, List.of(), new Plan.Trials(null, null, null, rate));
+    return Planner.plan("test", 1, 1, shape, List.of(), new Plan.Trials(null, null, null, rate));
   }
 
   @Test
@@ -28,7 +30,7 @@ final class RateGroupsTest {
 
     assertThat(RateGroups.size(brief, 10_000)).isEqualTo(1);
     assertThat(RateGroups.size(brief, 12_000)).as("24,000 appends in 3,000 groups").isEqualTo(8);
-    assertThat(RateGroups.size(brief.withRules(8), 12_000)).isEqualTo(1);
+    assertThat(RateGroups.size(Plans.withRules(brief, 8), 12_000)).isEqualTo(1);
     assertThat(RateGroups.size(sweep(Duration.ofMinutes(1)), 60_000))
         .as("1,200 groups per second")
         .isEqualTo(50);

@@ -2,6 +2,8 @@ package io.rvi.bench.internal.experiments.deployment;
 
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.WorkloadKeys;
@@ -148,7 +150,7 @@ public final class DeploymentExperiment implements Experiment {
   private static void checkResolution(RunConfig config, String backend) {
     Duration detection = config.settingsOf(backend).get(CommonSettings.FAILURE_DETECTION);
     double least = 2 * config.value(WorkloadKeys.PARTITIONS) / Estimates.seconds(detection);
-    if (config.load().ratePerSecond() < least) {
+    if (config.value(RunKeys.RATE_PER_SECOND) < least) {
       throw config.refusal(
           WorkloadKeys.PARTITIONS,
           "to see a stall, each partition needs two appends per failureDetection; raise ratePerSecond to "
@@ -161,7 +163,7 @@ public final class DeploymentExperiment implements Experiment {
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     DeploymentPlan plan = parameters(draft);
-    Shape shape = sliced(draft.shape(config.load().duration()));
+    Shape shape = sliced(draft.shape(config.value(RunKeys.DURATION)));
     draft.parameters(RunFiles.write(plan));
     for (List<Cell> cells : Groups.by(draft.atEverySize(cells(draft)), Cell::recordBytes)) {
       plan(draft, new ArrayList<>(cells), shape, plan);
@@ -213,7 +215,7 @@ public final class DeploymentExperiment implements Experiment {
     } else if (!config.ownsZooKeeper()) {
       draft.note("deployment leaves the external ZooKeeper out of its zones, delays and traffic");
     }
-    if (config.topology().isRemote() && config.load().linkDelay().isEmpty()) {
+    if (config.topology().isRemote() && CellKeys.linkDelay(config).isEmpty()) {
       draft.note(
           "deployment does not count traffic over real links: its proxies would add latency");
     }
@@ -233,7 +235,7 @@ public final class DeploymentExperiment implements Experiment {
             .filter(point -> !draft.skips(point.backend(), DeploymentPlan.NAME, Feature.PLACEMENT))
             .toList();
     List<Cell> cells = new ArrayList<>();
-    for (Grid.Point point : FlushChoices.among(draft.config(), points)) {
+    for (Grid.Point point : points) {
       if (point.replicas() == 1) {
         draft.note("deployment skips one replica: it has no zones to compare");
       } else {

@@ -198,13 +198,13 @@ public final class DeploymentFigures {
     if (all.isEmpty()) {
       return Figure.missing("ms", "not measured");
     }
-    List<Mark> marks = Mark.ofMedian(all.stream().map(Paused::marks).toList());
+    List<List<Mark>> marks = all.stream().map(Paused::marks).toList();
     Duration deadline = CellSettings.deadline(cell);
     List<OperationTimes> times = all.stream().map(Paused::times).toList();
     if (pooledPauses(partitions) > 0) {
       return PooledPercentile.ofTimes(
               P99, times.stream().map(OperationTimes::slowest).toList(), deadline, figures)
-          .withMarks(marks);
+          .withMarks(Mark.ofPooled(marks));
     }
     for (OperationTimes one : times) {
       if (!SampleSize.carries(P99, one.intended())) {
@@ -219,7 +219,17 @@ public final class DeploymentFigures {
     return (times.stream().anyMatch(one -> one.isAmongFailed(P99))
             ? Figure.atLeast(Objects.requireNonNull(median.value()), "ms", times.size())
             : median)
-        .withMarks(marks);
+        .withMarks(Mark.ofMedian(marks));
+  }
+
+  /** Returns the marks of {@link #pausedP99} that a bundle of earlier rules does not store. */
+  List<Mark> unstoredMarks(Function<Victim, List<Integer>> partitions) {
+    if (!rules.understatesPooledMarks() || pooledPauses(partitions) == 0) {
+      return List.of();
+    }
+    List<List<Mark>> each = paused(partitions).stream().map(Paused::marks).toList();
+    List<Mark> stored = Mark.ofMedian(each);
+    return Mark.ofPooled(each).stream().filter(mark -> !stored.contains(mark)).toList();
   }
 
   /**

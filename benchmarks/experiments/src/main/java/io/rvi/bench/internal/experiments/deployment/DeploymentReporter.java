@@ -51,12 +51,18 @@ public final class DeploymentReporter implements ExperimentReport {
         .cite("append.p99")
         .means("The p99 of append latency without a disturbance.");
     c.show("paused p99", row -> row.pausedP99(Victim::followed))
-        .measured((row, how) -> how.pooledOver(row.pooledPauses(Victim::followed)))
+        .measured(
+            (row, how) ->
+                how.pooledOver(row.pooledPauses(Victim::followed))
+                    .storedWithout(row.unstoredMarks(Victim::followed)))
         .cite("pauses.followed.p99")
         .means(
             "The p99 of append latency while a node pauses again and again, only on the partitions that it follows.");
     c.show("paused p99, all", row -> row.pausedP99(Victim::partitions))
-        .measured((row, how) -> how.pooledOver(row.pooledPauses(Victim::partitions)))
+        .measured(
+            (row, how) ->
+                how.pooledOver(row.pooledPauses(Victim::partitions))
+                    .storedWithout(row.unstoredMarks(Victim::partitions)))
         .cite("pauses.all.p99")
         .means(
             "The p99 of append latency while a node pauses again and again, on all of its partitions.");

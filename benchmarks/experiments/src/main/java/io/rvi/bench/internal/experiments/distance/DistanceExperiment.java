@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.distance;
 
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
@@ -162,7 +163,7 @@ public final class DistanceExperiment implements Experiment {
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     List<Cell> cells = new ArrayList<>();
-    for (Grid.Point point : draft.deployedPoints()) {
+    for (Grid.Point point : draft.points()) {
       if (point.replicas() == 1) {
         draft.note("distance skips one replica: it has no links");
       } else if (!draft.skips(point.backend(), name(), Feature.LINK_FAULTS)) {
@@ -170,7 +171,8 @@ public final class DistanceExperiment implements Experiment {
       }
     }
     List<Distance> distances = Distance.selected(config.value(ROUND_TRIPS), config.value(FOLLOWER));
-    Map<Distance, Shape> shapes = shapes(distances, cells, draft.shape(config.load().duration()));
+    Map<Distance, Shape> shapes =
+        shapes(distances, cells, draft.shape(config.value(RunKeys.DURATION)));
     Random order = new Random(config.seed());
     for (int fork = 0; fork < config.repetitions(); fork++) {
       for (List<Cell> group :
@@ -211,7 +213,7 @@ public final class DistanceExperiment implements Experiment {
         cell.declaration().protocol() == ReplicationProtocol.MAJORITY && cell.replicas() > 2;
     double awaitedMs =
         longestMs(distances.stream().filter(one -> one.delaysAll() || !hidesOneFollower).toList());
-    double rate = draft.config().load().ratePerSecond();
+    double rate = draft.config().value(RunKeys.RATE_PER_SECOND);
     Cell matched = MatchedWindows.of(cell, MatchedWindows.inFlight(List.of(cell), rate, awaitedMs));
     if (MatchedWindows.haveSameWindows(cell, matched)) {
       draft.note(cell.backend() + " skips matched windows: its own are already as wide");

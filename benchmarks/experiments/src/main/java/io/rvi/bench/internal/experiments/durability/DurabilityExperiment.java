@@ -1,8 +1,9 @@
 package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
@@ -64,7 +65,7 @@ public final class DurabilityExperiment implements Experiment {
       new Setting<>(
           "durabilityEvents",
           KeyChecks.listOf(SettingType.NAME),
-          ExperimentChoice.EVERY_EVENT,
+          KeyChecks.EVERY_EVENT,
           "The durability events to run: every, or any of follower, leader, ack-set, all,"
               + " acker-with-laggards, acker-last, last-standing, unclean-election and truncation.",
           KeyChecks::validateList);
@@ -126,7 +127,7 @@ public final class DurabilityExperiment implements Experiment {
 
   @Override
   public Set<String> borrowedKeys() {
-    return Set.of("minInSync");
+    return Set.of("minInSync", FlushChoices.KEY.key());
   }
 
   @Override
@@ -136,13 +137,29 @@ public final class DurabilityExperiment implements Experiment {
 
   @Override
   public void plan(PlanDraft draft) {
-    ExperimentChoice.Durability chosen = draft.config().experiments().durability();
+    RunConfig config = draft.config();
     List<DurabilityEvent> events = events(draft);
     if (events.isEmpty()) {
       return;
     }
     List<Cell> cells = new ArrayList<>();
-    chosen.flushes().forEach(flush -> cells.addAll(draft.designs(chosen.replicas(), flush)));
+    // By default, Raft runs without fsync too, because these trials show why it needs fsync.
+    Grid grid =
+        new Grid(
+            draft.config().grid().backends(),
+            config.value(REPLICAS),
+            config.value(FLUSH),
+            config.value(REPLICAS));
+    List<Grid.Point> points = FlushChoices.amongUsers(draft.config(), grid.points());
+    for (Flush flush : config.value(FLUSH)) {
+      List<String> backends =
+          points.stream()
+              .filter(one -> one.flush() == flush)
+              .map(Grid.Point::backend)
+              .distinct()
+              .toList();
+      cells.addAll(draft.designs(backends, config.value(REPLICAS), flush));
+    }
     cells.removeIf(
         cell -> draft.skips(cell.backend(), name(), BackendSupport::lacksOfflineReading));
     for (Cell cell : cells) {
@@ -165,7 +182,11 @@ public final class DurabilityExperiment implements Experiment {
                             event -> event.appliesTo(cell) && WriteBacks.matter(cell, event)));
     DurabilityPlan own =
         new DurabilityPlan(
-            cells, events, chosen.trials(), DURABILITY_RECORDS, waits ? writeBack(draft) : null);
+            cells,
+            events,
+            config.value(TRIALS),
+            DURABILITY_RECORDS,
+            waits ? writeBack(draft) : null);
     draft.trials(all -> new Plan.Trials(all.outages(), own, all.slow(), all.rate()));
   }
 
@@ -189,7 +210,7 @@ public final class DurabilityExperiment implements Experiment {
     List<DurabilityEvent> chosen =
         KeyChecks.named(
             EVENTS.key(),
-            config.experiments().durability().events(),
+            config.value(EVENTS),
             List.of(DurabilityEvent.values()),
             DurabilityEvent::label);
     if (config.origin(Experiments.KEY).isUsers() || config.origin(EVENTS).isUsers()) {

@@ -38,6 +38,7 @@ import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.NodeStatus;
@@ -483,7 +484,7 @@ final class DurabilityTrial {
 
   private void remark(String words) {
     if (!words.isEmpty()) {
-      remarks.add(words);
+      remarks.add(Fleet.redact(words));
     }
   }
 }

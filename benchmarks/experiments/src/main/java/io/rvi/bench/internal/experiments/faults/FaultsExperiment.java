@@ -6,6 +6,7 @@ import io.rvi.bench.campaign.FaultStep;
 import io.rvi.bench.campaign.FaultTrialPlan;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
@@ -26,7 +27,6 @@ import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.report.FaultFiles;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
-import io.rvi.spi.SettingType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class FaultsExperiment implements Experiment {
   public static final Setting<String> FAULTS =
       Setting.of(
           "faults",
-          SettingType.TEXT,
+          KeyChecks.grammar("a list of faults"),
           "[]",
           "Faults to inject under load, as a YAML list: [{fault: kill, at: 2s, for: 3s,"
               + " aim: leader}].");
@@ -136,7 +136,11 @@ public final class FaultsExperiment implements Experiment {
                       + "; change the fault or leave out that backend, replica count or topology");
             });
     return new FaultTrialPlan(
-        cluster, faults, config.faultLoad(), config.load().ratePerSecond(), cell.recordBytes());
+        cluster,
+        faults,
+        config.faultLoad(),
+        config.value(RunKeys.RATE_PER_SECOND),
+        cell.recordBytes());
   }
 
   private static String run(TrialContext trial, Plan.Extra extra, FaultStep step)

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.jmh;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.result.Sha256;
+import io.rvi.bench.lab.internal.host.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +29,9 @@ public record Combination(
 
   /** The parameter for the flush class. A paired benchmark also accepts a list of classes. */
   public static final String FLUSH = "flush";
+
+  /** The parameter that selects which flush classes each backend of a paired benchmark runs. */
+  public static final String DEPLOYMENTS = "deployments";
 
   /** Parameters that say where files are, and not what is measured. */
   public static final Set<String> LOCATIONS = Set.of("dataDir", "rawDir", "hostsFile");
@@ -61,7 +64,7 @@ public record Combination(
   }
 
   static String digest(String text) {
-    return Sha256.of(text.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
+    return Digests.sha256(text.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
   }
 
   /** Whether an entry of JMH's JSON is a result of this combination. */

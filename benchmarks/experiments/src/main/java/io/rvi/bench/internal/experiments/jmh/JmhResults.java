@@ -37,6 +37,7 @@ public final class JmhResults {
           "backend",
           "replicas",
           Combination.FLUSH,
+          Combination.DEPLOYMENTS,
           "recordBytes",
           Combination.BACKENDS,
           Combination.REPLICA_COUNTS);

@@ -7,7 +7,6 @@ import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.CitedFigure;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -34,27 +33,15 @@ record Score(
     return Figures.cite(JMH + "/" + cell.name() + "/" + metric, figure);
   }
 
-  /**
-   * Returns the reasons why this score must not be cited. The rules are the same as those that
-   * {@code Caveats} applies to a bundle.
-   */
+  /** Returns the reasons why this score must not be cited. */
   Set<Uncitable> against(boolean isInvalid, boolean isCold) {
-    Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);
-    if (isInvalid) {
-      reasons.add(Uncitable.INVALID_RUN);
-    }
-    if (!CitingRule.isTime(cited())) {
-      return reasons;
-    }
-    if (!CitingRule.isEnough(figure.forks(), entry.forks())) {
-      reasons.add(Uncitable.PREVIEW);
-    }
-    if (cell.topology() == Topology.EMBEDDED) {
-      reasons.add(Uncitable.ONE_JVM);
-    }
-    if (isCold && main.kind().isUnderLoad()) {
-      reasons.add(Uncitable.COLD_JVMS);
-    }
-    return reasons;
+    return CitingRule.judge(
+            cited(),
+            new CitingRule.Setup(
+                isInvalid,
+                !CitingRule.isEnough(figure.forks(), entry.forks()),
+                cell.topology() == Topology.EMBEDDED,
+                isCold && main.kind().isUnderLoad() && CitingRule.isTime(cited())))
+        .reasons();
   }
 }

@@ -1,10 +1,11 @@
 package io.rvi.bench.internal.experiments.latency;
 
-import io.rvi.bench.config.ExperimentChoice;
-import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.internal.CellKeys;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.WorkloadKeys;
@@ -61,15 +62,6 @@ public final class LatencyExperiment implements Experiment {
               + " replicas.",
           LatencyExperiment::validateReplicas);
 
-  public static final Setting<Integer> REPETITIONS =
-      KeyChecks.range(
-          "latencyRepetitions",
-          0,
-          0,
-          100,
-          "How often the latency experiment is repeated. The rate sweep is repeated at least as"
-              + " often. 0 uses the value of repetitions. A confidence interval needs at least 5.");
-
   public static final Setting<Integer> ROUNDS =
       KeyChecks.range(
           "latencyRounds",
@@ -96,35 +88,6 @@ public final class LatencyExperiment implements Experiment {
           20_000,
           "A second, higher append rate at which the latency experiment measures the same"
               + " clusters, for the same duration. 0 skips it.");
-
-  /** The names of the constants of {@code io.rvi.bench.experiment.Workload.Rhythm}. */
-  private static final Set<String> RHYTHMS = Set.of("constant", "poisson", "bursts");
-
-  public static final Setting<String> ARRIVALS =
-      new Setting<>(
-          "arrivals",
-          SettingType.NAME,
-          "constant",
-          "How appends are spaced in the latency experiment: constant, poisson, or bursts of ten"
-              + " at once. The mean rate is the same for all three.",
-          value -> RHYTHMS.contains(value) ? "" : "must be constant, poisson or bursts");
-
-  public static final Setting<Duration> SATURATION =
-      new Setting<>(
-          "saturation",
-          SettingType.DURATION,
-          "4s",
-          "How long the load that measures burst throughput runs at full speed. 0ms skips it.",
-          value -> value.toHours() >= 1 ? "must be below 1h" : "");
-
-  public static final Setting<String> LINK_DELAY =
-      new Setting<>(
-          "linkDelay",
-          SettingType.TEXT,
-          "0ms",
-          "One-way delay between nodes in the latency and deployment experiments, such as 2ms,"
-              + " uniform(1ms, 5ms) or lognormal(10ms, 0.6).",
-          LatencyExperiment::validateDelay);
 
   /**
    * The failure detection time must be at least this many times the mean round-trip time that
@@ -163,15 +126,20 @@ public final class LatencyExperiment implements Experiment {
   @Override
   public List<Setting<?>> keys() {
     return List.of(
-        SATURATION,
-        LINK_DELAY,
+        CellKeys.SATURATION,
+        CellKeys.LINK_DELAY,
         REPLICAS,
-        REPETITIONS,
+        CellKeys.LATENCY_REPETITIONS,
         ROUNDS,
         BASELINE,
         HIGH_RATE,
         OneJvm.KEY,
-        ARRIVALS);
+        CellKeys.ARRIVALS);
+  }
+
+  @Override
+  public Set<String> borrowedKeys() {
+    return Set.of(FlushChoices.KEY.key());
   }
 
   private static String validateReplicas(List<String> values) {
@@ -181,15 +149,13 @@ public final class LatencyExperiment implements Experiment {
     return areKnown ? KeyChecks.validateList(values) : "must be numbers from 1 to 9, or every";
   }
 
-  private static String validateDelay(String text) {
-    try {
-      return Delay.parse(text) instanceof Delay.Recorded
-          ? "does not accept recorded delays, because a bundle must be verifiable without"
-              + " external files"
-          : "";
-    } catch (IllegalArgumentException e) {
-      return "is not a valid delay: " + e.getMessage();
-    }
+  /** The run's replica counts that {@link #REPLICAS} names. An empty list means every count. */
+  private static List<Integer> counts(RunConfig config) {
+    return config.value(REPLICAS).stream()
+        .filter(text -> !text.equals(EVERY))
+        .map(text -> Integer.parseInt(text.strip()))
+        .filter(config.grid().replicas()::contains)
+        .toList();
   }
 
   @Override
@@ -200,19 +166,19 @@ public final class LatencyExperiment implements Experiment {
             .map(Integer::valueOf)
             .toList();
     KeyChecks.requireAmongReplicas(config, REPLICAS, counts);
-    boolean selected = config.experiments().has(ExperimentKind.LATENCY);
+    boolean selected = config.value(Experiments.KEY).contains(name());
     boolean delayed =
         Experiments.all().stream()
             .anyMatch(
                 one -> one.delaysLinks() && config.value(Experiments.KEY).contains(one.name()));
-    if (config.load().linkDelay().isPresent() && !delayed) {
+    if (CellKeys.linkDelay(config).isPresent() && !delayed) {
       throw config.refusal(
-          LINK_DELAY,
+          CellKeys.LINK_DELAY,
           "only cells of experiment latency or deployment have delayed links; add one or drop the key");
     }
-    if (!config.load().arrivals().equals("constant") && !selected) {
+    if (!config.value(CellKeys.ARRIVALS).equals("constant") && !selected) {
       throw config.refusal(
-          ARRIVALS,
+          CellKeys.ARRIVALS,
           "only the experiment latency supports arrivals other than constant; add it, or remove the key");
     }
     config.grid().backends().forEach(name -> checkDelay(config, name));
@@ -235,13 +201,13 @@ public final class LatencyExperiment implements Experiment {
       throw config.refusal(
           HIGH_RATE,
           "must exceed ratePerSecond, "
-              + config.load().ratePerSecond()
+              + config.value(RunKeys.RATE_PER_SECOND)
               + "; raise it or set it to 0");
     }
   }
 
   private static boolean hasHighRate(RunConfig config) {
-    return config.value(HIGH_RATE) > config.load().ratePerSecond();
+    return config.value(HIGH_RATE) > config.value(RunKeys.RATE_PER_SECOND);
   }
 
   /**
@@ -252,10 +218,10 @@ public final class LatencyExperiment implements Experiment {
     Duration most =
         config.settingsOf(name).get(CommonSettings.FAILURE_DETECTION).dividedBy(TRIPS_A_DETECTION);
     double meanNs =
-        config.load().linkDelay().map(text -> 2 * Delay.parse(text).meanNs()).orElse(0.0);
+        CellKeys.linkDelay(config).map(text -> 2 * Delay.parse(text).meanNs()).orElse(0.0);
     if (meanNs > most.toNanos()) {
       throw config.refusal(
-          LINK_DELAY,
+          CellKeys.LINK_DELAY,
           String.format(
               Locale.ROOT,
               "the mean round trip of %.1f ms exceeds a quarter of failureDetection of %s, %d ms;"
@@ -269,11 +235,10 @@ public final class LatencyExperiment implements Experiment {
   @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
-    ExperimentChoice.Latency chosen = config.experiments().latency();
     if (!WorkloadKeys.layout(config).equals(Workload.Layout.SINGLE)) {
       draft.note("latency gets no baseline, prediction or claim: each " + Layouts.SINGLE_ONLY);
     }
-    if (config.load().ratePerSecond() > Loads.RECORDED_RATE_MAX) {
+    if (config.value(RunKeys.RATE_PER_SECOND) > Loads.RECORDED_RATE_MAX) {
       draft.note(
           "latency gets no baseline, which sends single appends, above a ratePerSecond of "
               + Loads.RECORDED_RATE_MAX);
@@ -283,14 +248,17 @@ public final class LatencyExperiment implements Experiment {
           "latency skips the preset's highRatePerSecond, which does not exceed ratePerSecond");
     }
     for (Grid.Point point : draft.points()) {
-      if (config.load().linkDelay().isEmpty()
+      if (CellKeys.linkDelay(config).isEmpty()
           || !draft.skips(point.backend(), "latency with linkDelay", Feature.LINK_FAULTS)) {
         draft.grid(point, draft.swept(point));
       }
     }
     List<String> backends = draft.grid().stream().map(Cell::backend).toList();
     List<String> plain = draft.grid().stream().map(Cell::name).toList();
-    int forks = chosen.repetitions() == 0 ? config.repetitions() : chosen.repetitions();
+    int own = config.value(CellKeys.LATENCY_REPETITIONS);
+    int forks = own == 0 ? config.repetitions() : own;
+    List<Integer> counts = counts(config);
+    boolean isOfAll = counts.isEmpty() && own == 0;
     draft.load(
         rounds(config),
         cells -> {
@@ -298,14 +266,17 @@ public final class LatencyExperiment implements Experiment {
           // min.insync.replicas. That setting does not change which replicas an append waits for.
           List<String> names =
               cells.stream()
-                  .filter(cell -> backends.contains(cell.backend()) && chosen.has(cell.replicas()))
+                  .filter(
+                      cell ->
+                          backends.contains(cell.backend())
+                              && (counts.isEmpty() || counts.contains(cell.replicas())))
                   .map(Cell::name)
-                  .filter(name -> chosen.isOfAll() || plain.contains(name))
+                  .filter(name -> isOfAll || plain.contains(name))
                   .toList();
           Boolean oneJvm = config.value(OneJvm.KEY) ? true : null;
           Boolean halts = (oneJvm != null && config.preset() == Preset.BRIEF) ? true : null;
           Integer highRate = hasHighRate(config) ? config.value(HIGH_RATE) : null;
-          boolean isUsual = chosen.isOfAll() && names.size() == cells.size();
+          boolean isUsual = isOfAll && names.size() == cells.size();
           Boolean skipsBaselines = config.value(BASELINE) ? null : true;
           return isUsual && oneJvm == null && highRate == null && skipsBaselines == null
               ? Optional.empty()
@@ -318,12 +289,13 @@ public final class LatencyExperiment implements Experiment {
     if (config.origin(ROUNDS).isUsers()) {
       return config.value(ROUNDS);
     }
-    double appends = config.load().ratePerSecond() * Estimates.seconds(config.load().duration());
+    double appends =
+        config.value(RunKeys.RATE_PER_SECOND) * Estimates.seconds(config.value(RunKeys.DURATION));
     return Slicing.rounds(
         config.value(ROUNDS),
         appends,
-        config.load().warmup(),
-        config.load().linkDelay().map(Delay::parse));
+        config.value(RunKeys.WARMUP),
+        CellKeys.linkDelay(config).map(Delay::parse));
   }
 
   @Override

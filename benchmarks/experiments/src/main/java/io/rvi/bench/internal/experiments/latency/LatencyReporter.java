@@ -44,16 +44,8 @@ public final class LatencyReporter implements ExperimentReport {
 
   private static final String NOISY = "noisy repetitions";
 
-  /**
-   * Returns the figures of a row of the decision table.
-   *
-   * @param isNoisy tests whether a percentile, named like {@code p50}, is noisy
-   */
-  public static List<DescribedFigure> rowFigures(Row row, Predicate<String> isNoisy) {
-    return rowFigures(row, isNoisy, 0);
-  }
-
-  private static List<DescribedFigure> rowFigures(Row row, Predicate<String> isNoisy, long pooled) {
+  /** Returns the citable figures of a row's load. */
+  public static List<DescribedFigure> rowFigures(Row row, Predicate<String> isNoisy, long pooled) {
     String cell = "/" + row.cell() + "/";
     DecisionTable.Load load = row.load();
     Supplier<Measurement> how = () -> loads(row.cell(), load.achievedPerSecond().forks());

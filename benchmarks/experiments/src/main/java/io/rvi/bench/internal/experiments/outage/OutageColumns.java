@@ -25,14 +25,6 @@ public final class OutageColumns {
   private OutageColumns() {}
 
   /**
-   * Returns the columns of a table with one row per cell and event type, without comparing the
-   * events with the control trials.
-   */
-  public static Columns<Row> events() {
-    return events(new Control(List.of()));
-  }
-
-  /**
    * Returns the columns of a table with one row per cell and event type. The events are compared
    * with the given control trials.
    */

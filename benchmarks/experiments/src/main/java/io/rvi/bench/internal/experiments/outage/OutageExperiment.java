@@ -1,8 +1,9 @@
 package io.rvi.bench.internal.experiments.outage;
 
-import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.CellKeys;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
@@ -69,20 +70,11 @@ public final class OutageExperiment implements Experiment {
               + " every for all of them.",
           value -> Set.of(FIRST, EVERY).contains(value) ? "" : "must be first or every");
 
-  public static final Setting<Integer> RATE =
-      KeyChecks.range(
-          "outageRatePerSecond",
-          200,
-          100,
-          2_000,
-          "Appends per second in the outage, detection and slow experiments. A higher rate times"
-              + " an outage more precisely.");
-
   public static final Setting<List<String>> EVENTS =
       new Setting<>(
           "outageEvents",
           KeyChecks.listOf(SettingType.NAME),
-          ExperimentChoice.EVERY_EVENT,
+          KeyChecks.EVERY_EVENT,
           "The outage events to run: every, or any of none, leader-kill, follower-kill,"
               + " controller-kill, leader-isolated, leader-cut-off, leader-paused,"
               + " zookeeper-server-lost, zookeeper-quorum-lost, quorum-and-follower-lost,"
@@ -93,7 +85,7 @@ public final class OutageExperiment implements Experiment {
       new Setting<>(
           "outageEventsElsewhere",
           KeyChecks.listOf(SettingType.NAME),
-          ExperimentChoice.EVERY_EVENT,
+          KeyChecks.EVERY_EVENT,
           "The events in outageEvents that also run at replica counts that are not in"
               + " outageReplicas.",
           KeyChecks::validateList);
@@ -163,7 +155,14 @@ public final class OutageExperiment implements Experiment {
   @Override
   public List<Setting<?>> keys() {
     return List.of(
-        TRIALS, TRIALS_ELSEWHERE, REPLICAS, FLUSH, RATE, EVENTS, EVENTS_ELSEWHERE, MINOR_EVENTS);
+        TRIALS,
+        TRIALS_ELSEWHERE,
+        REPLICAS,
+        FLUSH,
+        CellKeys.OUTAGE_RATE,
+        EVENTS,
+        EVENTS_ELSEWHERE,
+        MINOR_EVENTS);
   }
 
   @Override
@@ -173,21 +172,20 @@ public final class OutageExperiment implements Experiment {
 
   @Override
   public Set<String> borrowedKeys() {
-    return Set.of("minInSync");
+    return Set.of("minInSync", FlushChoices.KEY.key());
   }
 
   @Override
   public Map<String, String> replacedKeys() {
-    return Map.of("ratePerSecond", RATE.key(), "duration", TRIALS.key());
+    return Map.of("ratePerSecond", CellKeys.OUTAGE_RATE.key(), "duration", TRIALS.key());
   }
 
   @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
-    ExperimentChoice experiments = config.experiments();
-    List<OutageEvent> events = outageEvents("outageEvents", experiments.outageEvents());
+    List<OutageEvent> events = outageEvents("outageEvents", config.value(EVENTS));
     List<OutageEvent> elsewhere =
-        outageEvents("outageEventsElsewhere", experiments.outageEventsElsewhere()).stream()
+        outageEvents("outageEventsElsewhere", config.value(EVENTS_ELSEWHERE)).stream()
             .filter(events::contains)
             .toList();
     List<OutageEvent> minor =
@@ -196,10 +194,9 @@ public final class OutageExperiment implements Experiment {
             .toList();
     List<OutagePlan.Scope> scopes = new ArrayList<>();
     for (Grid.Point point : draft.points()) {
-      boolean isMain = experiments.outageReplicas().contains(point.replicas());
-      int trials = isMain ? experiments.outageTrials() : experiments.outageTrialsElsewhere();
-      boolean isWanted =
-          point.flush() == config.grid().mainFlush() || config.value(FLUSH).equals(EVERY);
+      boolean isMain = config.value(REPLICAS).contains(point.replicas());
+      int trials = isMain ? config.value(TRIALS) : config.value(TRIALS_ELSEWHERE);
+      boolean isWanted = draft.hasFirstFlush(point) || config.value(FLUSH).equals(EVERY);
       if (isWanted && trials > 0) {
         Cell configured = draft.cell(point, Map.of());
         List<OutageEvent> wanted = isMain ? events : elsewhere;
@@ -220,7 +217,7 @@ public final class OutageExperiment implements Experiment {
       }
     }
     List<OutageEvent> all = Stream.concat(events.stream(), minor.stream()).sorted().toList();
-    OutagePlan own = new OutagePlan(scopes, experiments.outageRatePerSecond(), all);
+    OutagePlan own = new OutagePlan(scopes, config.value(CellKeys.OUTAGE_RATE), all);
     draft.trials(others -> new Plan.Trials(own, others.durability(), others.slow(), others.rate()));
   }
 

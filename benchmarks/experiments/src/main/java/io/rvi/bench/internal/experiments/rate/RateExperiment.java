@@ -2,9 +2,9 @@ package io.rvi.bench.internal.experiments.rate;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.config.ExperimentChoice;
-import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
@@ -17,6 +17,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.rate.RateClimb;
 import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.PlannedLoad.Unpaced;
@@ -127,9 +128,9 @@ public final class RateExperiment implements Experiment {
 
   @Override
   public void check(RunConfig config) {
-    ExperimentChoice.Rate rate = config.experiments().rate();
-    if (config.experiments().has(ExperimentKind.RATE)
-        && Collections.max(rate.rates()) * Estimates.seconds(rate.time()) > KeyChecks.APPENDS_MAX) {
+    if (config.value(Experiments.KEY).contains(name())
+        && Collections.max(config.value(RATES)) * Estimates.seconds(config.value(TIME))
+            > KeyChecks.APPENDS_MAX) {
       throw config.refusal(
           TIME,
           "at the highest of rates more than "
@@ -141,16 +142,15 @@ public final class RateExperiment implements Experiment {
   @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
-    ExperimentChoice.Rate chosen = config.experiments().rate();
     RatePlan plan =
         new RatePlan(
-            cells(draft, chosen.replicas()),
-            chosen.rates(),
-            chosen.time(),
-            config.load().warmup(),
-            chosen.latencyMax(),
-            chosen.steps(),
-            Math.max(config.repetitions(), config.experiments().latency().repetitions()));
+            cells(draft, config.value(REPLICAS)),
+            config.value(RATES),
+            config.value(TIME),
+            config.value(RunKeys.WARMUP),
+            config.value(LATENCY_MAX),
+            config.value(STEPS),
+            Math.max(config.repetitions(), config.value(CellKeys.LATENCY_REPETITIONS)));
     if (plan.ladder().stream().noneMatch(plan::carries)) {
       throw new ConfigException(
           "rateTime: at none of rates are there the "

@@ -1,8 +1,7 @@
 package io.rvi.bench.internal.experiments.slow;
 
-import io.rvi.bench.config.ExperimentChoice;
-import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
@@ -14,6 +13,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.SlowLevels;
 import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
@@ -131,14 +131,16 @@ public final class SlowExperiment implements Experiment {
 
   @Override
   public void check(RunConfig config) {
-    ExperimentChoice.Slow slow = config.experiments().slow();
-    int levels = slow.delays().size() * slow.followers().size() + (slow.pause().isZero() ? 0 : 1);
+    int levels =
+        config.value(DELAYS).size() * config.value(FOLLOWERS).size()
+            + (config.value(PAUSE).isZero() ? 0 : 1);
     // Each slowdown, including the link cut, is preceded by an undisturbed period of half of
     // slowTime.
     double seconds =
-        (1.5 * levels + 0.5) * Estimates.seconds(slow.time()) + Estimates.seconds(slow.linkCut());
-    if (config.experiments().has(ExperimentKind.SLOW)
-        && config.experiments().outageRatePerSecond() * seconds > KeyChecks.APPENDS_MAX) {
+        (1.5 * levels + 0.5) * Estimates.seconds(config.value(TIME))
+            + Estimates.seconds(config.value(LINK_CUT));
+    if (config.value(Experiments.KEY).contains(name())
+        && config.value(CellKeys.OUTAGE_RATE) * seconds > KeyChecks.APPENDS_MAX) {
       throw config.refusal(
           TIME,
           "at this outageRatePerSecond more than "
@@ -150,29 +152,27 @@ public final class SlowExperiment implements Experiment {
   @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
-    ExperimentChoice experiments = config.experiments();
-    ExperimentChoice.Slow chosen = experiments.slow();
     List<SlowLevel> levels = new ArrayList<>();
-    for (int followers : chosen.followers()) {
-      for (Duration delay : chosen.delays()) {
+    for (int followers : config.value(FOLLOWERS)) {
+      for (Duration delay : config.value(DELAYS)) {
         levels.add(new SlowLevel(SlowLevel.Kind.DELAY, delay.toMillis(), followers));
       }
     }
-    addLevel(SlowLevel.Kind.PAUSES, chosen.pause(), levels);
-    addLevel(SlowLevel.Kind.LINK_CUT, chosen.linkCut(), levels);
+    addLevel(SlowLevel.Kind.PAUSES, config.value(PAUSE), levels);
+    addLevel(SlowLevel.Kind.LINK_CUT, config.value(LINK_CUT), levels);
     List<Cell> planned =
-        new ArrayList<>(draft.designs(chosen.replicas(), config.grid().mainFlush()));
+        new ArrayList<>(draft.designs(config.value(REPLICAS), config.grid().mainFlush()));
     planned.removeIf(
         cell ->
             draft.skips(cell.backend(), "delayed and cut links to a follower", Feature.LINK_FAULTS)
-                && chosen.pause().isZero());
+                && config.value(PAUSE).isZero());
     SlowPlan own =
         new SlowPlan(
             planned,
             levels,
-            chosen.time(),
+            config.value(TIME),
             config.repetitions(),
-            experiments.outageRatePerSecond());
+            config.value(CellKeys.OUTAGE_RATE));
     draft.trials(all -> new Plan.Trials(all.outages(), all.durability(), own, all.rate()));
     if (config.value(MATCHED)) {
       Shape shape = draft.shape();

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +54,13 @@ final class CellTrial {
     CellFinding found = new CellFinding(cell.name(), fork, null, crashes.finding(), loss, failure);
     context.found().add(found);
     return found;
+  }
+
+  /** Runs the trial with all nodes in this JVM, and returns the finding without recording it. */
+  CellFinding runHalted(int restoredLeaders) throws InterruptedException {
+    CrashSeries crashes = new CrashSeries(context, shape, cell, fork, false, restoredLeaders);
+    String failure = StepWork.failure(() -> crashes.run(ClusterSpec::embedded, this::loseDisks));
+    return new CellFinding(cell.name(), fork, null, crashes.finding(), loss, failure);
   }
 
   private void run(CrashSeries crashes)

@@ -7,19 +7,17 @@ import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.SideBySide;
-import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
-import io.rvi.bench.lab.ClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 
 /**
- * Runs one repetition's crash trials with the nodes embedded in the client's JVM. The trials spend
- * most of their time waiting, so they run concurrently.
+ * Runs one repetition's crash and disk-loss trials with the nodes embedded in the client's JVM. The
+ * trials spend most of their time waiting, so they run concurrently.
  */
-record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
+record HaltedCrashes(Shape shape, List<Cell> cells, int fork, LossSteps steps) {
   /**
    * How many times the leader is killed and restarted before the trial starts to count the crashes
    * that the cluster tolerates. These kills and the first counted kill give three stalls, so the
@@ -27,7 +25,7 @@ record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
    */
   private static final int RESTORED_LEADERS = 2;
 
-  private static final double SECONDS = 21;
+  private static final double SECONDS = 25;
 
   /**
    * The estimated length of a trial, in multiples of the failure detection time: two to watch the
@@ -53,7 +51,7 @@ record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
           () -> {
             room.acquire(nodes);
             try {
-              return crash(context, cell);
+              return new CellTrial(context, shape, cell, fork, steps).runHalted(RESTORED_LEADERS);
             } finally {
               room.release(nodes);
             }
@@ -62,11 +60,5 @@ record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
     List<CellFinding> found = SideBySide.run(trials);
     found.forEach(context.found()::add);
     return TrialLines.of(found);
-  }
-
-  private CellFinding crash(TrialContext context, Cell cell) throws InterruptedException {
-    CrashSeries series = new CrashSeries(context, shape, cell, fork, false, RESTORED_LEADERS);
-    String failure = StepWork.failure(() -> series.run(ClusterSpec::embedded, cluster -> {}));
-    return new CellFinding(cell.name(), fork, null, series.finding(), null, failure);
   }
 }

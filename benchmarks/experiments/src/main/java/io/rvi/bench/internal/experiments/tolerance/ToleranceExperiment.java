@@ -1,8 +1,10 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
-import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.internal.CellKeys;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.experiment.Cell;
@@ -34,11 +36,6 @@ import java.util.Set;
 
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
 public final class ToleranceExperiment implements Experiment {
-  /**
-   * The value of {@code minInSync} that keeps the backend's own {@code min.insync.replicas}
-   * setting.
-   */
-  public static final String AS_SET = "as-set";
 
   public static final Setting<Boolean> CRASHES =
       Setting.of(
@@ -46,26 +43,6 @@ public final class ToleranceExperiment implements Experiment {
           SettingType.BOOLEAN,
           "true",
           "Whether to kill replicas to count the crashes survived.");
-
-  public static final Setting<List<String>> MIN_IN_SYNC =
-      new Setting<>(
-          "minInSync",
-          KeyChecks.listOf(SettingType.NAME),
-          AS_SET,
-          "The values of min.insync.replicas that the tolerance experiment measures: numbers,"
-              + " majority, or as-set for the backend's own value. The slow, rate and durability"
-              + " experiments measure these values as well as the backend's own. So does the"
-              + " outage experiment, at the replica counts in outageReplicas.",
-          ToleranceExperiment::validateMinInSync);
-
-  public static final Setting<Integer> LOSS_RECORDS =
-      KeyChecks.range(
-          "lossRecords",
-          50,
-          0,
-          10_000,
-          "The number of records that a disk-loss trial writes to each topic. 0 skips these"
-              + " trials.");
 
   private static final String NONE = "none";
   private static final String EVERY = "every";
@@ -113,12 +90,12 @@ public final class ToleranceExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(CRASHES, MIN_IN_SYNC, LOSS_RECORDS, COLOCATED);
+    return List.of(CRASHES, CellKeys.MIN_IN_SYNC, CellKeys.LOSS_RECORDS, COLOCATED);
   }
 
   @Override
   public Set<String> borrowedKeys() {
-    return Set.of(OneJvm.KEY.key());
+    return Set.of(OneJvm.KEY.key(), FlushChoices.KEY.key());
   }
 
   private static String validateColocated(List<String> values) {
@@ -143,28 +120,18 @@ public final class ToleranceExperiment implements Experiment {
         : values.stream().filter(text -> !text.equals(NONE)).map(Integer::valueOf).toList();
   }
 
-  private static String validateMinInSync(List<String> values) {
-    boolean areKnown =
-        values.equals(List.of(AS_SET))
-            || values.stream()
-                .allMatch(text -> text.equals(ExperimentChoice.MAJORITY) || text.matches("[1-9]"));
-    return areKnown
-        ? KeyChecks.validateList(values)
-        : "must be numbers from 1 to 9, majority, or as-set";
-  }
-
   @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
-    if (config.load().crashes() && config.load().ratePerSecond() > Loads.RECORDED_RATE_MAX) {
+    if (config.value(CRASHES) && config.value(RunKeys.RATE_PER_SECOND) > Loads.RECORDED_RATE_MAX) {
       draft.note(
           "crash trials run at ratePerSecond too, on cold JVMs, and fail if they cannot keep up;"
               + " experiment=latency leaves them out");
     }
     for (Grid.Point point : draft.points()) {
-      if (config.load().crashes() && isLeftToTheory(config, point)) {
+      if (config.value(CRASHES) && isLeftToTheory(draft, point)) {
         draft.grid(point, draft.variants(point));
-      } else if (config.load().crashes()) {
+      } else if (config.value(CRASHES)) {
         List<Cell> cells =
             draft.variants(point).stream()
                 .map(cell -> Repetitions.withCrashes(cell, true))
@@ -174,13 +141,12 @@ public final class ToleranceExperiment implements Experiment {
           draft.skips(
               point.backend(), "crashes in turn above 3 replicas", Feature.FIXED_MEMBERSHIP);
         }
-        if (config.experiments().lossRecords() > 0
+        if (config.value(CellKeys.LOSS_RECORDS) > 0
             && !draft.skips(point.backend(), "disk losses", BackendSupport::lacksOfflineReading)
             && !cells.get(0).declaresProtocol()) {
           draft.note(point.backend() + " skips disk losses: they need a declared protocol");
         }
-        if (colocatedReplicas(config).contains(point.replicas())
-            && point.flush() == config.grid().mainFlush()) {
+        if (colocatedReplicas(config).contains(point.replicas()) && draft.hasFirstFlush(point)) {
           draft.atEverySize(cells).forEach(cell -> planColocated(draft, cell));
         }
       }
@@ -193,8 +159,9 @@ public final class ToleranceExperiment implements Experiment {
    * latencyInOneJvm}, such as the default run, therefore has trials only for the first flush class
    * (fsync mode), unless the user has asked for other classes.
    */
-  private static boolean isLeftToTheory(RunConfig config, Grid.Point point) {
-    return point.flush() != config.grid().mainFlush()
+  private static boolean isLeftToTheory(PlanDraft draft, Grid.Point point) {
+    RunConfig config = draft.config();
+    return !draft.hasFirstFlush(point)
         && config.value(OneJvm.KEY)
         && !config.origin(CommonSettings.FLUSH).isUsers();
   }
@@ -223,11 +190,11 @@ public final class ToleranceExperiment implements Experiment {
     }
     Shape shape =
         new Shape(
-            crashRate(config.load().ratePerSecond(), config.value(OneJvm.KEY)),
+            crashRate(config.value(RunKeys.RATE_PER_SECOND), config.value(OneJvm.KEY)),
             Duration.ZERO,
             Duration.ZERO,
             Duration.ZERO,
-            config.load().resumeMax(),
+            config.value(RunKeys.RESUME_MAX),
             0);
     int servers = Colocation.servers(cell.replicas());
     double seconds =
@@ -262,7 +229,8 @@ public final class ToleranceExperiment implements Experiment {
     if (Pairing.haltsNodes(plan)) {
       // The plan has one step per cell, but the first cell's step runs the trials of all cells.
       List<Cell> cells = CellFilter.cells(plan, step);
-      return Optional.of(new HaltedCrashes(shape, cells, own.fork()).task())
+      return Optional.of(
+              new HaltedCrashes(shape, cells, own.fork(), LossSteps.of(plan, own.fork())).task())
           .filter(task -> cells.indexOf(cell) == 0);
     }
     LossSteps steps = LossSteps.of(plan, own.fork());

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.lab.Topology;
@@ -48,9 +49,9 @@ final class CellSettingsTest {
       String kind, DurabilityEvent event, String minInSync, String wait) {
     List<Cell> cells =
         List.of(isr(Map.of(Cell.MIN_IN_SYNC, minInSync, "replica.recovery.wait.max", wait)));
-    DurabilityPlan durability = new DurabilityPlan(cells, List.of(event), 1, 10);
+    DurabilityPlan durability = new DurabilityPlan(cells, List.of(event), 1, 10, null);
     Plan plan =
-        Plan.ofAll("test", 1, 4, SHAPE, cells, new Plan.Trials(null, durability, null, null));
+        Planner.plan("test", 1, 4, SHAPE, cells, new Plan.Trials(null, durability, null, null));
     return Objects.requireNonNull(PlannedRun.times(Trial.of(plan)).get(kind));
   }
 

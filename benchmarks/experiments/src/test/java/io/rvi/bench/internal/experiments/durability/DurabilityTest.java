@@ -9,7 +9,6 @@ import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.DurabilityEvent;
@@ -21,8 +20,11 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.ClaimJudge;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.internal.stored.plan.Scenarios;
 import io.rvi.bench.lab.Lab;
@@ -65,8 +67,8 @@ class DurabilityTest {
       cells.add(cell("raft", flush));
     }
     DurabilityPlan durability =
-        new DurabilityPlan(cells, List.of(DurabilityEvent.values()), 1, 100);
-    return Plan.ofAll(
+        new DurabilityPlan(cells, List.of(DurabilityEvent.values()), 1, 100, null);
+    return Planner.plan(
         "test", 1, 1, SHAPE, List.of(), new Plan.Trials(null, durability, null, null));
   }
 
@@ -95,7 +97,10 @@ class DurabilityTest {
             countedLost,
             null,
             null,
-            List.of());
+            List.of(),
+            null,
+            Map.of(),
+            null);
     return new DurabilityFinding(cell.name(), event, 0, 7, trial, null);
   }
 
@@ -105,7 +110,7 @@ class DurabilityTest {
   }
 
   private static Claim claim(String id, DurabilityFinding... durability) {
-    return Claims.of(plan(), findings(durability)).claims().stream()
+    return ClaimJudge.of(new RunData(plan(), findings(durability), null)).claims().stream()
         .filter(claim -> claim.id().equals(id))
         .findFirst()
         .orElseThrow();
@@ -165,7 +170,7 @@ class DurabilityTest {
             Stream.of(DurabilityEvent.values()).filter(DurabilityEvent::takesPower).toList());
     assertThat(run.notes())
         .anyMatch(note -> note.startsWith("kafka skips unclean-election and truncation: "))
-        .anyMatch(note -> note.startsWith("kafka skips flush=group: "));
+        .noneMatch(note -> note.startsWith("kafka skips flush="));
     assertThat(run.trials())
         .anyMatch(
             trial -> trial.description().contains("one follower is down, the other loses power"));
@@ -339,7 +344,10 @@ class DurabilityTest {
             trial.countedLost(),
             least,
             most,
-            trial.remarks());
+            trial.remarks(),
+            null,
+            Map.of(),
+            null);
     return new DurabilityFinding(
         found.cell(), found.event(), found.fork(), found.seed(), said, found.failure());
   }

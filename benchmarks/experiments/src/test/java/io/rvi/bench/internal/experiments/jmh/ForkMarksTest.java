@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,12 +142,13 @@ final class ForkMarksTest {
     Shape shape =
         new Shape(1, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, 0);
     return new RunData(
-        Plan.of("test", 1, 1, shape, List.of(), null),
+        Plans.of("test", 1, 1, shape, List.of(), null),
         new Findings(List.of(), List.of(), List.of(), true),
         Checkout.bundle("20270103T055124Z-71e485e1"));
   }
 
   @Test
+  @Tag("slow")
   void shouldNotMarkRealMediansThatStarvedForksHardlyMoved() {
     assertThat(JmhResults.of(published()).scores())
         .map(Score::figure)
@@ -156,6 +158,7 @@ final class ForkMarksTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldCountTheMarkedForksOfAPooledTail() {
     assertThat(PooledTail.of(published()))
         .map(tail -> tail.score().cited())

@@ -8,6 +8,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.figures.RunData;
@@ -92,7 +93,7 @@ final class JmhResultsTest {
     assertThat(table(load, figures))
         .contains(
             "OpenLoopLatency: median latency|1 ms†",
-            "OpenLoopLatency: p50 time to a consumer|3 ms*†",
+            "OpenLoopLatency: p50 time to a consumer|CPUs overloaded",
             "Load: 250 appends/s, 2 consumers, measured for 1 s, linger=1ms.",
             "There were too few operations for a p99.");
     assertThat(table(load, Map.of("floor.p50", List.of(1.0))))
@@ -456,7 +457,7 @@ final class JmhResultsTest {
     Files.writeString(
         Files.createDirectories(bundle.resolve("raw")).resolve(JmhPlan.FILE), "[" + entry + "]");
     Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
-    Plan plan = Plan.of("jmh", 1, 1, shape, List.of(), null);
+    Plan plan = Plans.of("jmh", 1, 1, shape, List.of(), null);
     return new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), bundle);
   }
 

@@ -19,6 +19,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.internal.analysis.Analyses;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
@@ -196,7 +197,7 @@ final class DesignsReportTest {
         ISR,
         Map.of(
             "conditions",
-            new LoadConditions(SECOND_NS, true, 0.01, 0.1, 0L, List.of(), waiting, 2)));
+            new LoadConditions(SECOND_NS, true, 0.01, 0.1, 0L, List.of(), waiting, 2, null, null)));
 
     assertThat(verdict().validity()).isEqualTo(Validity.DEGRADED);
   }
@@ -342,7 +343,7 @@ final class DesignsReportTest {
         List.of(new ProcessorUse("n1", Math.round(busyCores * SECOND_NS), 0)),
         2,
         null,
-        new LoadConditions.Steal(stolenShare, 0));
+        new LoadConditions.Steal(stolenShare, 0, null));
   }
 
   private void changeHighRate(Cell cell, Map<String, ?> changes) {
@@ -365,9 +366,10 @@ final class DesignsReportTest {
     Shape shape =
         new Shape(100, Duration.ZERO, second, Duration.ZERO, second, 0, null, null, null, ROUNDS);
     LoadScope scope =
-        new LoadScope(cells.stream().map(Cell::name).toList(), repetitions, null, 2_000);
+        new LoadScope(
+            cells.stream().map(Cell::name).toList(), repetitions, null, 2_000, null, null, null);
     Plan plan =
-        Plan.ofAll("test", 1, 1, shape, cells, new Plan.Trials(null, null, null, null, scope));
+        Planner.plan("test", 1, 1, shape, cells, new Plan.Trials(null, null, null, null, scope));
     return new RunData(plan, new Findings(found, List.of(), List.of(), true), directory);
   }
 

@@ -12,17 +12,19 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Progress;
-import io.rvi.bench.experiment.Runner;
+import io.rvi.bench.experiment.Plans;
+import io.rvi.bench.experiment.Runs;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.analysis.StepOrder;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Repetitions;
@@ -41,7 +43,6 @@ import io.rvi.bench.lab.PauseLog;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.load.warmup.WarmUpCurve;
-import io.rvi.bench.report.RunJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests clusters and baselines that run at the same time, and replica counts that share a cluster.
  */
-@SuppressWarnings("deprecation") // These tests also cover the deprecated Runner.
 @Tag("slow")
 final class LatencyRunTest {
   private static final Duration SHORT = Duration.ofMillis(300);
@@ -80,8 +80,8 @@ final class LatencyRunTest {
     Cell strict = cell("isr", 3, Map.of(Cell.MIN_IN_SYNC, "2"));
     Cell raft = cell("raft", 3, Map.of());
 
-    Plan plan = Plan.of("test", 1, 2, SHAPE, List.of(isr1, isr3, strict, raft), null);
-    List<Step> steps = plan.withRules(6).steps();
+    Plan plan = Plans.of("test", 1, 2, SHAPE, List.of(isr1, isr3, strict, raft), null);
+    List<Step> steps = Plans.withRules(plan, 6).steps();
 
     assertThat(steps).filteredOn(Step.CellStep.class::isInstance).hasSize(8);
     assertThat(steps)
@@ -113,10 +113,14 @@ final class LatencyRunTest {
 
   @Test
   void shouldShareJvmsBetweenFlushClassesOnlyUnderRulesThatDo() {
-    Plan plan = Plan.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
+    Plan plan = Plans.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
 
-    assertThat(plan.withRules(6).steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(1);
-    assertThat(plan.withRules(4).steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(2);
+    assertThat(Plans.withRules(plan, 6).steps())
+        .filteredOn(Step.LoadStep.class::isInstance)
+        .hasSize(1);
+    assertThat(Plans.withRules(plan, 4).steps())
+        .filteredOn(Step.LoadStep.class::isInstance)
+        .hasSize(2);
   }
 
   @ParameterizedTest
@@ -131,9 +135,11 @@ final class LatencyRunTest {
   void shouldPlanNoBaselineBesideAFastLongLoad(int rate, int seconds, int rules, boolean hasOne) {
     Shape shape = Loads.withMeasured(Loads.withRate(SHAPE, rate), Duration.ofSeconds(seconds));
 
-    Plan plan = Plan.of("test", 1, 1, shape, List.of(cell("isr", 3, Map.of())), null);
+    Plan plan = Plans.of("test", 1, 1, shape, List.of(cell("isr", 3, Map.of())), null);
 
-    assertThat(plan.withRules(rules).steps().stream().anyMatch(Step.FloorStep.class::isInstance))
+    assertThat(
+            Plans.withRules(plan, rules).steps().stream()
+                .anyMatch(Step.FloorStep.class::isInstance))
         .isEqualTo(hasOne);
   }
 
@@ -148,10 +154,12 @@ final class LatencyRunTest {
   @Test
   void shouldSpreadTheBaselinesOverTheRepetitionsOfTheLoad() {
     Cell cell = cell("isr", 1, Map.of());
-    LoadScope ten = new LoadScope(List.of(cell.name()), 10);
+    LoadScope ten = new LoadScope(List.of(cell.name()), 10, null, null, null, null, null);
     Plan plan =
-        Plan.ofAll("test", 1, 2, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, ten))
-            .withRules(6);
+        Plans.withRules(
+            Planner.plan(
+                "test", 1, 2, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, ten)),
+            6);
 
     assertThat(plan.steps().stream().filter(Step.FloorStep.class::isInstance).map(Step::fork))
         .containsExactly(2, 2, 7, 7);
@@ -160,7 +168,7 @@ final class LatencyRunTest {
   @Test
   void shouldMeasureEachFlushClassOnItsOwnClusterInTheSameJvms() throws Exception {
     Step step = StepOrder.loadStep(bothFlushClasses("isr"), 0);
-    Plan plan = Plan.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
+    Plan plan = Plans.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       List<Cluster> started = new ArrayList<>();
       List<Long> pids = new ArrayList<>();
@@ -199,7 +207,7 @@ final class LatencyRunTest {
     LoadScope scope =
         new LoadScope(List.of(cell.name()), 1, null, null, null, skipsBaselines, onlyLatency);
     Plan plan =
-        Plan.ofAll(
+        Planner.plan(
             "test", 1, 1, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, scope));
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       TrialRunner runner = new TrialRunner(lab, directory, ClusterSpec::startingOften, this::raw);
@@ -229,7 +237,7 @@ final class LatencyRunTest {
             null,
             null,
             3);
-    Plan plan = Plan.of("test", 1, 1, shape, List.of(cell), null);
+    Plan plan = Plans.of("test", 1, 1, shape, List.of(cell), null);
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       TrialContext context =
           new TrialContext(
@@ -261,7 +269,7 @@ final class LatencyRunTest {
         Stream.of("memory", "isr")
             .map(backend -> Repetitions.withCrashes(cell(backend, 1, Map.of()), false))
             .toList();
-    Plan plan = Plan.of("test", 1, 1, SHAPE, cells, null);
+    Plan plan = Plans.of("test", 1, 1, SHAPE, cells, null);
     FindingsLog found = new FindingsLog();
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       new LatencyRun(plan, StepOrder.loadStep(cells, 0))
@@ -297,7 +305,7 @@ final class LatencyRunTest {
     assertThat(found).hasSize(2);
     WarmUpCurve curve = Objects.requireNonNull(found.get(0).load()).warmUp();
     Path stored = directory.resolve(cell("memory", 2, settings).name()).resolve("warm-up.json");
-    assertThat(RunJson.read(Files.readString(stored), WarmUpCurve.class).byStage())
+    assertThat(RunFiles.read(Files.readString(stored), WarmUpCurve.class).byStage())
         .isEqualTo(curve);
     for (CellFinding finding : found) {
       assertThat(finding.failure()).isNull();
@@ -355,11 +363,9 @@ final class LatencyRunTest {
   }
 
   private List<CellFinding> run(Cell... cells) throws Exception {
-    try (Lab lab = Lab.open(directory.resolve("lab"))) {
-      return new Runner(lab, directory, UnaryOperator.identity(), this::raw, Progress.SILENT)
-          .run(Plan.of("test", 1, 1, SHAPE, List.of(cells), null))
-          .cells();
-    }
+    return Runs.of(
+            Plans.of("test", 1, 1, SHAPE, List.of(cells), null), directory, this::raw, line -> {})
+        .cells();
   }
 
   private Path raw(Step step, String name) throws IOException {

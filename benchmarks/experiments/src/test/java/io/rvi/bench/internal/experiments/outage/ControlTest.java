@@ -6,7 +6,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutageFinding.Trial;
-import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
@@ -62,7 +62,7 @@ final class ControlTest {
         new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
     RunData run =
         new RunData(
-            Plan.of("test", 1, 1, shape, List.of(), null),
+            Plans.of("test", 1, 1, shape, List.of(), null),
             new Findings(List.of(), List.of(), List.of(clusters), true),
             null);
     return DescribedFigure.figures(new OutageReporter().headlineFigures(run)).stream()
@@ -91,6 +91,6 @@ final class ControlTest {
                     1,
                     null,
                     null))
-        .map(gap -> new Trial(event, "made up", "made up", null, false, times, gap));
+        .map(gap -> new Trial(event, "made up", "made up", null, false, times, gap, null));
   }
 }

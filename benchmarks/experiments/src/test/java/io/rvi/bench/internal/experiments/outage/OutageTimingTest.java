@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.OpenLoop;
@@ -128,7 +129,8 @@ class OutageTimingTest {
     Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
     return OutageReporter.checkGaps(
         IntStream.range(0, log.size()).mapToLong(log::endedNs).sorted().toArray(),
-        List.of(new OutageFinding.Trial(OutageEvent.NONE, "none", "", null, false, TIMES, gap)),
-        Plan.of("test", 1, 1, shape, List.of(), null).withRules(rules));
+        List.of(
+            new OutageFinding.Trial(OutageEvent.NONE, "none", "", null, false, TIMES, gap, null)),
+        Plans.withRules(Plans.of("test", 1, 1, shape, List.of(), null), rules));
   }
 }

@@ -11,12 +11,13 @@ import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutageFinding.Trial;
 import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.claims.OutageClaims;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.TrialMeans;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.report.DerivedTables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -80,11 +81,11 @@ final class OverheadsTest {
     List<OutagePlan.Scope> scopes =
         Stream.of("isr", "raft")
             .map(name -> new Cell(name, 3, Flush.NONE, 128, Topology.PROCESSES, Map.of(), false))
-            .map(cell -> new OutagePlan.Scope(cell, 1, 10))
+            .map(cell -> new OutagePlan.Scope(cell, 1, 10, null))
             .toList();
     Shape shape =
         new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
-    Plan plan = Plan.of("test", 1, 1, shape, List.of(), new OutagePlan(scopes, 100));
+    Plan plan = Plans.of("test", 1, 1, shape, List.of(), new OutagePlan(scopes, 100, null));
     // Both backends have the same mean, but raft has the lower median.
     List<OutageFinding> clusters =
         List.of(
@@ -92,16 +93,17 @@ final class OverheadsTest {
             cluster("raft", 500, 500, 500, 500, 500, 500, 1000, 1000, 1000, 1000));
     Findings found = new Findings(List.of(), List.of(), clusters, true);
 
-    Map<String, String> now = DerivedTables.of(plan, found);
+    Map<String, String> now = new RunReport(new RunData(plan, found, null)).files();
     assertThat(now.get("outage-overheads.csv"))
         .contains("raft-n3-none-128,leader-kill,700", ",false,timeout,600");
     assertThat(now.get("outage-trials.csv")).contains("phase_ms", ",1,7", ",timeout,600");
     assertThat(seen(plan, found)).startsWith("ratio of means 1.00");
 
-    Map<String, String> before = DerivedTables.of(plan.withRules(4), found);
+    Map<String, String> before =
+        new RunReport(new RunData(Plans.withRules(plan, 4), found, null)).files();
     assertThat(before).doesNotContainKey("outage-overheads.csv");
     assertThat(before.get("outage-trials.csv")).isEqualTo(now.get("outage-trials.csv"));
-    assertThat(seen(plan.withRules(4), found)).startsWith("ratio of medians 1.40");
+    assertThat(seen(Plans.withRules(plan, 4), found)).startsWith("ratio of medians 1.40");
   }
 
   private static OutageFinding cluster(String backend, long... outagesMs) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
-import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
@@ -53,12 +53,13 @@ final class PhasesTest {
                 700 * MILLISECOND_NS,
                 750 * MILLISECOND_NS,
                 MILLISECOND_NS),
-            new OutageFinding.Gap(100 * MILLISECOND_NS, 770 * MILLISECOND_NS, true, 1, null, null));
+            new OutageFinding.Gap(100 * MILLISECOND_NS, 770 * MILLISECOND_NS, true, 1, null, null),
+            null);
     OutageFinding cluster = new OutageFinding("a", 0, 1, 600, List.of(trial), null, null, null);
     Shape shape =
         new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
     return new RunData(
-        Plan.of("test", 1, 1, shape, List.of(), null),
+        Plans.of("test", 1, 1, shape, List.of(), null),
         new Findings(List.of(), List.of(), List.of(cluster), true),
         null);
   }

@@ -9,7 +9,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.PlannedTime;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
@@ -20,6 +20,9 @@ import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.rate.RateClimb;
+import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Arrivals;
@@ -46,7 +49,6 @@ import org.junit.jupiter.api.Test;
  * Offers rising rates, in virtual time, to logs with a known capacity. The highest rate that is
  * reported as sustained and the next rate above it must bracket that capacity.
  */
-@SuppressWarnings("deprecation") // These tests also cover the deprecated PlannedTime.
 final class RateTest {
   private static final long ONE_MS_NS = 1_000_000;
   private static final Cell CELL =
@@ -69,7 +71,7 @@ final class RateTest {
   }
 
   private static Plan run(RatePlan rate) {
-    return Plan.ofAll("test", 1, 1, SHAPE, List.of(), new Plan.Trials(null, null, null, rate));
+    return Planner.plan("test", 1, 1, SHAPE, List.of(), new Plan.Trials(null, null, null, rate));
   }
 
   private static RateTable table(RatePlan plan, RateFinding... found) {
@@ -237,6 +239,15 @@ final class RateTest {
             false,
             0,
             NONE,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
             null);
     return new RateFinding.Rung(rate, false, load);
   }
@@ -356,7 +367,7 @@ final class RateTest {
     assertThat(rate.uncounted()).isEqualTo(Duration.ofSeconds(3));
     assertThat(rate.carries(100)).isFalse();
     assertThat(rate.carries(1_000)).isTrue();
-    assertThat(PlannedTime.of(run(rate)))
+    assertThat(Plans.time(PlannedRun.times(Trial.of(run(rate)))))
         .as("6 clusters, each 4 loads of 9 s after 2 s of warm-up, and what lies between")
         .isBetween(Duration.ofSeconds(266), Duration.ofSeconds(326));
     assertThatIllegalArgumentException().isThrownBy(() -> plan(1, 0, 200, 100));

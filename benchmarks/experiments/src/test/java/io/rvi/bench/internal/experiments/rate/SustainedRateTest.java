@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RateFinding.Rung;
 import io.rvi.bench.experiment.RatePlan;
@@ -15,6 +16,7 @@ import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
@@ -99,7 +101,7 @@ final class SustainedRateTest {
       int seconds, int rules, boolean isMarked) throws IOException {
     RunData run =
         new RunData(
-            run(Duration.ofSeconds(seconds)).withRules(rules),
+            Plans.withRules(run(Duration.ofSeconds(seconds)), rules),
             findings(clusters(fork -> HELD)),
             null);
     RunVerdict verdict = new RunVerdict();
@@ -154,7 +156,7 @@ final class SustainedRateTest {
   }
 
   private static Plan run(Duration step) {
-    return Plan.ofAll(
+    return Planner.plan(
         "test",
         1,
         1,

@@ -14,8 +14,8 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import java.io.IOException;
@@ -50,8 +50,7 @@ final class MatchedWindowsTest {
     "slowDelays=10s, 1024",
     "inFlight=64, 64",
     "replicationWindow=2, 40",
-    "isr.replica.fetch.in.flight=4, 40",
-    "raft.raft.grpc.server.leader.outstanding.appends.max=1, 40"
+    "isr.replica.fetch.in.flight=4, 40"
   })
   void shouldGiveBothBackendsTheSameWindowsWhateverWasConfigured(String property, String inFlight) {
     assertThat(planned(property, "repetitions=2", "linger=1ms"))
@@ -114,7 +113,7 @@ final class MatchedWindowsTest {
   void shouldInvalidateARunWhoseMatchedTrialFailed() throws IOException {
     Cell cell = SlowFindings.cell("isr", 3);
     SlowFinding failed =
-        new SlowFinding(cell.name(), 0, 7, 600, List.of(), null, null, "no leader");
+        new SlowFinding(cell.name(), 0, 7, 600, List.of(), null, null, "no leader", null);
     RunData run = run(cell, SlowFindings.delay(100, 1), 469, failed);
     RunVerdict verdict = new RunVerdict();
 
@@ -138,7 +137,7 @@ final class MatchedWindowsTest {
       throws IOException {
     Path directory =
         Files.createDirectories(bundle.resolve("raw/" + RunData.place(cell.name(), 0)));
-    Files.writeString(directory.resolve("slow.json"), RunJson.write(matched));
+    Files.writeString(directory.resolve("slow.json"), RunFiles.write(matched));
     Plan plan =
         SlowFindings.plan(List.of(level)).withExtras(List.of(new Plan.Extra("slow", cell, 0)));
     return new RunData(

@@ -6,7 +6,7 @@ import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.PlannedTime;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowFinding.Window;
@@ -14,6 +14,8 @@ import io.rvi.bench.experiment.SlowFindings;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.figures.SlowTables;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.OpenLoop;
@@ -32,7 +34,6 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks that the reported effects of slow followers and a cut link are derived from the findings.
  */
-@SuppressWarnings("deprecation") // These tests also cover the deprecated PlannedTime.
 class SlowTest {
   private static final long ONE_MS_NS = 1_000_000;
   private static final long ONE_S_NS = 1_000 * ONE_MS_NS;
@@ -62,7 +63,7 @@ class SlowTest {
           .containsExactlyInAnyOrderElementsOf(
               LEVELS.stream().filter(level -> level.followers() < replicas).toList());
     }
-    assertThat(PlannedTime.of(plan()))
+    assertThat(Plans.time(PlannedRun.times(Trial.of(plan()))))
         .as("4 cells, 3 clusters, 5 or 6 levels of 15 s and more, one of 65 s")
         .isBetween(Duration.ofSeconds(1_600), Duration.ofSeconds(2_000));
   }
@@ -161,6 +162,7 @@ class SlowTest {
                     level.before(),
                     level.during(),
                     level.settled())),
+            null,
             null,
             null,
             null);

@@ -40,6 +40,8 @@ class RepeatedCrashesTest {
         null,
         150.0,
         isUndecided ? "too slow" : null,
+        null,
+        null,
         null);
   }
 

@@ -70,8 +70,8 @@ final class AgentScript {
       export LC_ALL=C.UTF-8;
       exec "$java" -XX:+UseSerialGC -Xmx512m -XX:-UsePerfData -Xlog:disable
         "-XX:ErrorFile=$work/agent-%p.crash"
-        "-Djava.io.tmpdir=$work" "-Djna.tmpdir=$work" -cp "$jars" "$main" "$work" "${address:-$3}" "$sudo"
-        "$owner"
+        "-Djava.io.tmpdir=$work" "-Djna.tmpdir=$work" -cp "$jars" "$main" "$work" "$address" "$sudo"
+        "$owner" "$3"
       """
           .strip()
           .replaceAll("\\n *", " ");

@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param destination {@code [user@]host}, where host may be an alias in the SSH configuration
  * @param address the address on which the host's servers listen; if empty, the address on which the
- *     host accepted the SSH connection
+ *     host accepted the SSH connection, which must then be private
  * @param work a directory that exists or can be created; rvi uses only {@code rvi-work} inside it
  * @param sudo whether link cuts may use nftables
  * @param zone the host's availability zone, or empty if it is unknown

@@ -12,14 +12,12 @@ import java.util.stream.Stream;
 /** An {@link FsyncDelay}, ready to be applied to the JVMs of servers. */
 public final class SimulatedDisk {
   /** The real disk, without any delay. */
-  public static final SimulatedDisk NONE =
-      new SimulatedDisk(FsyncDelay.KEY.defaultText(), List.of());
+  public static final SimulatedDisk NONE = new SimulatedDisk(List.of());
 
-  private final String delay;
   private final List<String> jvmFlags;
 
-  private SimulatedDisk(String delay, List<String> jvmFlags) {
-    this.delay = delay;
+  private SimulatedDisk(List<String> jvmFlags) {
+
     this.jvmFlags = jvmFlags;
   }
 
@@ -33,15 +31,10 @@ public final class SimulatedDisk {
       // The jar is kept until exit, because servers may be reading it.
       jar.toFile().deleteOnExit();
       AgentJar.write(jar, FsyncDelay.parse(delay));
-      return new SimulatedDisk(delay, List.of("-javaagent:" + jar + "=" + Linux.isAvailable()));
+      return new SimulatedDisk(List.of("-javaagent:" + jar + "=" + Linux.isAvailable()));
     } catch (IOException e) {
       throw new IOException("fsyncDelay: cannot write the Java agent: " + e.getMessage(), e);
     }
-  }
-
-  /** Returns the {@code fsyncDelay} value. */
-  public String delay() {
-    return delay;
   }
 
   /** Returns the JVM options that apply the delay, or none if there is no delay. */

@@ -4,10 +4,10 @@ import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.secret.PrivateText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,8 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The connections to the remote hosts of a run. */
 public final class Fleet implements AutoCloseable {
@@ -89,15 +87,21 @@ public final class Fleet implements AutoCloseable {
     return places.isEmpty() ? List.of(local) : places;
   }
 
-  /** Replaces the hosts' directories and data addresses with anonymous names. */
+  /**
+   * Prepares an error, log or other text that rvi did not compose for a bundle. It replaces the
+   * hosts' directories, addresses and logins with anonymous names, and removes {@link PrivateText}.
+   */
   public static String redact(String text) {
     Map<String, String> names = new HashMap<>();
     for (RemoteHost host : PRIVATE_HOSTS) {
       names.put(host.place().directory().toString(), "$WORK");
       names.put(host.workRoot().toString(), "$HOST_WORK/rvi-work");
       names.putIfAbsent(host.place().address(), host.name());
+      String destination = host.spec().destination();
+      names.putIfAbsent(destination, host.name());
+      names.putIfAbsent(destination.substring(destination.indexOf('@') + 1), host.name());
     }
-    return redact(text, names);
+    return PrivateText.redact(text, names);
   }
 
   /** Returns a host's name in result bundles, or empty for this machine. */
@@ -106,23 +110,6 @@ public final class Fleet implements AutoCloseable {
         .filter(remote -> remote.place().host().equals(host))
         .map(RemoteHost::name)
         .findFirst();
-  }
-
-  /**
-   * Replaces each key of {@code names} in the text with its value. The longest keys are replaced
-   * first, because the path of a run directory contains both the host's root directory and the
-   * host's address.
-   */
-  static String redact(String text, Map<String, String> names) {
-    String redacted = text;
-    for (String name :
-        names.keySet().stream().sorted(Comparator.comparing(String::length).reversed()).toList()) {
-      String start = name.startsWith("/") ? "" : "(?<![\\d.])";
-      redacted =
-          redacted.replaceAll(
-              start + Pattern.quote(name) + "(?!\\d)", Matcher.quoteReplacement(names.get(name)));
-    }
-    return redacted;
   }
 
   /** The cause and remedy for each host that could not be used. */
@@ -150,18 +137,6 @@ public final class Fleet implements AutoCloseable {
   /** The first host whose connection has been lost. */
   public Optional<RemoteHost> lost() {
     return connected.stream().filter(host -> host.loss().isPresent()).findFirst();
-  }
-
-  /** Like {@link #lost}, but first waits for each host to answer or to time out. */
-  public Optional<RemoteHost> probeLost() {
-    for (RemoteHost host : connected) {
-      try {
-        var unused = host.place().host().kernel();
-      } catch (LabException e) {
-        break; // The host now reports its connection as lost.
-      }
-    }
-    return lost();
   }
 
   /** Disconnects, and waits for the agents to clean up. */

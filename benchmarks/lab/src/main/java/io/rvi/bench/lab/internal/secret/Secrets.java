@@ -2,9 +2,12 @@ package io.rvi.bench.lab.internal.secret;
 
 import java.util.regex.Pattern;
 
-/** Recognizes passwords and other secrets by their key names, and redacts them from text. */
+/**
+ * Recognizes passwords and other secrets by their key names, and redacts them from messages that
+ * quote the user's input. {@link Shareable} decides what is stored.
+ */
 public final class Secrets {
-  /** The text that replaces a secret. */
+  /** The text that replaces a secret, or any other value that is withheld. */
   public static final String HIDDEN = "<hidden>";
 
   /**
@@ -54,9 +57,6 @@ public final class Secrets {
   /** Matches the password in {@code user:password@host}. */
   private static final Pattern LOGIN = Pattern.compile("(?<![\\w.-])([\\w.-]++:)[^\\s/@:]++(?=@)");
 
-  private static final Pattern IN_JSON =
-      Pattern.compile("(?i)(" + NAME + "\"\\s*+:\\s*+)" + DOUBLE_QUOTED);
-
   private Secrets() {}
 
   /** Whether the value of a key or variable is secret. */
@@ -78,11 +78,6 @@ public final class Secrets {
    */
   public static String inMessage(String text) {
     return hide(LOGIN, hide(IN_MESSAGE, hide(JAAS_IN_MESSAGE, text)));
-  }
-
-  /** Redacts the string values of secret fields in JSON, and keeps its structure. */
-  public static String inJson(String json) {
-    return IN_JSON.matcher(json).replaceAll("$1\"" + HIDDEN + "\"");
   }
 
   private static String hide(Pattern secret, String text) {

@@ -1,6 +1,7 @@
 /**
- * Keeps the passwords that users put in their settings out of messages and bundles. See {@code
- * Secrets}.
+ * Keeps secrets and the names of users and hosts out of what rvi writes. {@code Shareable} decides
+ * what is stored, {@code PrivateText} removes the rest from errors and logs, and {@code Secrets}
+ * guards the messages about invalid input, which has no type yet.
  */
 @NullMarked
 package io.rvi.bench.lab.internal.secret;

@@ -26,17 +26,10 @@ public record ServerLine(String event, String kind, String text) {
   public static final String COLLECT = "collect";
 
   /**
-   * Requests that the node halt while its JVM keeps running. The response has the same event name.
+   * Requests a node of another cluster next to the running ones. The request name is followed by a
+   * space and a {@link NodeFile} as JSON. The response's text is empty, or says why the node did
+   * not start.
    */
-  public static final String HALT_NODE = "halt-node";
-
-  /**
-   * Requests a new node in place of a halted one. The request name is followed by a space and a
-   * {@link NodeFile} as JSON. The response's text is empty, or says why the node did not start.
-   */
-  public static final String START_NODE = "start-node";
-
-  /** Like {@link #START_NODE}, but adds a node of another cluster next to the running ones. */
   public static final String ADD_NODE = "add-node";
 
   static final String READY = "ready";

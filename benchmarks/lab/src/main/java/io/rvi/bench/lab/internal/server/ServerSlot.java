@@ -24,11 +24,6 @@ public final class ServerSlot {
     this.watcher = watcher;
   }
 
-  /** The server's name. */
-  String name() {
-    return name;
-  }
-
   /** Starts a new server; the previous one must have ended. */
   public synchronized void start() throws StartException {
     Server current = server;

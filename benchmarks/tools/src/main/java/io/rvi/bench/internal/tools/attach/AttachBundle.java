@@ -1,14 +1,13 @@
 package io.rvi.bench.internal.tools.attach;
 
 import io.rvi.bench.config.Assignment;
-import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.engine.BundleCloser;
-import io.rvi.bench.internal.engine.ConfigJson;
+import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.ShellWords;
@@ -64,7 +63,7 @@ final class AttachBundle implements RawPlace {
         AttachPlan.FILE,
         RunFiles.write(
             new AttachPlan(AttachPlan.VERSION, targets, config.recordBytes(), config.sweep())));
-    writer.add(Section.CONFIG, "resolved.json", ConfigJson.writePublic(config.assignments()));
+    writer.add(Section.CONFIG, "resolved.json", StoredSettings.resolved(config.assignments()));
     writer.add(Section.CONFIG, "parity.json", Json.text(Json.object()));
     writer.add(Section.CONFIG, RunFiles.COMMAND, command() + "\n");
     if (!config.deviations().isEmpty()) {
@@ -88,7 +87,7 @@ final class AttachBundle implements RawPlace {
   private String command() {
     List<String> words = new ArrayList<>(List.of("./rvi attach targets.yaml"));
     for (Assignment one : config.assignments()) {
-      if (one.origin().isUsers() && !RunKeys.isPath(one.key())) {
+      if (one.origin().isUsers() && one.isShareable()) {
         words.add("-P " + ShellWords.quoted(one.key() + "=" + one.text()));
       }
     }

@@ -2,7 +2,7 @@ package io.rvi.bench.internal.tools.attach;
 
 import io.rvi.bench.internal.stored.Directories;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.result.Sha256;
+import io.rvi.bench.lab.internal.host.Digests;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -91,7 +91,7 @@ final class Journal implements AutoCloseable {
    * @return the locked channel, or empty if another run holds the reservation
    */
   static Optional<FileChannel> reserveFaults(Path root, String cluster) throws IOException {
-    String name = Sha256.of(cluster.getBytes(StandardCharsets.UTF_8)) + "." + LOCK;
+    String name = Digests.sha256(cluster.getBytes(StandardCharsets.UTF_8)) + "." + LOCK;
     return tryLock(
         FileChannel.open(
             Directories.create(root).resolve(name),

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.tools.attach.input.Target;
 import io.rvi.bench.internal.tools.attach.report.Disturbance;
 import io.rvi.bench.internal.tools.attach.report.TargetFindings;
 import io.rvi.bench.internal.tools.attach.report.TimelineEntry;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.spi.StartException;
 import io.rvi.spi.attach.Attachable;
 import io.rvi.spi.attach.ExistingCluster;
@@ -129,7 +130,7 @@ final class Site implements AutoCloseable {
    * Records a failure for the bundle, and returns an exception that names the target and its file.
    */
   StartException failed(StartException e) {
-    failure = Objects.requireNonNullElse(failure, String.valueOf(e.getMessage()));
+    failure = Objects.requireNonNullElse(failure, Fleet.redact(String.valueOf(e.getMessage())));
     return named(target, e);
   }
 

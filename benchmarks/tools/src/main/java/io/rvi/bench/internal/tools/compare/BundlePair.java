@@ -5,7 +5,7 @@ import io.rvi.bench.internal.figures.FewRepetitions;
 import io.rvi.bench.internal.figures.ForkValues;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
-import io.rvi.bench.report.BundleComparison.Row;
+import io.rvi.bench.internal.stored.meaning.UnitScale;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -16,10 +16,44 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Two complete bundles whose figures are put side by side. */
 public final class BundlePair {
+  /**
+   * One figure in both bundles.
+   *
+   * @param a the figure in the first bundle, or null if that bundle has no figure with this id
+   * @param b the figure in the second bundle, or null if that bundle has no figure with this id
+   * @param comparison the second figure compared with the first, over their repetitions; null if
+   *     the figure is not a latency or either bundle has too few usable repetitions
+   */
+  public record Row(
+      FigureId id,
+      @Nullable CitedFigure a,
+      @Nullable CitedFigure b,
+      @Nullable Comparison comparison) {
+    /**
+     * The second value divided by the first; null if either is missing or only a lower bound, if
+     * the first is 0, or if their units are incompatible.
+     */
+    public @Nullable Double ratio() {
+      CitedFigure first = a;
+      CitedFigure second = b;
+      if (first == null || second == null || first.atLeast() || second.atLeast()) {
+        return null;
+      }
+      Double under = first.value();
+      Double over = second.value();
+      OptionalDouble factor = UnitScale.factor(second.unit(), first.unit());
+      return under == null || over == null || under == 0 || factor.isEmpty()
+          ? null
+          : over * factor.getAsDouble() / under;
+    }
+  }
+
   /** A fixed resampling seed, so that comparing the same two bundles always gives one result. */
   private static final long SEED = 1;
 

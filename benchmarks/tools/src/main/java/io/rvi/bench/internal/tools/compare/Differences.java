@@ -5,7 +5,6 @@ import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.tools.attach.report.AttachPlan;
 import io.rvi.bench.report.Conditions;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
@@ -132,7 +131,7 @@ final class Differences {
     // stored bytes are counted.
     conditions.put(
         "plan/rules",
-        RunReport.parse(bundle, RunJson.PLAN_PATH, Json::parse).path("rules").asString("1"));
+        RunReport.parse(bundle, RunFiles.PLAN, Json::parse).path("rules").asString("1"));
     String attached = "config/" + AttachPlan.FILE;
     if (bundle.has(attached)) {
       for (AttachPlan.Target target :

@@ -15,7 +15,6 @@ import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.tools.attach.report.AttachAnalysis;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -44,7 +43,7 @@ final class Side {
                 .filter(one -> !isAttached || one.id().experiment().equals(AttachAnalysis.NAME))
                 .toList());
     this.meanings = MeaningFiles.of(bundle);
-    if (bundle.has(RunJson.FINDINGS_PATH)) {
+    if (bundle.has(RunFiles.FINDINGS)) {
       Plan plan = RunFiles.plan(bundle);
       Findings findings = RunFiles.read(bundle, RunFiles.FINDINGS, Findings.class);
       try {

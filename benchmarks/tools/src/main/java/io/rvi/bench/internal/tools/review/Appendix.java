@@ -85,7 +85,7 @@ final class Appendix {
   List<String> limits() {
     Stream<String> implementations =
         library.products(figures.designs().stream().map(Cell::backend).distinct());
-    return Stream.concat(Caveat.OF_FIGURES.stream(), implementations).toList();
+    return Stream.concat(figures.caveats().stream(), implementations).toList();
   }
 
   static Block runs(List<Source> sources, Function<Source, Sentence> name) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.tools.review;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** The caveats of a review, which say what it does not show. */
@@ -12,13 +13,30 @@ final class Caveat {
 
   static final String THROUGHPUT = "Sizes ignore throughput.";
 
-  /** The caveats on the figures, which are shown in the appendix. */
-  static final List<String> OF_FIGURES =
-      List.of(
-          "A Kafka broker serves one producer's requests in turn. Over a slow link, much of Kafka's latency is that queue, not the protocol.",
-          "Stalls are per partition, and mostly follow the failure detection time. A shorter one mistakes more pauses for crashes. rvi scales Kafka's request timeout with it, and stops no controller.");
-
   private Caveat() {}
+
+  /** Returns the caveats on the latencies and stalls that the appendix shows. */
+  static List<String> ofFigures(List<Reading> latencies, List<Reading> stalls) {
+    List<String> caveats = new ArrayList<>();
+    if (latencies.stream().anyMatch(one -> isKafka(one) && !one.hasOneRequestInFlight())) {
+      caveats.add(
+          "A Kafka broker serves one producer's requests in turn. Over a slow link, much of Kafka's latency is that queue, not the protocol.");
+    }
+    if (!stalls.isEmpty()) {
+      List<Reading> ofKafka = stalls.stream().filter(Caveat::isKafka).toList();
+      caveats.add(
+          "Stalls are per partition, and mostly follow the failure detection time. A shorter one mistakes more pauses for crashes."
+              + (ofKafka.stream().allMatch(Reading::hasKafkasTimers)
+                  ? ""
+                  : " rvi scales Kafka's request timeout with it.")
+              + (ofKafka.isEmpty() ? "" : " Kafka's " + Words.CONTROLLERS_UP + "."));
+    }
+    return caveats;
+  }
+
+  private static boolean isKafka(Reading one) {
+    return Family.ISR.isProduct(one.cell());
+  }
 
   /**
    * Returns the caveats for the HTML page. They always include the caveat on short failure

@@ -36,6 +36,9 @@ final class FigureTable {
   private final List<Cell> designs;
   private final List<List<Sentence>> rows = new ArrayList<>();
   private final Map<String, Bars> charts = new LinkedHashMap<>();
+  private final List<Reading> stalls;
+  private final List<Reading> latencies;
+  private final List<Reading> shownTimes = new ArrayList<>();
 
   FigureTable(Library library, Requirements wanted) {
     this.library = library;
@@ -60,6 +63,7 @@ final class FigureTable {
             .toList();
     addFailures();
     addStalls();
+    stalls = takeTimes();
     library.nearest(wanted).stream()
         .filter(one -> hasFigure(shown(one.read("p50").stream())))
         .findFirst()
@@ -68,16 +72,28 @@ final class FigureTable {
         "Median with a slow follower",
         "40 ms to one follower",
         run(library.read(Subject.ROUND_TRIPS, "follower-40ms.p50")));
+    latencies = takeTimes();
     times(
         "Cross-zone traffic",
         "bytes between servers per byte written",
         run(library.read(Subject.ZONES, "cross-zone.servers").filter(Reading::lostWholeZone)));
   }
 
+  /** Returns the times of the rows that were added since the last call. */
+  private List<Reading> takeTimes() {
+    List<Reading> taken = List.copyOf(shownTimes);
+    shownTimes.clear();
+    return taken;
+  }
+
   List<Conclusion> charts() {
     return charts.entrySet().stream()
         .flatMap(one -> one.getValue().chart(one.getKey()).stream())
         .toList();
+  }
+
+  List<String> caveats() {
+    return Caveat.ofFigures(latencies, stalls);
   }
 
   List<Cell> designs() {
@@ -119,7 +135,9 @@ final class FigureTable {
 
   private void addFailures() {
     Stream.of(DurabilityEvent.values()).forEach(this::addPowerLoss);
-    row("Crashes survived", Words.CONTROLLERS_UP, shown(library.crashes()), FigureTable::count);
+    List<Reading> crashes = shown(library.crashes());
+    boolean hasIsr = crashes.stream().anyMatch(one -> Family.ISR.includes(one.cell()));
+    row("Crashes survived", hasIsr ? Words.CONTROLLERS_UP : "", crashes, FigureTable::count);
     row(
         "Disk losses survived",
         "worst case",
@@ -311,6 +329,7 @@ final class FigureTable {
 
   private void timesOfOneRun(String title, String conditions, List<Reading> readings) {
     Source run = readings.get(0).source();
+    readings.stream().filter(Reading::isQuotable).forEach(shownTimes::add);
     row(
         title,
         ConditionsText.join(
@@ -351,7 +370,7 @@ final class FigureTable {
       return new Sentence().tag("no reliable figure", "missing");
     }
     CitedFigure figure = reading.source().details().shown(reading.figure());
-    List<String> notes = reading.doubts();
+    List<String> notes = new ArrayList<>(reading.doubts());
     if (reading.source().isPooled(figure)) {
       notes.add("pooled");
     }

@@ -83,6 +83,14 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
     return own.stream().findFirst();
   }
 
+  boolean hasLatencyOfProduct() {
+    return candidates().stream().anyMatch(one -> Family.of(sizing).isProduct(one.time.cell()));
+  }
+
+  boolean hasStallOfProduct() {
+    return stall(one -> one.isQuotable() && Family.of(sizing).isProduct(one.cell())).isPresent();
+  }
+
   /** Returns the latencies from the runs that are most like the reader's system, best first. */
   private List<Latency> candidates() {
     Requirements system = wanted.forWrites(sizing);

@@ -79,7 +79,7 @@ record RateChart(Source run, List<Curve> curves) {
   /**
    * Returns the points of a cell's curve. The curve ends before the first rate that any of the
    * cell's clusters failed to sustain, because only the faster clusters were measured beyond that
-   * rate.
+   * rate. It also ends before the first value that is withheld.
    */
   private static List<Map.Entry<Integer, Reading>> points(
       Source source, Cell cell, List<Integer> rates, String percentile) {
@@ -89,6 +89,9 @@ record RateChart(Source run, List<Curve> curves) {
           source.read(Subject.RATES, rate + "." + percentile).stream()
               .filter(one -> one.cell().equals(cell) && one.hasValue())
               .findFirst();
+      if (reading.filter(Reading::isWithheld).isPresent()) {
+        break;
+      }
       // Skip missing readings at the start, because a low rate may have too few appends for a p99.
       if (reading.isEmpty() && !points.isEmpty()) {
         break;
@@ -100,6 +103,16 @@ record RateChart(Source run, List<Curve> curves) {
 
   Stream<Reading> readings() {
     return Curve.readings(curves);
+  }
+
+  /**
+   * Whether a line may end early, so that only the designs with CPU time to spare have all points.
+   */
+  boolean hasWithheld() {
+    return run.sweptRates().stream()
+        .flatMap(rate -> Stream.of(rate + ".p50", rate + ".p99"))
+        .flatMap(metric -> run.read(Subject.RATES, metric).stream())
+        .anyMatch(Reading::isWithheld);
   }
 
   Conclusion chart() {
@@ -118,7 +131,9 @@ record RateChart(Source run, List<Curve> curves) {
     List<String> footer = new ArrayList<>(chart.footer());
     footer.add(
         0,
-        "A line ends before the first rate that one of its clusters missed. These are results of "
+        "A line ends before the first rate that one of its clusters missed"
+            + (hasWithheld() ? ", or that overloaded the CPUs or dropped a replica" : "")
+            + ". These are results of "
             + run.machines()
             + ", not of the protocols.");
     return new Conclusion(

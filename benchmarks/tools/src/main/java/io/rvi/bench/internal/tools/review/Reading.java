@@ -62,6 +62,10 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.doubts(figure);
   }
 
+  boolean isWithheld() {
+    return source.citing(figure).withholding().isPresent();
+  }
+
   boolean isQuotable() {
     return source.isQuotable(figure);
   }
@@ -93,7 +97,7 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.detection(cell.backend()).map(time -> "failure detection " + time).orElse("");
   }
 
-  private boolean hasKafkasTimers() {
+  boolean hasKafkasTimers() {
     Map<String, String> settings = cell.settings();
     return Family.ISR.isProduct(cell)
         && "30000".equals(settings.get("producer.request.timeout.ms"))

@@ -149,7 +149,9 @@ public final class Review {
     Optional<ReplicaChart> replicas = ReplicaChart.of(library);
     // Without its disturbed points, the chart would show only the designs that had CPU to spare.
     Optional<RateChart> rates =
-        RateChart.of(library).filter(chart -> chart.readings().allMatch(Reading::isQuotable));
+        RateChart.of(library)
+            .filter(
+                chart -> !chart.hasWithheld() && chart.readings().allMatch(Reading::isQuotable));
     List<Block> finding = new ArrayList<>(List.of(new Paragraph(Style.HEADLINE, FINDING)));
     replicas.ifPresent(one -> finding.add(one.chart()));
     finding.add(appendix.losses());

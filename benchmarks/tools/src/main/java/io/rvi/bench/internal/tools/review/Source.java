@@ -4,12 +4,13 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.Caveats;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.RecordedConditions;
-import io.rvi.bench.internal.stored.meaning.CitingRule;
+import io.rvi.bench.internal.stored.meaning.Citing;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
@@ -194,12 +195,11 @@ public final class Source {
    * affect it.
    */
   List<String> doubts(CitedFigure figure) {
-    List<String> doubts = new ArrayList<>(figure.marks().stream().map(Mark::label).toList());
-    doubts.addAll(data.meanings().caveats(figure));
-    if (figure.unit().equals("ms") && !data.rules().marksFigures()) {
-      doubts.add("unverified warm-up");
-    }
-    return doubts;
+    return citing(figure).doubts();
+  }
+
+  Citing citing(CitedFigure figure) {
+    return new Caveats(data).citing(figure);
   }
 
   /**
@@ -207,9 +207,7 @@ public final class Source {
    * number is soon lost, so it leaves out every time that is in doubt or rests on too few samples.
    */
   boolean isQuotable(CitedFigure time) {
-    return time.value() != null
-        && doubts(time).isEmpty()
-        && !CitingRule.isPreview(time, data.meanings().basis(time));
+    return time.value() != null && citing(time).isAllowedAlone();
   }
 
   boolean isPooled(CitedFigure figure) {

@@ -67,6 +67,7 @@ public final class StoredReview {
             StoredReport.standing(bundle),
             bundle.read(Conditions.CONFIG_PATH),
             bundle.read(Conditions.ENV_PATH));
+    // A review reads no p99 of pauses or consumers, whose stored marks may be too few.
     List<CitedFigure> figures = bundle.figures();
     ReportData data =
         ReportData.of(

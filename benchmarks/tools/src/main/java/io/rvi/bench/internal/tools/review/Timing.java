@@ -8,6 +8,7 @@ import io.rvi.bench.internal.tools.review.Limit.Measured;
 import io.rvi.bench.internal.tools.review.Limit.Verdict;
 import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -80,7 +81,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
             .append(Sentence.of(wanted.leastWrite(sizing)).between(" ", ""))
             .say(" ")
             .append(nearest().sentence())
-            .say(needsUnmeasuredFsync() ? " Kafka ran only without fsync." : ""),
+            .append(Sentence.of(missingWithFsync()).between(" ", "")),
         Limit.of(p99, ownNetworks().flatMap(this::ownLatencies).toList()),
         Limit.of(
             timers.verdicts(sizing, wanted.survival().losesZone()),
@@ -88,16 +89,29 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
             timers.shortestMs()));
   }
 
-  private boolean needsUnmeasuredFsync() {
+  /** Says which times of a design with fsync Kafka lacks. A run of another kind supplies none. */
+  private String missingWithFsync() {
     List<Cell> ofKafka =
         library.sources.stream()
             .flatMap(source -> source.data().cells().stream())
             .filter(Family.ISR::isProduct)
             .toList();
-    return Family.of(sizing) == Family.ISR
-        && sizing.fsync()
-        && !ofKafka.isEmpty()
-        && ofKafka.stream().noneMatch(Family::syncs);
+    if (Family.of(sizing) != Family.ISR || !sizing.fsync() || ofKafka.isEmpty()) {
+      return "";
+    }
+    if (ofKafka.stream().noneMatch(Family::syncs)) {
+      return "Kafka ran only without fsync.";
+    }
+    List<String> missing = new ArrayList<>();
+    if (!nearest().hasLatencyOfProduct()) {
+      missing.add("latency on a similar system");
+    }
+    if (!nearest().hasStallOfProduct()) {
+      missing.add(wanted.survival().losesZone() ? "stall in a zone loss" : "stall after a crash");
+    }
+    return missing.isEmpty()
+        ? ""
+        : "With fsync, no run gives Kafka's " + String.join(" or its ", missing) + ".";
   }
 
   /** Whether a run measured a time that can show that some limit is met or missed. */

@@ -54,12 +54,12 @@ final class Words {
 
   /** Describes a figure's system and flush class, such as {@code Raft on gRPC with fsync}. */
   static String design(Reading reading) {
-    return system(reading) + " " + Figures.flush(reading.cell().flush());
+    return system(reading) + " " + Figures.flush(reading.cell().flushInEffect());
   }
 
   /** Describes a cell's backend and flush class, such as {@code Raft with fsync}. */
   static String design(Cell cell) {
-    return backend(cell) + " " + Figures.flush(cell.flush());
+    return backend(cell) + " " + Figures.flush(cell.flushInEffect());
   }
 
   /** Describes the size of a cell, such as {@code 3 replicas, min ISR 2}. */

@@ -7,6 +7,7 @@ import io.rvi.bench.internal.stored.Syncs;
 import io.rvi.bench.internal.tools.attach.Journal.Entry;
 import io.rvi.bench.internal.tools.attach.Journal.Kind;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,25 @@ final class JournalTest {
       ended.pending(Kind.TOPIC).get(0).clear();
     }
     assertThat(root).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldReadAnEntryOfVersionOne(@TempDir Path root) throws IOException {
+    Path run = Files.createDirectory(root.resolve(RUN));
+    Files.createFile(run.resolve("lock"));
+    String topic = "rvi-" + RUN + "-kafka-1";
+    Files.writeString(
+        run.resolve(topic + ".json"),
+        """
+        {"version": 1, "kind": "TOPIC", "cluster": "323fa3d6", "target": "target kafka", "text": "%s"}
+        """
+            .formatted(topic));
+
+    try (Journal ended = Journal.abandoned(root).get(0)) {
+      assertThat(ended.pending(Kind.TOPIC))
+          .map(Journal.Pending::entry)
+          .containsExactly(new Entry(Kind.TOPIC, "323fa3d6", "target kafka", topic));
+    }
   }
 
   @Test

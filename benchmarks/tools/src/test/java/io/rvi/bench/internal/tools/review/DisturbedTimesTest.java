@@ -175,6 +175,41 @@ final class DisturbedTimesTest {
         .doesNotContain("9000");
   }
 
+  @Test
+  void shouldSayWhichTimesKafkaLacksWithFsyncWhateverElseItRan() {
+    Cell synced = MadeUpRun.cell("kafka", 3, 2, Flush.EACH);
+    Source unsynced = new MadeUpRun('a').latency(KAFKA, 8).stalls(KAFKA, 700, 900).published();
+    Source latency = new MadeUpRun('b').latency(synced, 20).published();
+    Source stalls = new MadeUpRun('c').stalls(synced, 700, 900).published();
+    Requirements wanted =
+        new Requirements(new Survival(1, 1, 1, ZoneLoss.NONE, PowerLoss.ALL), 0, 0, 500, 0);
+
+    assertThat(text(new Review(List.of(unsynced)), wanted))
+        .contains("Kafka ran only without fsync.");
+    assertThat(text(new Review(List.of(unsynced, latency)), wanted))
+        .contains("With fsync, no run gives Kafka's stall after a crash.");
+    assertThat(text(new Review(List.of(unsynced, stalls)), wanted))
+        .contains("With fsync, no run gives Kafka's latency on a similar system.");
+    assertThat(text(new Review(List.of(unsynced, latency, stalls)), wanted))
+        .doesNotContain("no run gives Kafka's", "only without fsync");
+  }
+
+  @Test
+  void shouldWarnOnlyOfTheFiguresThatTheAppendixShows() {
+    MadeUpRun run = new MadeUpRun('a').latency(RAFT, 7);
+    assertThat(limits(run)).doesNotContain("Kafka", "Stalls");
+    assertThat(limits(run.stalls(RAFT, 10, 700))).contains("Stalls").doesNotContain("Kafka");
+    assertThat(limits(run.latency(KAFKA, 8)))
+        .contains("Kafka broker")
+        .doesNotContain("controllers");
+    assertThat(limits(run.stalls(KAFKA, 700, 900))).contains("request timeout", "controllers");
+  }
+
+  private static String limits(MadeUpRun run) {
+    return String.join(
+        " ", new Appendix(new Library(List.of(run.own())), Requirements.USUAL).limits());
+  }
+
   private static String text(Source... sources) {
     return text(new Review(List.of(sources)), Requirements.USUAL);
   }

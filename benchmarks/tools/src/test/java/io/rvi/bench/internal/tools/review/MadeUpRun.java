@@ -162,7 +162,8 @@ final class MadeUpRun {
             MeaningFiles.of(bases, problems),
             new Qualifiers(Qualifiers.VERSION, false, false, 0, Map.of(), pooled),
             "",
-            new Conditions(new Conditions.Standing("id", digest, validity, List.of()), facts, ""),
+            new Conditions(
+                new Conditions.Standing("id", digest, validity, List.of()), facts, "", 0),
             List.of(),
             List.of(),
             List.of(),

@@ -2,6 +2,8 @@ package io.rvi.bench.internal.experiments.outage.sweep;
 
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
@@ -115,7 +117,7 @@ public final class DetectionExperiment implements Experiment {
         "replicas",
         OutageExperiment.REPLICAS.key(),
         "ratePerSecond",
-        OutageExperiment.RATE.key(),
+        CellKeys.OUTAGE_RATE.key(),
         "duration",
         PAUSES.key(),
         "failureDetection",
@@ -138,9 +140,9 @@ public final class DetectionExperiment implements Experiment {
             config.value(PAUSE),
             config.value(PAUSES),
             config.value(KILLS),
-            config.value(OutageExperiment.RATE),
-            config.load().warmup(),
-            config.load().resumeMax());
+            config.value(CellKeys.OUTAGE_RATE),
+            config.value(RunKeys.WARMUP),
+            config.value(RunKeys.RESUME_MAX));
     for (int fork = 0; fork < config.repetitions(); fork++) {
       for (Cell cell : draft.cells(counts, config.grid().mainFlush())) {
         List<Cell> levels =

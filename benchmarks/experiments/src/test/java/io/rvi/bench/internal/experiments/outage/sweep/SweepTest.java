@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.claims.LagLimitClaim;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Level;
@@ -134,7 +135,7 @@ final class SweepTest {
     Shape shape =
         new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
     Plan plan =
-        Plan.of("test", 1, 1, shape, List.of(CELL), null)
+        Plans.of("test", 1, 1, shape, List.of(CELL), null)
             .withExtras(List.of(new Plan.Extra("detection", CELL, 0)));
     List<SweepFinding> found =
         twice(level(200, lagMs, outageMs, evictions), level(600, 660, 700, evictionsAtLongest));
@@ -172,7 +173,7 @@ final class SweepTest {
     Shape shape =
         new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
     Plan plan =
-        Plan.of("test", 1, 1, shape, List.of(kafka), null)
+        Plans.of("test", 1, 1, shape, List.of(kafka), null)
             .withExtras(List.of(new Plan.Extra("detection", kafka, 0)));
     List<Level> levels = List.of(level(200, 180, 200, 10), level(600, 660, 700, 0));
     List<SweepFinding> found =

@@ -170,7 +170,8 @@ public final class AttachConfig {
   }
 
   private static Assignment assign(String key, String text, Origin origin) {
-    return new Assignment(key, text, origin, setting(key).meaning());
+    return new Assignment(
+        key, text, origin, setting(key).meaning(), !KeyChecks.isFreeText(setting(key)));
   }
 
   private boolean isOff(String key) {

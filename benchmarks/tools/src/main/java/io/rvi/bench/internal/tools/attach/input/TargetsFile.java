@@ -71,10 +71,6 @@ public final class TargetsFile {
     problems.throwIfAny();
   }
 
-  public Path path() {
-    return path;
-  }
-
   public List<Target> targets() {
     return List.copyOf(targets);
   }

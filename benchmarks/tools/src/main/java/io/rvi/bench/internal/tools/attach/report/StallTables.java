@@ -105,8 +105,8 @@ record StallTables(List<Measured> targets) {
     }
 
     /**
-     * Returns the quota mark if any trial was throttled. The mark then applies to all trials, for
-     * consistency with bundles that have already been released.
+     * Returns the quota mark if any trial was throttled. The mark then applies to all trials, and
+     * {@code verify} requires that of stored bundles.
      */
     private List<Mark> quota() {
       return trials.stream().anyMatch(one -> one.found().throttled())

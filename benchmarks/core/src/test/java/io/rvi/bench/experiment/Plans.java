@@ -1,0 +1,63 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.internal.analysis.StepOrder;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.stored.RunFiles;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Builds plans for tests. */
+public final class Plans {
+  private Plans() {}
+
+  /** Plans the cells and, unless {@code outages} is null, outage trials. */
+  public static Plan of(
+      String name,
+      long seed,
+      int repetitions,
+      Shape shape,
+      List<Cell> cells,
+      @Nullable OutagePlan outages) {
+    return Planner.plan(
+        name, seed, repetitions, shape, cells, new Plan.Trials(outages, null, null, null, null));
+  }
+
+  /** Reads a stored plan, and computes its steps again from its seed. */
+  public static Plan withSteps(String text) {
+    Plan stored = RunFiles.plan(text);
+    return withRules(stored, stored.rules());
+  }
+
+  /** Returns the plan under another rules version, with its steps in that version's order. */
+  public static Plan withRules(Plan plan, int rules) {
+    return copy(plan, StepOrder.of(copy(plan, plan.steps(), rules)), rules);
+  }
+
+  /** Adds the expected times of a run's parts to that of its rehearsal. */
+  public static Duration time(Map<String, Duration> parts) {
+    long millis = parts.values().stream().mapToLong(Duration::toMillis).sum();
+    return Duration.ofSeconds(Math.round(millis / 1e3 + PlannedRun.REHEARSAL_S));
+  }
+
+  private static Plan copy(Plan plan, List<Step> steps, int rules) {
+    return new Plan(
+        plan.name(),
+        plan.seed(),
+        plan.repetitions(),
+        plan.shape(),
+        plan.cells(),
+        plan.outages(),
+        plan.durability(),
+        plan.slow(),
+        plan.rate(),
+        plan.load(),
+        steps,
+        plan.predictions(),
+        plan.differences(),
+        rules,
+        plan.extras());
+  }
+}
