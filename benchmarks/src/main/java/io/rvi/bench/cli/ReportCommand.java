@@ -4,7 +4,6 @@ import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.internal.documents.report.ReportDocument;
-import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.stored.ResultsLayout;
 import io.rvi.bench.report.Renewal;
 import io.rvi.bench.report.ReportFiles;
@@ -104,8 +103,9 @@ final class ReportCommand implements Callable<Integer> {
     // bundle outside the directory that -o selects.
     for (Path root :
         List.of(options.root(), ResultsLayout.rootOf(bundle.directory().toRealPath()))) {
-      if (new BundleIndex(root).exists()) {
-        BundleCloser.updateIndex(root, context.terminal()::say);
+      BundleIndex index = new BundleIndex(root);
+      if (index.exists()) {
+        index.refreshUnlessDamaged(context.terminal()::say);
       }
     }
     context.terminal().say("Renewed: " + bundle.directory());

@@ -12,11 +12,11 @@ import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.engine.BundleSession;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
+import io.rvi.bench.internal.engine.RunJudge;
 import io.rvi.bench.internal.engine.ServerConfigurations;
 import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.engine.Trial;
@@ -24,6 +24,7 @@ import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.internal.engine.resume.RunIdentity;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
+import io.rvi.bench.internal.engine.survey.MachineSurvey;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
@@ -38,7 +39,6 @@ import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
-import io.rvi.bench.load.Calibration;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -48,9 +48,7 @@ import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -92,12 +90,7 @@ final class RunSession {
     workPlace.open();
     try {
       Testbed testbed = testbed(fleet);
-      Calibration calibration = calibrate(testbed);
-      return run(
-          testbed,
-          planned.plan().withDifferences(parity.differences()).withCalibration(calibration),
-          calibration,
-          json);
+      return run(testbed, survey(testbed), json);
     } finally {
       workPlace.close();
     }
@@ -115,7 +108,10 @@ final class RunSession {
       JsonNode surveyed =
           Json.parse(Bundle.open(journal.bundle()).read(Conditions.ENV_PATH)).get("hosts");
       hosts = surveyed == null ? null : RunFiles.read(surveyed.toString(), FleetRecord.class);
-      BundleWriter writer = journal.resume(trials, note -> context.terminal().say("note: " + note));
+      BundleSession session =
+          new BundleSession(
+              config.output(),
+              journal.resume(trials, note -> context.terminal().say("note: " + note)));
       context
           .terminal()
           .say(
@@ -123,11 +119,11 @@ final class RunSession {
                   + " of "
                   + trials.size()
                   + " steps are kept; bundle "
-                  + writer.directory());
+                  + session.directory());
       try {
-        return measure(testbed, plan, writer, journal, json);
+        return measure(testbed, plan, session, journal, json);
       } catch (IOException | StartException | RuntimeException | Error e) {
-        abandonAfter(e, writer);
+        abandonAfter(e, session);
         throw e;
       }
     } finally {
@@ -139,13 +135,10 @@ final class RunSession {
     return new Testbed(fleet, SimulatedDisk.of(config.value(FsyncDelay.KEY)));
   }
 
-  private Calibration calibrate(Testbed testbed) throws StartException, InterruptedException {
+  private MachineSurvey survey(Testbed testbed) throws StartException, InterruptedException {
     try (RunProgress progress = new RunProgress(context.terminal())) {
       progress.doing("measuring the machine");
-      MachineCheck check = new MachineCheck(config, testbed);
-      Calibration own = check.calibrate();
-      hosts = check.survey();
-      return hosts == null ? own : hosts.calibration(own);
+      return new MachineCheck(config, testbed).survey();
     } catch (IOException e) {
       throw new StartException(
           StartException.Kind.MACHINE,
@@ -163,13 +156,16 @@ final class RunSession {
     return Optional.ofNullable(bundle);
   }
 
-  private int run(Testbed testbed, Plan plan, Calibration calibration, boolean json)
+  private int run(Testbed testbed, MachineSurvey machines, boolean json)
       throws IOException, StartException, InterruptedException {
-    BundleWriter writer =
-        BundleWriter.create(
-            config.output(),
-            Instant.now(),
-            StoredSettings.inJson(RunFiles.write(plan)).getBytes(StandardCharsets.UTF_8));
+    hosts = machines.hosts();
+    Plan plan =
+        planned
+            .plan()
+            .withDifferences(parity.differences())
+            .withCalibration(machines.calibration());
+    BundleSession session = BundleSession.open(config.output(), plan);
+    BundleWriter writer = session.writer();
     bundle = writer.directory();
     String steps = Figures.count(trials.size(), "step", "steps");
     context.terminal().say(steps + "; bundle " + writer.directory());
@@ -185,14 +181,13 @@ final class RunSession {
           planned,
           file == null ? null : StoredSettings.ofFiles(config),
           parity,
-          calibration,
-          hosts,
+          machines,
           VersionProvider.version());
       try (Journal journal = startJournal(writer, testbed.fleet())) {
-        return measure(testbed, plan, writer, journal, json);
+        return measure(testbed, plan, session, journal, json);
       }
     } catch (IOException | StartException | RuntimeException | Error e) {
-      abandonAfter(e, writer);
+      abandonAfter(e, session);
       throw e;
     }
   }
@@ -223,17 +218,18 @@ final class RunSession {
    * Marks the bundle incomplete after a failure. If that fails too, the new error is added to the
    * original failure as a suppressed exception.
    */
-  private static void abandonAfter(Throwable failure, BundleWriter writer) {
+  private static void abandonAfter(Throwable failure, BundleSession session) {
     try {
-      writer.abandon(Fleet.redact("it failed: " + failure.getMessage()));
+      session.abandon("it failed: " + failure.getMessage());
     } catch (BundleException e) {
       failure.addSuppressed(e);
     }
   }
 
   private int measure(
-      Testbed testbed, Plan plan, BundleWriter writer, Journal journal, boolean json)
+      Testbed testbed, Plan plan, BundleSession session, Journal journal, boolean json)
       throws IOException, StartException, InterruptedException {
+    BundleWriter writer = session.writer();
     Findings findings;
     boolean finished;
     try (Lab lab = Lab.open(config.work(), testbed);
@@ -272,7 +268,7 @@ final class RunSession {
     try (RunProgress progress = new RunProgress(context.terminal())) {
       progress.doing("writing the report");
       return finished
-          ? conclude(testbed.fleet(), plan, findings, writer, journal, progress, json)
+          ? conclude(testbed.fleet(), plan, findings, session, journal, progress, json)
           : ExitCode.INTERRUPTED;
     }
   }
@@ -298,41 +294,34 @@ final class RunSession {
       Fleet fleet,
       Plan plan,
       Findings findings,
-      BundleWriter writer,
+      BundleSession session,
       Journal journal,
       RunProgress progress,
       boolean json)
       throws IOException {
     RemoteHost lost = findings.complete() ? null : fleet.lost().orElse(null);
-    Plan stored = RunFiles.plan(Bundle.open(writer.directory()));
-    RunData run = new RunData(stored, BundleCloser.withoutPaths(findings), writer.directory());
-
-    String digest = BundleCloser.seal(writer, run);
-    RunVerdict verdict = BundleCloser.judge(run, config, hosts);
-    Optional.ofNullable(lost)
-        .flatMap(RemoteHost::loss)
-        .ifPresent(why -> verdict.add(Severity.INVALID, why));
     List<String> circumstances = planned.circumstances();
     circumstances.addAll(plan.circumstances());
     if (journal.interruptions() > 0) {
       circumstances.add(Figures.count(journal.interruptions(), "interruption", "interruptions"));
     }
-    RunReport report = BundleCloser.close(writer, digest, run, verdict, circumstances);
+    BundleSession.Closed closed = session.close(findings, run -> judge(run, lost), circumstances);
+    RunVerdict verdict = closed.verdict();
     if (lost == null) {
       journal.delete();
     }
     progress.close();
-    BundleCloser.updateIndex(config.output(), context.terminal()::say);
+    session.index(context.terminal()::say);
     if (json) {
-      context.terminal().out().print(report.json());
+      context.terminal().out().print(closed.report().json());
     } else {
-      ending.results(report, verdict);
+      ending.results(closed.report(), verdict);
     }
-    ending.verdict(verdict, writer.directory());
+    ending.verdict(verdict, session.directory());
     if (lost != null) {
       // Print the resume command on a separate line, because a long error message would be
       // truncated.
-      context.terminal().say(Resumption.command(planned, writer.directory(), json));
+      context.terminal().say(Resumption.command(planned, session.directory(), json));
       throw new CliException(
           ExitCode.MACHINE,
           "host "
@@ -344,5 +333,13 @@ final class RunSession {
               + ". The bundle keeps the earlier results, and the command above resumes the run");
     }
     return ExitCode.of(verdict);
+  }
+
+  private RunVerdict judge(RunData run, @Nullable RemoteHost lost) throws IOException {
+    RunVerdict verdict = RunJudge.judge(run, config, hosts);
+    Optional.ofNullable(lost)
+        .flatMap(RemoteHost::loss)
+        .ifPresent(why -> verdict.add(Severity.INVALID, why));
+    return verdict;
   }
 }

@@ -1,27 +1,22 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.cli.internal.checks.MachineCheck;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.engine.BundleSession;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
-import io.rvi.bench.internal.engine.StoredSettings;
+import io.rvi.bench.internal.engine.RunJudge;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
+import io.rvi.bench.internal.engine.survey.MachineSurvey;
 import io.rvi.bench.internal.experiments.jmh.JmhPlan;
 import io.rvi.bench.internal.experiments.jmh.Losses;
-import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.internal.Testbed;
-import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.lab.internal.fleet.RemoteHost;
-import io.rvi.bench.load.Calibration;
-import io.rvi.bench.load.Calibrator;
 import io.rvi.bench.report.Conditions;
-import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
@@ -31,8 +26,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -45,13 +38,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** The result bundle of one JMH command. Forks add their raw files through {@link ForkFiles}. */
 final class JmhBundle {
 
-  /** The duration of each part of the machine's calibration. */
-  private static final Duration CALIBRATION = Duration.ofMillis(300);
-
   private static final String LOG = "jmh.log";
 
   private final PlannedRun planned;
   private final @Nullable FleetRecord hosts;
+  private final BundleSession session;
   private final BundleWriter writer;
 
   /** Measures the machines in use, and writes the plan, the settings and the environment. */
@@ -64,25 +55,12 @@ final class JmhBundle {
       throws IOException, StartException, InterruptedException {
     this.planned = planned;
     RunConfig config = planned.config();
-    int bytes = config.recordSizes().get(0);
-    Calibration own =
-        new Calibrator(Files.createDirectories(config.work()), bytes, CALIBRATION, testbed.disk())
-            .measure();
-    List<RemoteHost> remote = testbed.fleet().hosts();
-    hosts = remote.isEmpty() ? null : FleetRecord.measure(remote, bytes, CALIBRATION);
-    writer =
-        BundleWriter.create(
-            config.output(),
-            Instant.now(),
-            StoredSettings.inJson(RunFiles.write(planned.plan())).getBytes(StandardCharsets.UTF_8));
-    RunInputs.write(
-        writer,
-        planned,
-        input,
-        parity,
-        hosts == null ? own : hosts.calibration(own),
-        hosts,
-        version);
+    Files.createDirectories(config.work());
+    MachineSurvey machines = new MachineCheck(config, testbed).surveyForForks();
+    hosts = machines.hosts();
+    session = BundleSession.open(config.output(), planned.plan());
+    writer = session.writer();
+    RunInputs.write(writer, planned, input, parity, machines, version);
   }
 
   /** Returns the warnings that the bundle's table includes. */
@@ -138,19 +116,17 @@ final class JmhBundle {
    * report}.
    */
   RunVerdict close(Consumer<RunReport> report, Consumer<String> notes) throws IOException {
-    RunData run =
-        new RunData(
-            RunFiles.plan(Bundle.open(directory())),
-            new Findings(List.of(), List.of(), List.of(), true),
-            directory());
-    String digest = BundleCloser.seal(writer, run);
-    RunVerdict verdict = BundleCloser.judge(run, planned.config(), hosts);
     List<String> circumstances = planned.circumstances();
-    circumstances.addAll(JmhPlan.of(run).conditions());
+    circumstances.addAll(
+        RunFiles.read(
+                Files.readString(directory().resolve("config/" + JmhPlan.FILE)), JmhPlan.class)
+            .conditions());
     circumstances.addAll(planned.plan().circumstances());
-    report.accept(BundleCloser.close(writer, digest, run, verdict, circumstances));
-    BundleCloser.updateIndex(planned.config().output(), notes);
-    return verdict;
+    BundleSession.Closed closed =
+        session.close(run -> RunJudge.judge(run, planned.config(), hosts), circumstances);
+    report.accept(closed.report());
+    session.index(notes);
+    return closed.verdict();
   }
 
   /**
@@ -159,7 +135,7 @@ final class JmhBundle {
    */
   boolean abandon(String reason) throws IOException {
     if (Files.exists(directory().resolve(Section.RAW.directory()))) {
-      writer.abandon(Fleet.redact(reason));
+      session.abandon(reason);
       return true;
     }
     try (Stream<Path> files = Files.walk(directory())) {

@@ -3,10 +3,8 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.engine.BundleCloser;
-import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.engine.BundleSession;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.tools.attach.report.AttachPlan;
 import io.rvi.bench.internal.tools.attach.report.Disturbance;
@@ -130,14 +128,9 @@ final class AttachBundleTest {
       }
     }
 
-    RunData run =
-        new RunData(
-            RunFiles.plan(plan),
-            new Findings(List.of(), List.of(), List.of(), true),
-            writer.directory());
-    String digest = BundleCloser.seal(writer, run);
     var unused =
-        BundleCloser.close(writer, digest, run, Analyses.judge(run, "attach", false), List.of());
+        new BundleSession(old.resolveSibling("new"), writer)
+            .close(run -> Analyses.judge(run, "attach", false), List.of());
     return writer.directory().toString();
   }
 

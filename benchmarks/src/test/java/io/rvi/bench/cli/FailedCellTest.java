@@ -15,7 +15,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.engine.RunJudge;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.internal.figures.RunData;
@@ -63,7 +63,7 @@ final class FailedCellTest {
         DecisionTables.of(plan, RunFiles.read(RunFiles.write(findings), Findings.class));
     RunConfig config = config("flush=none");
 
-    RunVerdict verdict = BundleCloser.judge(new RunData(plan, findings, null), config, false);
+    RunVerdict verdict = RunJudge.judge(new RunData(plan, findings, null), config, false);
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(ExitCode.of(verdict)).isEqualTo(ExitCode.RUN_INVALID);
@@ -86,16 +86,15 @@ final class FailedCellTest {
     String reason = "node data lies in memory, where fsync costs nothing";
 
     assertThat(
-            BundleCloser.judge(new RunData(plan, findings, null), config("flush=group"), true)
+            RunJudge.judge(new RunData(plan, findings, null), config("flush=group"), true)
                 .reasons())
         .contains(reason);
     assertThat(
-            BundleCloser.judge(new RunData(plan, findings, null), config("flush=group"), false)
+            RunJudge.judge(new RunData(plan, findings, null), config("flush=group"), false)
                 .reasons())
         .doesNotContain(reason);
     assertThat(
-            BundleCloser.judge(new RunData(plan, findings, null), config("flush=none"), true)
-                .reasons())
+            RunJudge.judge(new RunData(plan, findings, null), config("flush=none"), true).reasons())
         .doesNotContain(reason);
   }
 
@@ -118,7 +117,7 @@ final class FailedCellTest {
             .map(one -> new FleetRecord.Machine("host", "proxy", Json.parse(one), times, ""))
             .toList();
     FleetRecord hosts = new FleetRecord(2, machines, List.of(), List.of(), null);
-    return BundleCloser.judge(run, config("flush=none"), hosts).reasons();
+    return RunJudge.judge(run, config("flush=none"), hosts).reasons();
   }
 
   private static Cell cell(int replicas) {

@@ -3,7 +3,6 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.stored.Catalog;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleIndex;
@@ -162,7 +161,7 @@ final class FindingFiguresTest {
     String readme = Files.readString(shelf.resolve("README.md"));
     Bundle own = write(shelf, 4, "quick", Validity.VALID);
 
-    BundleCloser.updateIndex(shelf, note -> {});
+    new BundleIndex(shelf).refreshUnlessDamaged(note -> {});
 
     assertThat(shelf.resolve("index.json")).content(UTF_8).isEqualTo(index);
     assertThat(shelf.resolve("README.md")).content(UTF_8).isEqualTo(readme);

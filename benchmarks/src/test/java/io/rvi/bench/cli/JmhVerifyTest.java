@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.engine.BundleSession;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -181,8 +181,7 @@ final class JmhVerifyTest {
   private static List<String> sealAndVerify(BundleWriter copy, RunVerdict verdict)
       throws IOException {
     Path directory = copy.directory();
-    RunData run = data(copy);
-    BundleCloser.close(copy, BundleCloser.seal(copy, run), run, verdict, List.of());
+    var unused = new BundleSession(directory.resolve(".."), copy).close(run -> verdict, List.of());
     Bundle sealed = Bundle.open(directory);
     assertThat(sealed.verify()).as("hashes").isEmpty();
     assertThat(Typed.rvi("verify", directory.toString()).code()).isNotZero();

@@ -14,8 +14,8 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.documents.render.TextRenderer;
-import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.RunJudge;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
@@ -59,7 +59,7 @@ final class RunOutputTest {
     List<String> summary =
         new RunReport(new RunData(plan, findings, null)).early(RunProgress.width(terminal));
     summary.forEach(terminal::print);
-    BundleCloser.judge(new RunData(plan, findings, null), config(), false)
+    RunJudge.judge(new RunData(plan, findings, null), config(), false)
         .lines()
         .forEach(
             line -> TextRenderer.wrap(line, RunProgress.width(terminal)).forEach(terminal::say));
@@ -127,8 +127,7 @@ final class RunOutputTest {
   private Validity validity(LoadFinding load) {
     RunConfig config = config("-P", "repetitions=10");
     Plan plan = PlanDraft.plan(config).plan();
-    return BundleCloser.judge(new RunData(plan, findings(plan, load), null), config, false)
-        .validity();
+    return RunJudge.judge(new RunData(plan, findings(plan, load), null), config, false).validity();
   }
 
   private static Findings findings(Plan plan, LoadFinding load) {

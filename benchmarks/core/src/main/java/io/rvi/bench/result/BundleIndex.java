@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -90,6 +91,21 @@ public final class BundleIndex {
    */
   public void refresh() throws BundleException {
     write(expected(Successors.read(root)));
+  }
+
+  /**
+   * Like {@link #refresh}, but a damaged index only causes a note, because it must not hide the
+   * results of a finished run.
+   */
+  public void refreshUnlessDamaged(Consumer<String> notes) throws BundleException {
+    try {
+      refresh();
+    } catch (BundleException e) {
+      if (!e.isDamaged()) {
+        throw e;
+      }
+      notes.accept("note: the index was not updated: " + e.getMessage());
+    }
   }
 
   /**

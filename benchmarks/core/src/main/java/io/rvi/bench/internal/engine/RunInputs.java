@@ -5,6 +5,7 @@ import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.internal.engine.survey.LinkOverhead;
+import io.rvi.bench.internal.engine.survey.MachineSurvey;
 import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
@@ -12,7 +13,6 @@ import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.host.Digests;
 import io.rvi.bench.lab.internal.secret.PrivateText;
-import io.rvi.bench.load.Calibration;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
@@ -48,8 +48,7 @@ public final class RunInputs {
       PlannedRun run,
       @Nullable List<Assignment> input,
       ParitySheet parity,
-      Calibration calibration,
-      @Nullable FleetRecord hosts,
+      MachineSurvey machines,
       String version)
       throws IOException, StartException {
     RunConfig config = run.config();
@@ -86,7 +85,8 @@ public final class RunInputs {
     jvm.put("heapMiB", PlannedRun.jvm(config).heapMiB());
     jvm.put("flags", String.join(" ", PlannedRun.jvm(config).flags()));
     jvm.put("flagsForLatency", String.join(" ", PlannedRun.jvm(config).withShortPauses().flags()));
-    environment.set("calibration", Json.parse(RunFiles.write(calibration)));
+    environment.set("calibration", Json.parse(RunFiles.write(machines.calibration())));
+    FleetRecord hosts = machines.hosts();
     if (hosts != null) {
       environment.set("hosts", Json.parse(RunFiles.write(hosts)));
     } else if (Experiments.all().stream()

@@ -5,6 +5,7 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.internal.engine.HarnessNoise;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
+import io.rvi.bench.internal.engine.survey.MachineSurvey;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Calibrates the machine before a run: fsync time, loopback round trip and scheduling hiccups. */
 public final class MachineCheck {
@@ -44,24 +44,39 @@ public final class MachineCheck {
     this.config = config;
   }
 
-  /** Runs the calibration in the work directory, which must exist. */
-  public Calibration calibrate() throws IOException, StartException, InterruptedException {
-    int bytes = config.recordSizes().get(0);
-    Calibration found = new Calibrator(config.work(), bytes, each(), testbed.disk()).measure();
+  /** Measures the machines, and the noise of the harness. The work directory must exist. */
+  public MachineSurvey survey() throws IOException, StartException, InterruptedException {
+    Calibration own = calibrate(each());
     Path scratch = Files.createTempDirectory("rvi-noise");
     try (Lab lab = Lab.open(config.work(), testbed)) {
-      return found.withNoise(HarnessNoise.measure(lab, scratch, bytes).orElse(null));
+      own = own.withNoise(HarnessNoise.measure(lab, scratch, recordBytes()).orElse(null));
     } finally {
       DataFiles.deleteTree(scratch);
     }
+    return withHosts(own, each());
   }
 
-  /**
-   * Measures the remote hosts and returns the results, or null if the topology has no remote hosts.
-   */
-  public @Nullable FleetRecord survey() throws IOException {
-    List<RemoteHost> hosts = testbed.fleet().hosts();
-    return hosts.isEmpty() ? null : FleetRecord.measure(hosts, config.recordSizes().get(0), each());
+  /** Measures the machines briefly, for a command whose loads another JVM generates. */
+  public MachineSurvey surveyForForks() throws IOException, StartException, InterruptedException {
+    return withHosts(calibrate(SHORT), SHORT);
+  }
+
+  private Calibration calibrate(Duration each)
+      throws IOException, StartException, InterruptedException {
+    return new Calibrator(config.work(), recordBytes(), each, testbed.disk()).measure();
+  }
+
+  private MachineSurvey withHosts(Calibration own, Duration each) throws IOException {
+    List<RemoteHost> remote = testbed.fleet().hosts();
+    if (remote.isEmpty()) {
+      return new MachineSurvey(own, null);
+    }
+    FleetRecord hosts = FleetRecord.measure(remote, recordBytes(), each);
+    return new MachineSurvey(hosts.calibration(own), hosts);
+  }
+
+  private int recordBytes() {
+    return config.recordSizes().get(0);
   }
 
   private Duration each() {

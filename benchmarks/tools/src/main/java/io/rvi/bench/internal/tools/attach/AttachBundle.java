@@ -1,17 +1,13 @@
 package io.rvi.bench.internal.tools.attach;
 
 import io.rvi.bench.config.Assignment;
-import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.Planner;
-import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.engine.BundleSession;
 import io.rvi.bench.internal.engine.StoredSettings;
-import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.ShellWords;
-import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.tools.attach.input.AttachConfig;
@@ -23,10 +19,8 @@ import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -37,17 +31,13 @@ import java.util.function.Consumer;
  */
 final class AttachBundle implements RawPlace {
   private final AttachConfig config;
-  private final Plan plan;
-  private final BundleWriter writer;
-
-  /** The report and the verdict of a bundle that has been closed. */
-  record Closed(RunReport report, RunVerdict verdict) {}
+  private final BundleSession session;
 
   /** Writes the plan, the settings and the client's environment. */
   AttachBundle(AttachConfig config, List<AttachPlan.Target> targets, String version)
       throws IOException {
     this.config = config;
-    plan =
+    Plan plan =
         Planner.plan(
             AttachAnalysis.NAME,
             config.seed(),
@@ -55,9 +45,8 @@ final class AttachBundle implements RawPlace {
             config.shape(),
             List.of(),
             new Plan.Trials(null, null, null, null));
-    writer =
-        BundleWriter.create(
-            config.output(), Instant.now(), RunFiles.write(plan).getBytes(StandardCharsets.UTF_8));
+    session = BundleSession.open(config.output(), plan);
+    BundleWriter writer = session.writer();
     writer.add(
         Section.CONFIG,
         AttachPlan.FILE,
@@ -99,33 +88,34 @@ final class AttachBundle implements RawPlace {
   }
 
   Path directory() {
-    return writer.directory();
+    return session.directory();
   }
 
   @Override
   public Path file(String path) throws IOException {
-    return writer.raw(path);
+    return session.writer().raw(path);
   }
 
   /** Stores each measured cluster's findings, checks their validity and writes the report. */
-  Closed close(List<Site> sites, Consumer<String> notes) throws IOException {
+  BundleSession.Closed close(List<Site> sites, Consumer<String> notes) throws IOException {
     for (Site site : sites) {
-      writer.add(
-          Section.RAW, site.name() + "/" + AttachPlan.FILE, RunFiles.writeCompact(site.findings()));
+      session
+          .writer()
+          .add(
+              Section.RAW,
+              site.name() + "/" + AttachPlan.FILE,
+              RunFiles.writeCompact(site.findings()));
     }
-    RunData run =
-        new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), directory());
-    String digest = BundleCloser.seal(writer, run);
-    RunVerdict verdict = Analyses.judge(run, config.preset(), false);
-    RunReport report =
-        BundleCloser.close(
-            writer, digest, run, verdict, List.of("existing clusters", "one client machine"));
-    BundleCloser.updateIndex(config.output(), notes);
-    return new Closed(report, verdict);
+    BundleSession.Closed closed =
+        session.close(
+            run -> Analyses.judge(run, config.preset(), false),
+            List.of("existing clusters", "one client machine"));
+    session.index(notes);
+    return closed;
   }
 
   /** Marks the bundle as incomplete, unless it is closed. */
   void abandon() throws IOException {
-    writer.abandon("the run was interrupted or failed");
+    session.abandon("the run was interrupted or failed");
   }
 }

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.tools.attach;
 
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.engine.BundleSession;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.tools.attach.input.AttachConfig;
 import io.rvi.bench.internal.tools.attach.input.Target;
@@ -215,7 +216,7 @@ public final class AttachSession implements AutoCloseable {
       } catch (StartException e) {
         failure = e.getMessage();
       }
-      AttachBundle.Closed closed = bundle.close(sites, out);
+      BundleSession.Closed closed = bundle.close(sites, out);
       return new Outcome(
           bundle.directory(), closed.report(), closed.verdict(), failure, measuring.isUnhealed());
     } finally {
