@@ -5,11 +5,9 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.SharedClusters;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Repetitions;
-import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,15 +28,11 @@ import java.util.function.BiFunction;
  */
 public final class StepOrder {
 
-  private final Rules rules;
-  private final boolean isPaired;
   private final Random random;
   private final Repetitions repetitions;
   private final SharedClusters sharing;
 
   private StepOrder(Plan plan) {
-    this.rules = Rules.of(plan);
-    this.isPaired = Pairing.applies(plan);
     this.random = new Random(plan.seed());
     this.repetitions = Repetitions.of(plan);
     this.sharing = new SharedClusters(plan);
@@ -46,8 +40,8 @@ public final class StepOrder {
 
   /**
    * Returns the steps for the plan's cells and their baselines, followed by the steps of each
-   * experiment. If the plan's rules run failure trials first, the steps of those trials are then
-   * moved to the front. The order for a given seed must never change.
+   * experiment. The steps of failure trials are then moved to the front, because the warm-ups of
+   * the loads take minutes. The order for a given seed must never change.
    */
   public static List<Step> of(Plan plan) {
     StepOrder order = new StepOrder(plan);
@@ -59,9 +53,7 @@ public final class StepOrder {
       steps.removeIf(Step.FloorStep.class::isInstance);
     }
     steps.addAll(Analyses.collect(experiment -> experiment.steps(plan, order)));
-    if (order.rules.runsFailuresFirst()) {
-      steps.sort(Comparator.comparing(step -> !isEarly(plan, step)));
-    }
+    steps.sort(Comparator.comparing(step -> !isEarly(plan, step)));
     return steps;
   }
 
@@ -89,8 +81,8 @@ public final class StepOrder {
   }
 
   /**
-   * Orders the steps of cells that share clusters. Each repetition runs the baselines, the loads,
-   * the baselines again, and then the crash trials.
+   * Orders the steps of cells that share clusters. In each repetition, one step runs all loads with
+   * the baselines interleaved, and the crash trials follow.
    */
   private List<Step> onSharedClusters(List<Cell> cells) {
     List<Step> steps = new ArrayList<>();
@@ -107,24 +99,11 @@ public final class StepOrder {
           crashes.add(new Step.CellStep(cell, fork));
         }
       }
-      if (isPaired) {
-        // One step runs all clusters, with the baselines interleaved.
-        List<Cell> all = clusters.values().stream().flatMap(List::stream).toList();
-        if (!all.isEmpty()) {
-          addBaselines(baselines, fork, steps);
-          steps.add(loadStep(all, fork));
-        }
-        steps.addAll(crashes);
-        continue;
+      List<Cell> loaded = clusters.values().stream().flatMap(List::stream).toList();
+      if (!loaded.isEmpty()) {
+        addBaselines(baselines, fork, steps);
+        steps.add(loadStep(loaded, fork));
       }
-      if (rules.limitsBaselines() && !repetitions.hasBaselines(fork)) {
-        baselines.clear();
-      }
-      addBaselines(baselines, fork, steps);
-      for (List<Cell> together : clusters.values()) {
-        steps.add(loadStep(together, fork));
-      }
-      addBaselines(baselines, fork, steps);
       steps.addAll(crashes);
     }
     return steps;

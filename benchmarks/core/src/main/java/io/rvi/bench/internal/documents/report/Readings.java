@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.documents.report;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.documents.Caveats;
 import io.rvi.bench.internal.documents.ReportData;
@@ -121,7 +120,7 @@ final class Readings {
   }
 
   Rules rules() {
-    return data == null ? new Rules(Plan.RULES) : data.rules();
+    return data == null ? Rules.CURRENT : data.rules();
   }
 
   FigureIndex book() {

@@ -9,7 +9,6 @@ import io.rvi.bench.experiment.Step;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,16 +63,6 @@ public record Repetitions(
   /** Whether this repetition puts the cell under load. */
   public boolean loads(Cell cell, int fork) {
     return loads(cell) && fork < underLoad();
-  }
-
-  /**
-   * Whether the baseline is measured around this repetition's loads. At most {@code usual}
-   * repetitions have baselines, and they are spread evenly over the run.
-   */
-  public boolean hasBaselines(int fork) {
-    int loads = underLoad();
-    return usual >= loads
-        || IntStream.range(0, usual).anyMatch(i -> fork == (2 * i + 1) * loads / (2 * usual));
   }
 
   /** Whether this repetition kills the cell's replicas. */

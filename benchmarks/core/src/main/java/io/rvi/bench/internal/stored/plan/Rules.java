@@ -13,6 +13,8 @@ import io.rvi.bench.experiment.Plan;
  * <ul>
  *   <li>Before version 5, the test of claim C34 (failover with equal detection times) compares
  *       median stalls instead of mean stalls.
+ *   <li>Before version 6, the loads ran before the failures. Versions 5 and 6 measured baselines in
+ *       only some repetitions of a load, spread evenly over the run.
  *   <li>Before version 7, a drift in latency within a single load was enough for the mark (warning)
  *       {@code NOT STEADY}, rounds in which the hypervisor stole CPU time were repeated, and a
  *       median needed ten repetitions for a confidence interval.
@@ -40,6 +42,9 @@ import io.rvi.bench.experiment.Plan;
  * </ul>
  */
 public record Rules(int version) {
+  /** The rules of every new run. Code that plans or measures therefore never asks for a version. */
+  public static final Rules CURRENT = new Rules(Plan.RULES);
+
   /** The rules that a plan was made under. */
   public static Rules of(Plan plan) {
     return new Rules(plan.rules());
@@ -98,24 +103,11 @@ public record Rules(int version) {
   }
 
   /**
-   * Whether baselines are measured in only some repetitions of a load. The key {@code repetitions}
-   * gives their number, and they are spread evenly over the run.
-   */
-  public boolean limitsBaselines() {
-    return version >= 5;
-  }
-
-  /**
    * Whether flush classes (fsync modes) run one after another in the same JVMs. Later versions
    * interleave the loads instead (see {@code pairsLoads}).
    */
   public boolean renewsNodes() {
     return version >= 5 && !pairsLoads();
-  }
-
-  /** Whether failures are measured before the loads, whose warm-ups take minutes. */
-  public boolean runsFailuresFirst() {
-    return version >= 6;
   }
 
   /**

@@ -270,7 +270,7 @@ public final class DurabilityExperiment implements Experiment {
     String scenario =
         Scenarios.mixesFailures(own.event())
             ? Scenarios.describe(
-                own.event(), own.cell().replicas(), own.cell().minInSync(), Rules.of(plan))
+                own.event(), own.cell().replicas(), own.cell().minInSync(), Rules.CURRENT)
             : "";
     if (writeBack == null || !WriteBacks.matter(own.cell(), own.event(), own.fork())) {
       return Optional.of(new Task(scenario, seconds, work));

@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.experiments.jmh;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.report.Summary;
@@ -65,7 +64,7 @@ public final class JmhResults {
    * with {@code -rf json}.
    */
   public JmhResults(List<Combination> planned, JsonNode json) {
-    this(planned, json, new Rules(Plan.RULES));
+    this(planned, json, Rules.CURRENT);
   }
 
   private JmhResults(List<Combination> planned, JsonNode json, Rules rules) {

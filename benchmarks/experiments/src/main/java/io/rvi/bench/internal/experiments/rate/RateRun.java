@@ -14,7 +14,6 @@ import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.experiment.internal.rate.RateClimb;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.RateGroups;
-import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.FollowUp;
@@ -139,7 +138,7 @@ final class RateRun {
           warmsFully
               ? topic.warmUp().apply(trial.openLoop())
               : topic.warmUp().applyAnotherRate(trial.openLoop());
-      if (Rules.of(run).groupsHighRates() && plan.clusters() >= SliceMarks.TREND_REPETITIONS_MIN) {
+      if (plan.clusters() >= SliceMarks.TREND_REPETITIONS_MIN) {
         trial.keepParts(PARTS);
       }
       LoadedCluster.awaitLevel(cluster, clients.topic(), "before " + rate + "/s");

@@ -3,10 +3,8 @@ package io.rvi.bench.internal.experiments.slow;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SlowFinding;
-import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.experiment.internal.cell.SlowLevels;
 import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.analysis.StepOrder;
 import io.rvi.bench.internal.documents.ExperimentReport;
@@ -14,7 +12,6 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Severity;
-import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 
@@ -31,22 +28,7 @@ public final class SlowAnalysis implements ExperimentAnalysis {
   @Override
   public List<Step> steps(Plan plan, StepOrder order) {
     SlowPlan own = plan.slow();
-    if (own != null && Rules.of(plan).pairsLoads()) {
-      return SlowSteps.paired(own, order);
-    }
-    return own == null
-        ? List.of()
-        : order.repeated(
-            own.clusters(),
-            own.cells(),
-            (cell, fork) -> {
-              List<SlowLevel> levels =
-                  order.shuffled(
-                      own.levels().stream()
-                          .filter(one -> SlowLevels.appliesTo(one, cell))
-                          .toList());
-              return levels.isEmpty() ? List.of() : List.of(new Step.SlowStep(cell, fork, levels));
-            });
+    return own == null ? List.of() : SlowSteps.paired(own, order);
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.SlowLevels;
 import io.rvi.bench.internal.analysis.StepOrder;
-import io.rvi.bench.internal.stored.plan.Rules;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,7 +46,7 @@ public final class SlowSteps {
    * including {@code own} itself.
    */
   public static List<Step.SlowStep> together(Plan plan, Step.SlowStep own) {
-    return !Rules.of(plan).pairsLoads() || !plan.steps().contains(own)
+    return !plan.steps().contains(own)
         ? List.of(own)
         : plan.steps().stream()
             .filter(one -> one instanceof Step.SlowStep && one.fork() == own.fork())

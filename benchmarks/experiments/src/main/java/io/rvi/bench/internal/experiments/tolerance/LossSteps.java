@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.stored.plan.Predictions;
-import io.rvi.bench.internal.stored.plan.Rules;
 
 /**
  * The steps that one repetition's disk-loss trial performs besides counting the losses.
@@ -22,10 +21,7 @@ record LossSteps(LossVariant variant, boolean observesRecovery) {
   static LossSteps of(Plan plan, int fork) {
     return new LossSteps(
         Variants.loss(fork),
-        fork == 0
-            && Rules.of(plan).observesRecovery()
-            && !Pairing.isShortened(plan)
-            && plan.shape().rounds() != null);
+        fork == 0 && !Pairing.isShortened(plan) && plan.shape().rounds() != null);
   }
 
   /**

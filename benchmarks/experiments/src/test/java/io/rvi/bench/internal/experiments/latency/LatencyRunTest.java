@@ -23,6 +23,7 @@ import io.rvi.bench.internal.analysis.StepOrder;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.SharedClusters;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Problem;
@@ -81,16 +82,8 @@ final class LatencyRunTest {
     Cell raft = cell("raft", 3, Map.of());
 
     Plan plan = Plans.of("test", 1, 2, SHAPE, List.of(isr1, isr3, strict, raft), null);
-    List<Step> steps = Plans.withRules(plan, 6).steps();
 
-    assertThat(steps).filteredOn(Step.CellStep.class::isInstance).hasSize(8);
-    assertThat(steps)
-        .filteredOn(Step.LoadStep.class::isInstance)
-        .hasSize(6)
-        .contains(
-            StepOrder.loadStep(List.of(isr1, isr3), 1),
-            StepOrder.loadStep(List.of(strict), 1),
-            StepOrder.loadStep(List.of(raft), 1));
+    assertThat(plan.steps()).filteredOn(Step.CellStep.class::isInstance).hasSize(8);
     List<Step.LoadStep> paired =
         plan.steps().stream()
             .filter(Step.LoadStep.class::isInstance)
@@ -115,12 +108,8 @@ final class LatencyRunTest {
   void shouldShareJvmsBetweenFlushClassesOnlyUnderRulesThatDo() {
     Plan plan = Plans.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
 
-    assertThat(Plans.withRules(plan, 6).steps())
-        .filteredOn(Step.LoadStep.class::isInstance)
-        .hasSize(1);
-    assertThat(Plans.withRules(plan, 4).steps())
-        .filteredOn(Step.LoadStep.class::isInstance)
-        .hasSize(2);
+    assertThat(new SharedClusters(Plans.withRules(plan, 6)).mixFlushClasses()).isTrue();
+    assertThat(new SharedClusters(Plans.withRules(plan, 4)).mixFlushClasses()).isFalse();
   }
 
   @ParameterizedTest
@@ -149,20 +138,6 @@ final class LatencyRunTest {
             IntStream.range(0, 4)
                 .mapToObj(fork -> StepOrder.loadStep(bothFlushClasses("isr"), fork).cell().flush()))
         .containsExactly(Flush.NONE, Flush.GROUP, Flush.GROUP, Flush.NONE);
-  }
-
-  @Test
-  void shouldSpreadTheBaselinesOverTheRepetitionsOfTheLoad() {
-    Cell cell = cell("isr", 1, Map.of());
-    LoadScope ten = new LoadScope(List.of(cell.name()), 10, null, null, null, null, null);
-    Plan plan =
-        Plans.withRules(
-            Planner.plan(
-                "test", 1, 2, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, ten)),
-            6);
-
-    assertThat(plan.steps().stream().filter(Step.FloorStep.class::isInstance).map(Step::fork))
-        .containsExactly(2, 2, 7, 7);
   }
 
   @Test

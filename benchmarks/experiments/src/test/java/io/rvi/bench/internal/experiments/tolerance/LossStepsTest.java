@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.lab.Lab;
 import java.util.List;
@@ -32,7 +31,6 @@ final class LossStepsTest {
         .as("at min ISR 1, the worst case tolerates no loss")
         .containsExactly("raft-n3-none-1024");
     assertThat(LossSteps.of(plan, 1).observesRecovery()).isFalse();
-    assertThat(LossSteps.of(Plans.withRules(plan, 10), 0).observesRecovery()).isFalse();
   }
 
   @Test
