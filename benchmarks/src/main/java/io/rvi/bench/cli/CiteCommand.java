@@ -12,6 +12,7 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import java.nio.file.Path;
@@ -150,7 +151,7 @@ final class CiteCommand implements Callable<Integer> {
     BundleText.describe(found.bundle(), node.putObject("bundle"));
     CitedFigure figure = found.figure();
     if (figure != null) {
-      node.set("figure", figure.json());
+      node.set("figure", FigureFiles.json(figure));
     }
     node.put("style", styleName());
     node.put("citation", text);

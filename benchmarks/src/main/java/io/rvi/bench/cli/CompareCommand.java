@@ -10,6 +10,7 @@ import io.rvi.bench.internal.tools.compare.Judgement;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.stats.Comparison;
@@ -144,7 +145,7 @@ final class CompareCommand implements Callable<Integer> {
     if (figure == null) {
       node.putNull(name);
     } else {
-      node.set(name, figure.json());
+      node.set(name, FigureFiles.json(figure));
     }
   }
 }

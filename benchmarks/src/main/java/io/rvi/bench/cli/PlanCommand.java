@@ -7,6 +7,7 @@ import io.rvi.bench.cli.internal.checks.LogGrowthCheck;
 import io.rvi.bench.cli.internal.checks.MemoryCheck;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -115,7 +116,7 @@ final class PlanCommand implements Callable<Integer> {
     if (root.isVerbose() && !plan.predictions().isEmpty()) {
       terminal.print("Expected:");
       for (Prediction one : plan.predictions()) {
-        String value = Figures.plain(one.value()) + " " + one.unit();
+        String value = Digits.plain(one.value()) + " " + one.unit();
         terminal.print(
             "  %s  %s = %s  (%s)".formatted(one.cell(), one.metric(), value, one.basis()));
       }

@@ -201,7 +201,8 @@ final class SensitivityCommand implements Callable<Integer> {
   /** A percentile as the table shows it. {@code value} is null if it cannot enter a ratio. */
   private record Time(String text, @Nullable Double value) {
     static Time of(Figure figure) {
-      return CitingRule.withholding(figure.marks())
+      return CitingRule.judgeTime(figure.marks())
+          .withholding()
           .map(reason -> new Time(reason.label(), null))
           .orElse(new Time(figure.text(), figure.atLeast() ? null : figure.value()));
     }

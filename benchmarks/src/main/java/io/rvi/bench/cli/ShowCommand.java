@@ -18,6 +18,7 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import java.nio.file.Files;
@@ -132,7 +133,7 @@ final class ShowCommand implements Callable<Integer> {
       ObjectNode root = Json.object();
       ArrayNode nodes = root.putArray("matches");
       for (FigureSearch.Match match : FigureSearch.withLimits(matches)) {
-        ObjectNode node = match.figure().json().put("resultId", match.id());
+        ObjectNode node = FigureFiles.json(match.figure()).put("resultId", match.id());
         node.put("supersededBy", match.bundle().supersededBy().orElse(null));
         nodes.add(node.put("name", match.name()).put("meaning", match.basis().meaning()));
       }
@@ -157,7 +158,7 @@ final class ShowCommand implements Callable<Integer> {
     FigureBasis basis = new FigureBasis(bundle);
     String meaning = StoredReport.meaning(bundle, figure);
     if (json) {
-      ObjectNode node = figure.json();
+      ObjectNode node = FigureFiles.json(figure);
       BundleText.describe(bundle, node.putObject("bundle"));
       node.put("meaning", meaning);
       node.put("sample", basis.sample(figure));
@@ -219,7 +220,7 @@ final class ShowCommand implements Callable<Integer> {
       ObjectNode node = Json.object();
       BundleText.describe(bundle, node);
       ArrayNode figures = node.putArray("figures");
-      StoredReport.figures(bundle).forEach(figure -> figures.add(figure.json()));
+      StoredReport.figures(bundle).forEach(figure -> figures.add(FigureFiles.json(figure)));
       context.terminal().out().print(Json.text(node));
       return;
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Plans;
@@ -50,8 +51,7 @@ final class CompareCommandTest {
   private static final Path OUTAGES = Checkout.bundle("20261220T075151Z-7529669e");
   private static final String REFERENCE = "rvi:031565d3a2ff";
   private static final CitedFigure CONSTANT =
-      new CitedFigure(
-          new FigureId("cost", "majority-w1", "replicas"), 3.0, null, null, false, 0, "", "");
+      new CitedFigure(new FigureId("cost", "majority-w1", "replicas"), Figure.of(3.0, "", 0));
   private static final Plan PLAN =
       Plans.of(
           "test",

@@ -3,10 +3,14 @@ package io.rvi.bench.experiment;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.DoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,6 +107,12 @@ public record Figure(
         value, unit, low, high, atLeast, forks, remark, Mark.union(marks, more), intervalKind);
   }
 
+  /** This figure without some of its marks. */
+  public Figure withoutMarks(Collection<Mark> dropped) {
+    List<Mark> kept = marks.stream().filter(mark -> !dropped.contains(mark)).toList();
+    return new Figure(value, unit, low, high, atLeast, forks, remark, kept, intervalKind);
+  }
+
   /**
    * Formats the figure with three significant digits, such as {@code 1.23 ms}, {@code >= 10000 ms}
    * or {@code n/a}.
@@ -120,22 +130,49 @@ public record Figure(
   }
 
   private String valueText() {
-    if (value == null) {
-      return "n/a";
-    }
-    String sign = atLeast ? ">= " : "";
-    return sign + threeDigits(value) + (unit.equals("x") ? "x" : " " + unit);
+    return valueText(Digits::aligned, unit.equals("x") ? "x" : " " + unit);
   }
 
-  private static String threeDigits(double number) {
-    double size = Math.abs(number);
-    String pattern = size >= 100 || size == 0 ? "%.0f" : size >= 10 ? "%.1f" : "%.2f";
-    return String.format(Locale.ROOT, size > 0 && size < 1 ? "%.3f" : pattern, number);
+  /** The value or its bound, followed by {@code suffix}; {@code n/a} if there is none. */
+  public String valueText(DoubleFunction<String> digits, String suffix) {
+    return value == null ? "n/a" : (atLeast ? ">= " : "") + digits.apply(value) + suffix;
+  }
+
+  /** The ends of the interval, such as {@code 1.2 to 1.4}; empty if there is none. */
+  public Optional<String> ends(DoubleFunction<String> digits) {
+    return low == null || high == null
+        ? Optional.empty()
+        : Optional.of(digits.apply(low) + " to " + digits.apply(high));
+  }
+
+  /** A copy for quoting, with large times and rates rounded to three digits. Counts stay exact. */
+  public Figure rounded() {
+    return new FigureUnit(unit).counts()
+        ? this
+        : new Figure(
+            round(value),
+            unit,
+            round(low),
+            round(high),
+            atLeast,
+            forks,
+            remark,
+            marks,
+            intervalKind);
+  }
+
+  private @Nullable Double round(@Nullable Double number) {
+    if (number == null || Math.abs(number) < 1000) {
+      return number;
+    }
+    RoundingMode mode = atLeast ? RoundingMode.FLOOR : RoundingMode.HALF_UP;
+    return BigDecimal.valueOf(number).round(new MathContext(3, mode)).doubleValue();
   }
 
   private static void requireFinite(@Nullable Double number) {
     if (number != null && !Double.isFinite(number)) {
-      throw new IllegalArgumentException("a figure is finite or missing, not " + number);
+      throw new IllegalArgumentException(
+          "a figure is finite, or missing for a reason, not " + number);
     }
   }
 }

@@ -50,7 +50,7 @@ final class CitationText {
   static String of(
       Bundle bundle, FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)
       throws BundleException {
-    CitedFigure shown = figure.rounded();
+    CitedFigure shown = figure.with(figure.figure().rounded());
     String[] sentences = oneLine(meaning).split("\\. ", 2);
     String value =
         (meaning.isBlank()

@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.experiment.FigureUnit;
 import io.rvi.bench.internal.stored.Corrections;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RecordedConditions;
@@ -31,10 +32,6 @@ import tools.jackson.databind.JsonNode;
  * it.
  */
 public final class FigureBasis {
-  /** Maps the stored units for the number of failures survived to the words that are displayed. */
-  private static final Map<String, String> PLAIN_UNITS =
-      Map.of("kills", "crashes", "losses", "disk losses");
-
   private final Map<FigureId, CitedFigure> figures = new HashMap<>();
   private final Bundle bundle;
   private final Meanings meanings;
@@ -74,10 +71,7 @@ public final class FigureBasis {
 
   /** The value with three digits and its unit in words, such as {@code 1 disk loss}. */
   public String text(CitedFigure figure) {
-    return figure
-        .shortText(PLAIN_UNITS.getOrDefault(unit(figure), unit(figure)))
-        .replaceFirst(
-            "^(1 (crash|(disk )?loss|record|trial|replica|change|kill))e?s\\b(?!/)", "$1");
+    return figure.shortText(new FigureUnit(unit(figure)));
   }
 
   /**

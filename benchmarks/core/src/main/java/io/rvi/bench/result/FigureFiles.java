@@ -1,9 +1,10 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.experiment.Digits;
+import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.stored.csv.Csv;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +39,9 @@ public final class FigureFiles {
    * one of them.
    */
   public static final List<String> JSON_PATHS = List.of(JSON_PATH, CURVES_JSON_PATH);
+
+  /** Whole numbers below this limit are exact in a double, and are written without a point. */
+  private static final double EXACT_MAX = 1L << 53;
 
   private FigureFiles() {}
 
@@ -80,8 +84,42 @@ public final class FigureFiles {
     root.put("schema", "rvi-figures");
     root.put("version", BundleLayout.SCHEMA_VERSION);
     ArrayNode nodes = root.putArray("figures");
-    figures.forEach(figure -> nodes.add(figure.json()));
+    figures.forEach(figure -> nodes.add(json(figure)));
     return Json.text(root);
+  }
+
+  /** One figure as a JSON object. */
+  public static ObjectNode json(CitedFigure figure) {
+    ObjectNode node = Json.object();
+    node.put("id", figure.id().toString());
+    put(node, "value", figure.value());
+    put(node, "low", figure.low());
+    put(node, "high", figure.high());
+    node.put("atLeast", figure.atLeast());
+    node.put("forks", figure.forks());
+    node.put("unit", figure.unit());
+    node.put("note", figure.note());
+    if (!figure.marks().isEmpty()) {
+      ArrayNode names = node.putArray("marks");
+      figure.marks().forEach(mark -> names.add(mark.name()));
+    }
+    if (figure.intervalKind() != IntervalKind.CONFIDENCE) {
+      node.put("intervalKind", figure.intervalKind().name());
+    }
+    if (figure.likeControl()) {
+      node.put("likeControl", true);
+    }
+    return node;
+  }
+
+  private static void put(ObjectNode node, String name, @Nullable Double number) {
+    if (number == null) {
+      node.putNull(name);
+    } else if (number == Math.rint(number) && Math.abs(number) < EXACT_MAX) {
+      node.put(name, number.longValue());
+    } else {
+      node.put(name, number);
+    }
   }
 
   /**
@@ -129,24 +167,24 @@ public final class FigureFiles {
     if (!nodes.isArray()) {
       throw new IllegalArgumentException("field figures is missing");
     }
-    List<CitedFigure> figures = new ArrayList<>();
-    for (JsonNode node : nodes) {
-      figures.add(
-          new CitedFigure(
-              FigureId.parse(node.path("id").asString("")),
-              number(node, "value"),
-              number(node, "low"),
-              number(node, "high"),
-              node.path("atLeast").asBoolean(false),
-              node.path("forks").asInt(0),
-              node.path("unit").asString(""),
-              node.path("note").asString(""),
-              node.path("marks").valueStream().map(mark -> Mark.valueOf(mark.asString())).toList(),
-              IntervalKind.valueOf(
-                  node.path("intervalKind").asString(IntervalKind.CONFIDENCE.name())),
-              node.path("likeControl").asBoolean(false)));
-    }
-    return List.copyOf(figures);
+    return nodes.valueStream().map(FigureFiles::figure).toList();
+  }
+
+  private static CitedFigure figure(JsonNode node) {
+    return new CitedFigure(
+        FigureId.parse(node.path("id").asString("")),
+        new Figure(
+            number(node, "value"),
+            node.path("unit").asString(""),
+            number(node, "low"),
+            number(node, "high"),
+            node.path("atLeast").asBoolean(false),
+            node.path("forks").asInt(0),
+            node.path("note").asString(""),
+            node.path("marks").valueStream().map(mark -> Mark.valueOf(mark.asString())).toList(),
+            IntervalKind.valueOf(
+                node.path("intervalKind").asString(IntervalKind.CONFIDENCE.name()))),
+        node.path("likeControl").asBoolean(false));
   }
 
   private static void refuseTwins(List<CitedFigure> figures) {
@@ -163,6 +201,6 @@ public final class FigureFiles {
   }
 
   private static String plain(@Nullable Double value) {
-    return value == null ? "" : CitedFigure.plain(value);
+    return value == null ? "" : Digits.plain(value);
   }
 }

@@ -2,6 +2,7 @@ package io.rvi.bench.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -229,7 +230,8 @@ final class CitationTest {
   @Test
   void shouldEscapeTexAndRoundALowerBoundDown() throws IOException {
     CitedFigure bound =
-        new CitedFigure(FigureId.parse("a/b/c=1"), 5019.0, null, null, true, 1, "ms", "5% ~x^2");
+        new CitedFigure(
+            FigureId.parse("a/b/c=1"), Figure.atLeast(5019.0, "ms", 1).withRemark("5% ~x^2"));
 
     assertThat(citation(Validity.VALID, List.of()).of(Citation.Style.BIBTEX, bound))
         .contains(":a/b/c+1,", "$>=$ 5010 ms", "5\\% \\~{}x\\^{}2");

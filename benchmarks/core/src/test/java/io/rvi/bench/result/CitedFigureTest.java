@@ -2,10 +2,12 @@ package io.rvi.bench.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.FigureUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that a figure is rounded the way a reader would round its stored decimal value. */
+/** Tests that a figure is rounded and worded the way a reader would expect. */
 final class CitedFigureTest {
   @ParameterizedTest
   @CsvSource({
@@ -23,9 +25,25 @@ final class CitedFigureTest {
   })
   void shouldRoundDecimalTiesAwayFromZero(double value, String shown) {
     FigureId id = FigureId.parse("latency/isr-n3-none-1024/append.response.p50");
-    CitedFigure figure = new CitedFigure(id, value, value, value, false, 6, "ms", "");
+    CitedFigure figure = new CitedFigure(id, new Figure(value, "ms", value, value, false, 6, ""));
 
     assertThat(figure.shortText()).isEqualTo(shown + " ms");
     assertThat(figure.shortInterval()).isEqualTo(shown + " to " + shown);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, kills, 1 crash",
+    "2, kills, 2 crashes",
+    "0, crashes, 0 crashes",
+    "1, losses, 1 disk loss",
+    "1, records in 100 ms, 1 record in 100 ms",
+    "1, records/s, 1 records/s",
+    "1, ms, 1 ms"
+  })
+  void shouldFitTheUnitToTheCount(double value, String unit, String shown) {
+    CitedFigure figure = CitedFigure.of(FigureId.parse("a/b/c"), value, unit);
+
+    assertThat(figure.shortText(new FigureUnit(unit))).isEqualTo(shown);
   }
 }

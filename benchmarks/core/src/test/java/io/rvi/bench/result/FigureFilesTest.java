@@ -3,6 +3,7 @@ package io.rvi.bench.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.experiment.Figure;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ final class FigureFilesTest {
   @Test
   void shouldQuoteWhatCsvAndSpreadsheetsWouldMisread() {
     CitedFigure figure =
-        new CitedFigure(ID, 10.0, null, null, true, 3, "ns", "=1+1, \"quoted\"\nline");
+        new CitedFigure(ID, Figure.atLeast(10.0, "ns", 3).withRemark("=1+1, \"quoted\"\nline"));
 
     assertThat(FigureFiles.csv(List.of(figure)))
         .contains("10,,,true,3,ns,\"'=1+1, \"\"quoted\"\"\nline\"");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.documents.report.FirstScreen;
@@ -52,7 +53,7 @@ final class SummaryTest {
         data(
             figure("deployment/" + ISR + "records.lost", 7),
             figure("deployment/" + ISR + "records.at-risk", 900),
-            new CitedFigure(worst, 10_000.0, null, null, true, 5, "ms", ""));
+            new CitedFigure(worst, Figure.atLeast(10_000.0, "ms", 5)));
 
     assertThat(findings(data))
         .contains("7 of 900 on isr", "did not resume during a zone loss: raft")
@@ -63,9 +64,8 @@ final class SummaryTest {
   void shouldWarnOfTimesWithoutIntervalsEvenInAValidRun() {
     FigureId id = FigureId.parse("outage/" + RAFT + "leader-kill.p50");
 
-    assertThat(quotation(new CitedFigure(id, 900.0, null, null, false, 1, "ms", "")))
-        .contains("may be chance");
-    assertThat(quotation(new CitedFigure(id, 900.0, 800.0, 950.0, false, 9, "ms", "")))
+    assertThat(quotation(new CitedFigure(id, Figure.of(900.0, "ms", 1)))).contains("may be chance");
+    assertThat(quotation(new CitedFigure(id, new Figure(900.0, "ms", 800.0, 950.0, false, 9, ""))))
         .doesNotContain("may be chance");
   }
 
@@ -119,7 +119,7 @@ final class SummaryTest {
   @Test
   void shouldQualifyACellWhoseRepetitionsDisagree() {
     FigureId id = FigureId.parse("verdict/" + ISR + "p50.against-itself");
-    CitedFigure noise = new CitedFigure(id, 1.5, 1.3, 1.7, false, 5, "x", "slower");
+    CitedFigure noise = new CitedFigure(id, new Figure(1.5, "x", 1.3, 1.7, false, 5, "slower"));
 
     assertThat(footnote(data(median(ISR, 0.4), median(RAFT, 0.8), noise)))
         .contains("noisy repetitions");
@@ -317,7 +317,8 @@ final class SummaryTest {
 
   /** A figure from ten repetitions, with an interval of 10% to either side. */
   private static CitedFigure figure(String id, double ms) {
-    return new CitedFigure(FigureId.parse(id), ms, ms * 0.9, ms * 1.1, false, 10, "ms", "");
+    return new CitedFigure(
+        FigureId.parse(id), new Figure(ms, "ms", ms * 0.9, ms * 1.1, false, 10, ""));
   }
 
   private static String findings(ReportData data) {

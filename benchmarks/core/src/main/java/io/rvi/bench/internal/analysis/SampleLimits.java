@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.analysis;
 
+import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.IntervalKind;
@@ -19,8 +20,8 @@ final class SampleLimits {
 
   /** Returns a derived figure without these attributes, as earlier rules versions store it. */
   static CitedFigure remove(CitedFigure derived) {
-    List<Mark> marks = derived.marks().stream().filter(mark -> mark != Mark.SHORT_STEPS).toList();
-    return copy(derived, marks, IntervalKind.CONFIDENCE, false);
+    Figure unmarked = derived.figure().withoutMarks(List.of(Mark.SHORT_STEPS));
+    return new CitedFigure(derived.id(), unmarked.withIntervalKind(IntervalKind.CONFIDENCE));
   }
 
   /**
@@ -29,32 +30,12 @@ final class SampleLimits {
   static CitedFigure add(CitedFigure stored, DescribedFigure again) {
     CitedFigure derived = again.figure();
     List<Mark> marks = derived.marks().stream().filter(mark -> mark == Mark.SHORT_STEPS).toList();
-    return copy(
-            stored,
-            Mark.union(stored.marks(), marks),
-            derived.intervalKind(),
-            derived.likeControl())
-        .withMarks(again.unstoredMarks());
+    Figure limited = stored.figure().withMarks(marks).withMarks(again.unstoredMarks());
+    return new CitedFigure(
+        stored.id(), limited.withIntervalKind(derived.intervalKind()), derived.likeControl());
   }
 
   static CitedFigure withoutMarks(CitedFigure derived, List<Mark> unstored) {
-    List<Mark> marks = derived.marks().stream().filter(mark -> !unstored.contains(mark)).toList();
-    return copy(derived, marks, derived.intervalKind(), derived.likeControl());
-  }
-
-  private static CitedFigure copy(
-      CitedFigure of, List<Mark> marks, IntervalKind kind, boolean isLikeControl) {
-    return new CitedFigure(
-        of.id(),
-        of.value(),
-        of.low(),
-        of.high(),
-        of.atLeast(),
-        of.forks(),
-        of.unit(),
-        of.note(),
-        marks,
-        kind,
-        isLikeControl);
+    return derived.with(derived.figure().withoutMarks(unstored));
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.documents;
 
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
@@ -8,7 +9,6 @@ import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.internal.figures.PooledPercentile;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
-import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Rules;
@@ -88,7 +88,7 @@ public final class EndToEnd {
   private Columns<Row> columns() {
     Columns<Row> c = new Columns<>(Row::idPrefix);
     c.show("cell", Row::cell);
-    c.show("offered", row -> Figures.plain(row.loads().get(0).targetPerSecond()) + "/s");
+    c.show("offered", row -> Digits.plain(row.loads().get(0).targetPerSecond()) + "/s");
     c.show("p50", row -> percentile(row.loads(), LoadFinding::p50))
         .cite(P50)
         .means("Median time from an append's intended start until a consumer has the record.");

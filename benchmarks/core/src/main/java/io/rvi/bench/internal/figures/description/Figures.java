@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.figures.description;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.stored.meaning.MeasuredDesign;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
@@ -8,7 +9,6 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
-import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,18 +27,7 @@ public final class Figures {
       String reason = figure.remark().isBlank() ? "not measured" : figure.remark();
       return CitedFigure.missing(parsed, figure.unit(), reason).withMarks(figure.marks());
     }
-    return new CitedFigure(
-        parsed,
-        figure.value(),
-        figure.low(),
-        figure.high(),
-        figure.atLeast(),
-        figure.forks(),
-        figure.unit(),
-        figure.remark(),
-        figure.marks(),
-        figure.intervalKind(),
-        false);
+    return new CitedFigure(parsed, figure);
   }
 
   /**
@@ -157,14 +146,9 @@ public final class Figures {
     return marks.stream().map(Mark::label).collect(Collectors.joining(", "));
   }
 
-  /** Formats a number without an exponent or trailing zeros. */
-  public static String plain(double value) {
-    return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
-  }
-
   /** Formats a quantile as a percentile, such as {@code 99.9}. */
   public static String percent(double quantile) {
-    return plain(Math.round(quantile * 10_000) / 100.0);
+    return Digits.plain(Math.round(quantile * 10_000) / 100.0);
   }
 
   /** Converts nanoseconds to milliseconds. Returns null for null. */

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.figures.description;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.figures.RunData;
@@ -200,7 +201,7 @@ public final class Measurement {
 
   /** Formats a rate, such as {@code 500 appends/s}. */
   public static String rate(double perSecond) {
-    return Figures.plain(perSecond) + " appends/s";
+    return Digits.plain(perSecond) + " appends/s";
   }
 
   /** Adds traits. {@code SPEED} takes effect only for times, rates and their ratios. */

@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -68,19 +67,20 @@ public record CitingRule(
     if (isSuperseded.test(figure)) {
       reasons.add(Uncitable.SUPERSEDED);
     }
-    return citing(figure, reasons, meanings.caveats(figure, one -> !isStated(one, reasons)));
+    return citing(
+        figure.marks(), reasons, meanings.caveats(figure, one -> !isStated(one, reasons)));
   }
 
   /** Judges a figure that is in no bundle. */
   public static Citing judge(CitedFigure figure, Setup setup) {
-    return citing(figure, reasons(figure, figure.marks(), setup), List.of());
+    return citing(figure.marks(), reasons(figure, figure.marks(), setup), List.of());
   }
 
-  /** Returns why a table shows no number for a time with these marks, or empty if it does. */
-  public static Optional<Uncitable> withholding(Collection<Mark> marks) {
-    return Stream.of(Uncitable.values())
-        .filter(reason -> reason.withholds() && marks.stream().anyMatch(reason::standsFor))
-        .findFirst();
+  /** Judges a time of which only the marks are known. */
+  public static Citing judgeTime(List<Mark> marks) {
+    Set<Uncitable> reasons = EnumSet.allOf(Uncitable.class);
+    reasons.removeIf(reason -> marks.stream().noneMatch(reason::standsFor));
+    return citing(marks, reasons, List.of());
   }
 
   private static Set<Uncitable> reasons(CitedFigure figure, Collection<Mark> marks, Setup setup) {
@@ -114,11 +114,11 @@ public record CitingRule(
         || (reasons.contains(Uncitable.PREVIEW) && Problem.onlyPreview(List.of(problem)));
   }
 
-  private static Citing citing(CitedFigure figure, Set<Uncitable> reasons, List<String> caveats) {
+  private static Citing citing(List<Mark> marks, Set<Uncitable> reasons, List<String> caveats) {
     List<String> stated = reasons.stream().map(Uncitable::label).toList();
     return new Citing(
         Collections.unmodifiableSet(reasons),
-        figure.marks().stream()
+        marks.stream()
             .filter(mark -> reasons.stream().noneMatch(reason -> reason.standsFor(mark)))
             .toList(),
         caveats.stream().filter(caveat -> !stated.contains(caveat)).toList());

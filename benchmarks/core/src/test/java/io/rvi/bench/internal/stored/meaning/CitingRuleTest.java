@@ -61,8 +61,8 @@ final class CitingRuleTest {
 
   @Test
   void shouldWithholdATimeByItsMarksAlone() {
-    assertThat(CitingRule.withholding(List.of(Mark.NOT_STEADY))).isEmpty();
-    assertThat(CitingRule.withholding(List.of(Mark.NOT_STEADY, Mark.CPU_STARVED)))
+    assertThat(CitingRule.judgeTime(List.of(Mark.NOT_STEADY)).withholding()).isEmpty();
+    assertThat(CitingRule.judgeTime(List.of(Mark.NOT_STEADY, Mark.CPU_STARVED)).withholding())
         .contains(Uncitable.CPU_STARVED);
   }
 }

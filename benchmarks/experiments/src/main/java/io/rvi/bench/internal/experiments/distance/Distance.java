@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.experiments.distance;
 
-import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.time.Duration;
@@ -85,23 +85,23 @@ public record Distance(long roundTripMicros, Links links) {
 
   /** The distance's name in ids, such as {@code 0.5ms} or {@code follower-40ms}. */
   public String label() {
-    return prefix() + Figures.plain(millis()) + "ms";
+    return prefix() + Digits.plain(millis()) + "ms";
   }
 
   /** Describes the added delay, for example {@code 20 ms} or {@code 40 ms to one follower}. */
   public String added() {
-    return Figures.plain(millis()) + (delaysAll() ? " ms" : " ms to one follower");
+    return Digits.plain(millis()) + (delaysAll() ? " ms" : " ms to one follower");
   }
 
   /** Describes the distance in full, for example {@code 20 ms added to a round trip}. */
   public String words() {
-    return Figures.plain(millis())
+    return Digits.plain(millis())
         + (delaysAll() ? " ms added to a round trip" : " ms added to one follower's round trip");
   }
 
   /** Returns the one-way delay in the syntax of the {@code linkDelay} setting. */
   public String linkDelay() {
-    String half = Figures.plain(millis() / 2) + "ms";
+    String half = Digits.plain(millis() / 2) + "ms";
     return delaysAll() ? "lognormal(" + half + ", " + SIGMA + ")" : half;
   }
 

@@ -4,6 +4,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
@@ -16,7 +17,6 @@ import io.rvi.bench.internal.figures.PairedRatio.Series;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
-import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
@@ -182,7 +182,7 @@ final class LatencyRatios {
     String rate =
         LoadLevel.of(run.plan()).size() == 1
             ? ""
-            : " at " + Figures.plain(level.shape(run.plan()).ratePerSecond()) + "/s";
+            : " at " + Digits.plain(level.shape(run.plan()).ratePerSecond()) + "/s";
     table.add(
         new Terms(
             new LatencyIds(level).ratio(load.row(), other.row()).toString(),

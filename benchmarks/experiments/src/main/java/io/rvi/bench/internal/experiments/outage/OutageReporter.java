@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.outage;
 
+import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutagePlan;
@@ -116,10 +117,12 @@ public final class OutageReporter implements ExperimentReport {
     FigureId id = new FigureId("outage", cluster.cell(), trial.event().label() + suffix);
     OutageFinding.Gap gap = trial.gap();
     String why = Objects.requireNonNullElse(trial.voidBecause(), "not observed");
-    return gap == null
-        ? CitedFigure.missing(id, "ms", "void: " + why)
-        : new CitedFigure(
-            id, Figures.ms(gap.lengthNs()), null, null, !gap.ended(), 1, "ms", trial.what());
+    if (gap == null) {
+      return CitedFigure.missing(id, "ms", "void: " + why);
+    }
+    double ms = gap.lengthNs() / 1e6;
+    Figure length = gap.ended() ? Figure.of(ms, "ms", 1) : Figure.atLeast(ms, "ms", 1);
+    return new CitedFigure(id, length.withRemark(trial.what()));
   }
 
   @Override

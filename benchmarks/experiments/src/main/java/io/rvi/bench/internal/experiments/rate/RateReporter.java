@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.rate;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
@@ -153,16 +154,11 @@ public final class RateReporter implements ExperimentReport {
     return how(cell, trials)
         .load(
             run ->
-                "p99 limit "
-                    + Figures.plain(table.latencyMaxMs())
-                    + "ms"
-                    + step(run.plan().rate()));
+                "p99 limit " + Digits.plain(table.latencyMaxMs()) + "ms" + step(run.plan().rate()));
   }
 
   private static String step(@Nullable RatePlan plan) {
-    return plan == null
-        ? ""
-        : " in steps of " + Figures.plain(plan.length().toMillis() / 1e3) + "s";
+    return plan == null ? "" : " in steps of " + Digits.plain(plan.length().toMillis() / 1e3) + "s";
   }
 
   private static Measurement how(RateTable.Row row) {
@@ -225,7 +221,7 @@ public final class RateReporter implements ExperimentReport {
       notes.add("Workload: " + Layouts.inWords(layout) + "." + consumers);
     }
     List<Section> sections = new ArrayList<>();
-    String caption = "The p99 bound is " + Figures.plain(table.latencyMaxMs()) + " ms";
+    String caption = "The p99 bound is " + Digits.plain(table.latencyMaxMs()) + " ms";
     sections.add(RateColumns.rates(table).section(TITLE, caption, table.rows(), notes));
     sections.addAll(endToEnd(run).sections("End-to-end latency by rate"));
     return sections;

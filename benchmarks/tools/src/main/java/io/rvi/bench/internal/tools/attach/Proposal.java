@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.tools.attach;
 
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.figures.description.Figures;
@@ -67,7 +68,7 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
             + Figures.count(Layouts.of(config.shape()).partitions(), "partition", "partitions")
             + (", " + Figures.count(config.replicas(site.target), "replica", "replicas"))
             + (" and retention.ms=" + site.retentionMs()));
-    lines.add("  peak rate  " + Figures.plain(peak) + " appends/s, " + megabytes(peak) + "/s");
+    lines.add("  peak rate  " + Digits.plain(peak) + " appends/s, " + megabytes(peak) + "/s");
     lines.add(
         "  bytes      up to " + megabytes(appendsMax(topics, trials)) + " before replication");
     Target.Commands commands = site.target.commands();

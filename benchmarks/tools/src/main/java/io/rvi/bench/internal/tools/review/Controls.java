@@ -1,9 +1,9 @@
 package io.rvi.bench.internal.tools.review;
 
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.internal.documents.render.Form.Control;
 import io.rvi.bench.internal.documents.render.Form.Fieldset;
 import io.rvi.bench.internal.documents.render.Form.Option;
-import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
@@ -121,14 +121,14 @@ record Controls(Requirements wanted) {
     return new Control(
         name,
         label,
-        Figures.plain(value),
+        Digits.plain(value),
         all.stream()
-            .map(ms -> new Option(Figures.plain(ms), ms == 0 ? "As measured" : Words.ms(ms)))
+            .map(ms -> new Option(Digits.plain(ms), ms == 0 ? "As measured" : Words.ms(ms)))
             .toList());
   }
 
   private static Control limit(String name, String label, double ms) {
-    return new Control(name, label, ms == 0 ? "" : Figures.plain(ms), List.of());
+    return new Control(name, label, ms == 0 ? "" : Digits.plain(ms), List.of());
   }
 
   private static Set<Integer> counts(int asked) {

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.tools.review;
 
-import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.result.Json;
 import java.math.BigDecimal;
@@ -73,7 +73,7 @@ public record Load(double recordsPerSecond, int recordBytes) {
 
   /** Returns a description such as {@code 40000 records/s of 1024 B}. */
   String words() {
-    return Figures.plain(recordsPerSecond) + " records/s of " + recordBytes + " B";
+    return Digits.plain(recordsPerSecond) + " records/s of " + recordBytes + " B";
   }
 
   /**
@@ -87,7 +87,7 @@ public record Load(double recordsPerSecond, int recordBytes) {
       value = value.movePointLeft(3);
       unit++;
     }
-    return Figures.plain(value.doubleValue()) + " " + UNITS.get(unit);
+    return Digits.plain(value.doubleValue()) + " " + UNITS.get(unit);
   }
 
   ObjectNode json(Sizing sizing, int zones) {

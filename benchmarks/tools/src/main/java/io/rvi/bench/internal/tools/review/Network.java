@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.tools.review;
 
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ConditionsText;
-import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.report.Conditions;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
             ms ->
                 all.add(
                     new Network(
-                        source, Subject.ROUND_TRIPS, Figures.plain(ms) + "ms.", proxiedMs + ms)));
+                        source, Subject.ROUND_TRIPS, Digits.plain(ms) + "ms.", proxiedMs + ms)));
     return all.stream().filter(one -> !one.read("p50").isEmpty()).toList();
   }
 

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.tools.review;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Block.Conclusion;
@@ -8,7 +9,6 @@ import io.rvi.bench.internal.documents.render.Chart;
 import io.rvi.bench.internal.documents.render.LinePlot;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.Groups;
-import io.rvi.bench.internal.figures.description.Figures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +118,7 @@ record RateChart(Source run, List<Curve> curves) {
   Conclusion chart() {
     LinePlot plot = Curve.plot(curves, new LinePlot.Axis("appends a second (log scale)", true));
     plot.allowCurves(DESIGNS);
-    String steps = "steps of " + Figures.plain(run.millis("rateTime") / 1e3) + " s";
+    String steps = "steps of " + Digits.plain(run.millis("rateTime") / 1e3) + " s";
     Chart chart =
         new ConditionsText(run.data())
             .chart(

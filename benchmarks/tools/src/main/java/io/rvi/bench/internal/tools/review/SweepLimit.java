@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.tools.review;
 
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Sentence;
-import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.model.internal.Sizing;
 import java.util.Optional;
 
@@ -34,7 +34,7 @@ record SweepLimit(Network step, Reading count, int completed) {
         .between(
             Words.design(count)
                 + (completed == 0 ? "" : " completed " + completed + " appends/s, but")
-                + (" could not keep up with " + Figures.plain(step.rate()))
+                + (" could not keep up with " + Digits.plain(step.rate()))
                 + (completed == 0 ? " appends/s in " : " in "),
             " (")
         .say(

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.tools.review;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.documents.render.Sentence;
@@ -81,7 +82,7 @@ final class Words {
   }
 
   static String ms(double value) {
-    return Figures.plain(value) + " ms";
+    return Digits.plain(value) + " ms";
   }
 
   /** Rounds to two significant digits, which is all the precision that a calibration supports. */

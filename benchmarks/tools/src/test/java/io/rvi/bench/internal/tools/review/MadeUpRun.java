@@ -82,28 +82,30 @@ final class MadeUpRun {
   /** Adds a median of five repetitions, with an interval of 10% on either side. */
   MadeUpRun time(Cell cell, String experiment, String metric, double ms, Mark... marks) {
     FigureId id = new FigureId(experiment, cell.name(), metric);
-    figures.add(new CitedFigure(id, ms, ms * 0.9, ms * 1.1, false, 5, "ms", "", List.of(marks)));
+    figures.add(
+        new CitedFigure(
+            id, new Figure(ms, "ms", ms * 0.9, ms * 1.1, false, 5, "", List.of(marks))));
     return planning(cell);
   }
 
   /** Adds a count, minimum or maximum over five trials. */
   MadeUpRun total(Cell cell, String experiment, String metric, double value, String unit) {
     FigureId id = new FigureId(experiment, cell.name(), metric);
-    figures.add(new CitedFigure(id, value, null, null, false, 5, unit, ""));
+    figures.add(new CitedFigure(id, Figure.of(value, unit, 5)));
     return planning(cell);
   }
 
   /** Adds a count that has a mark. */
   MadeUpRun marked(Cell cell, String experiment, String metric, double value, Mark mark) {
     FigureId id = new FigureId(experiment, cell.name(), metric);
-    figures.add(new CitedFigure(id, value, null, null, false, 5, "crashes", "", List.of(mark)));
+    figures.add(new CitedFigure(id, Figure.of(value, "crashes", 5).withMarks(List.of(mark))));
     return planning(cell);
   }
 
   /** Adds a figure that is a lower bound. */
   MadeUpRun atLeast(Cell cell, String experiment, String metric, double value, String unit) {
     FigureId id = new FigureId(experiment, cell.name(), metric);
-    figures.add(new CitedFigure(id, value, null, null, true, 5, unit, ""));
+    figures.add(new CitedFigure(id, Figure.atLeast(value, unit, 5)));
     return planning(cell);
   }
 
