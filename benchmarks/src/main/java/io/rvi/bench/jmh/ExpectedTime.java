@@ -196,10 +196,7 @@ final class ExpectedTime {
       faults.resumeMaxMs = number(one, "resumeMaxMs");
       faults.lossRecords = number(one, "lossRecords");
       List<Cell> cells = List.of(Repetitions.withCrashes(cell, true));
-      return range(
-          Planner.plan(
-              one.name(), 1, 1, faults.shape(), cells, new Plan.Trials(null, null, null, null)),
-          1);
+      return range(Planner.plan(Plan.builder(one.name()).shape(faults.shape()).cells(cells)), 1);
     }
     WarmUpLimits limits = JmhWarmUp.limits(number(one, "warmUpSeconds"));
     double loads =
@@ -214,9 +211,7 @@ final class ExpectedTime {
   }
 
   static double warmUp(Cell cell, WarmUpLimits limits) {
-    Shape shape =
-        new Shape(1, limits.min(), Duration.ZERO, Duration.ZERO, Duration.ZERO, null)
-            .warmingUpTo(limits.max());
+    Shape shape = Shape.builder(1).warmUp(limits.min()).warmUpMax(limits.max()).build();
     return cell.topology() == Topology.EMBEDDED
         ? Estimates.warmUpInOneJvm(shape, cell)
         : Estimates.warmUp(shape, cell);

@@ -94,13 +94,10 @@ public class FailuresTolerated {
     public String rawDir = "";
 
     Shape shape() {
-      return new Shape(
-          ratePerSecond,
-          Duration.ZERO,
-          Duration.ZERO,
-          Duration.ZERO,
-          Duration.ofMillis(resumeMaxMs),
-          lossRecords);
+      return Shape.builder(ratePerSecond)
+          .resumeMax(Duration.ofMillis(resumeMaxMs))
+          .lossRecords(lossRecords)
+          .build();
     }
   }
 }

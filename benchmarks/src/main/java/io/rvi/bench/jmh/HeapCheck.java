@@ -93,8 +93,7 @@ final class HeapCheck {
           new PlannedLoad(cells, List.of(), priming.plus(seconds), isEmbedded, keys));
     }
     Shape shape =
-        new Shape(
-            rate, limits.min(), Duration.ofSeconds(seconds), Duration.ZERO, Duration.ZERO, null);
+        Shape.builder(rate).warmUp(limits.min()).measured(Duration.ofSeconds(seconds)).build();
     Phase paced = Phase.of(shape, warmUp / cells.size() + seconds);
     return Optional.of(
         new PlannedLoad(cells, List.of(paced), priming, isEmbedded, "ratePerSecond, " + keys));

@@ -25,7 +25,6 @@ import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -199,11 +198,10 @@ final class JmhSettings {
             .distinct()
             .sorted(Comparator.comparing(fork -> fork.cell().topology() != Topology.EMBEDDED))
             .toList();
-    Shape noLoad = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+    Shape noLoad = Shape.builder(1).lossRecords(0).build();
     RunConfig config = config(work);
     Plan plan =
-        Planner.plan(
-                "jmh", config.seed(), 1, noLoad, List.of(), new Plan.Trials(null, null, null, null))
+        Planner.plan(Plan.builder("jmh").seed(config.seed()).shape(noLoad))
             .withExtras(forks)
             .withDifferences(differences);
     Map<String, String> files =

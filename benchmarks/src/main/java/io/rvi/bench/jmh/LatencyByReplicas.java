@@ -114,33 +114,25 @@ public class LatencyByReplicas {
     int rounds = rounds(ratePerSecond, seconds);
     Duration leadIn = isAutomatic ? SLICE_LEAD_IN.multipliedBy(rounds) : limits.min();
     Shape shape =
-        new Shape(
-            ratePerSecond,
-            leadIn,
-            Duration.ofSeconds(seconds),
-            Duration.ZERO,
-            Duration.ofSeconds(1),
-            0,
-            null,
-            isAutomatic ? limits.max() : null,
-            null,
-            rounds);
+        Shape.builder(ratePerSecond)
+            .warmUp(leadIn)
+            .measured(Duration.ofSeconds(seconds))
+            .resumeMax(Duration.ofSeconds(1))
+            .lossRecords(0)
+            .warmUpMax(isAutomatic ? limits.max() : null)
+            .rounds(rounds)
+            .build();
     LoadScope scope =
-        new LoadScope(
-            cells.stream().map(Cell::name).toList(),
-            1,
-            cells.get(0).topology() == Topology.EMBEDDED,
-            null,
-            null,
-            null,
-            true);
+        LoadScope.builder(cells.stream().map(Cell::name).toList(), 1)
+            .oneJvm(cells.get(0).topology() == Topology.EMBEDDED)
+            .onlyLatency()
+            .build();
     return Planner.plan(
-        LatencyByReplicas.class.getSimpleName(),
-        seed,
-        1,
-        shape,
-        cells,
-        new Plan.Trials(null, null, null, null, scope));
+        Plan.builder(LatencyByReplicas.class.getSimpleName())
+            .seed(seed)
+            .shape(shape)
+            .cells(cells)
+            .load(scope));
   }
 
   /** The number of slices into which each load is divided. */

@@ -224,19 +224,17 @@ public class OpenLoopLatency {
 
     Shape shape() {
       WarmUpLimits limits = JmhWarmUp.limits(warmUpSeconds);
-      return new Shape(
-              ratePerSecond,
-              limits.min(),
-              Duration.ofSeconds(seconds),
-              Duration.ZERO,
-              Duration.ofSeconds(1),
-              null)
-          .warmingUpTo(limits.max())
-          .with(
+      return Shape.builder(ratePerSecond)
+          .warmUp(limits.min())
+          .measured(Duration.ofSeconds(seconds))
+          .resumeMax(Duration.ofSeconds(1))
+          .warmUpMax(limits.max())
+          .workload(
               new Workload(
                   SettingType.oneOf(Workload.Kind.class).parse(operation),
                   SettingType.oneOf(Workload.Rhythm.class).parse(arrivals),
-                  layout()));
+                  layout()))
+          .build();
     }
   }
 }

@@ -54,9 +54,7 @@ final class TrialRun {
    */
   CellFinding of(Cell cell, Shape shape) throws IOException, InterruptedException, StartException {
     Step.CellStep step = new Step.CellStep(cell, 0);
-    Plan plan =
-        Planner.plan(
-            step.name(), 1, 1, shape, List.of(cell), new Plan.Trials(null, null, null, null));
+    Plan plan = Planner.plan(Plan.builder(step.name()).shape(shape).cells(List.of(cell)));
     return run(plan, Trial.of(plan, step, 1), cell.name(), JvmSpec.DEFAULT).cells().get(0);
   }
 

@@ -57,7 +57,7 @@ final class CompareCommandTest {
           "test",
           1,
           1,
-          new Shape(1, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, 0),
+          Shape.builder(1).measured(Duration.ofSeconds(1)).lossRecords(0).build(),
           List.of(cell("isr", 3), cell("isr", 5), cell("raft", 3), cell("raft", 5)),
           null);
 

@@ -46,13 +46,11 @@ final class FailedCellTest {
   void shouldKeepTheRowOfACellThatFailedAndEndTheRunAsInvalid() {
     List<Cell> cells = List.of(cell(1), cell(3));
     Shape shape =
-        new Shape(
-            100,
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(1),
-            Duration.ZERO,
-            Duration.ofSeconds(1),
-            null);
+        Shape.builder(100)
+            .warmUp(Duration.ofSeconds(1))
+            .measured(Duration.ofSeconds(1))
+            .resumeMax(Duration.ofSeconds(1))
+            .build();
     Plan plan = Plans.of("test", 1, 1, shape, cells, null);
     List<CellFinding> found =
         cells.stream()
@@ -78,8 +76,7 @@ final class FailedCellTest {
 
   @Test
   void shouldNotPassOffAnFsyncInMemoryAsOneOfADisk() {
-    Shape shape =
-        new Shape(100, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, null);
+    Shape shape = Shape.builder(100).measured(Duration.ofSeconds(1)).build();
     Plan plan = Plans.of("test", 1, 1, shape, List.of(cell(1)), null);
     Findings findings = new Findings(List.of(), List.of(), List.of(), true);
 
@@ -106,8 +103,7 @@ final class FailedCellTest {
   }
 
   private static List<String> reasonsOnHosts(String... environments) throws IOException {
-    Shape shape =
-        new Shape(100, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, null);
+    Shape shape = Shape.builder(100).measured(Duration.ofSeconds(1)).build();
     Plan plan = Plans.of("test", 1, 1, shape, List.of(cell(1)), null);
     RunData run = new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), null);
     Calibration.Sample time = new Calibration.Sample(1, List.of(0.5), List.of(1.0));

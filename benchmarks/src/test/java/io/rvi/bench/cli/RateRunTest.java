@@ -28,7 +28,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -159,7 +158,7 @@ final class RateRunTest {
   }
 
   private static RunVerdict judged(List<RateFinding> sweeps) {
-    Shape shape = new Shape(100, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+    Shape shape = Shape.builder(100).lossRecords(0).build();
     Plan plan = Plans.of("test", 1, 1, shape, List.of(), null);
     Findings found =
         new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), sweeps, true);

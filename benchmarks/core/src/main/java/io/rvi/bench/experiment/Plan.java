@@ -70,59 +70,28 @@ public record Plan(
     }
   }
 
-  /** A plan under the current rules. */
-  public Plan(
-      String name,
-      long seed,
-      int repetitions,
-      Shape shape,
-      List<Cell> cells,
-      @Nullable OutagePlan outages,
-      @Nullable DurabilityPlan durability,
-      @Nullable SlowPlan slow,
-      @Nullable RatePlan rate,
-      @Nullable LoadScope load,
-      List<Step> steps,
-      List<Prediction> predictions,
-      List<String> differences) {
-    this(
-        name,
-        seed,
-        repetitions,
-        shape,
-        cells,
-        outages,
-        durability,
-        slow,
-        rate,
-        load,
-        steps,
-        predictions,
-        differences,
-        RULES,
-        List.of());
+  /** Starts a plan under the current rules, with one repetition and nothing to measure. */
+  public static Builder builder(String name) {
+    return new Builder(name);
   }
 
-  /**
-   * The trials that follow the cells. A kind that is not planned is null.
-   *
-   * @param durability durability trials, which come last
-   * @param load which cells get a load test; null for all
-   */
-  public record Trials(
-      @Nullable OutagePlan outages,
-      @Nullable DurabilityPlan durability,
-      @Nullable SlowPlan slow,
-      @Nullable RatePlan rate,
-      @Nullable LoadScope load) {
-    /** Trials for a plan in which every cell gets a load test. */
-    public Trials(
-        @Nullable OutagePlan outages,
-        @Nullable DurabilityPlan durability,
-        @Nullable SlowPlan slow,
-        @Nullable RatePlan rate) {
-      this(outages, durability, slow, rate, null);
-    }
+  /** Starts a changed copy of this plan. */
+  public Builder toBuilder() {
+    return builder(name)
+        .seed(seed)
+        .repetitions(repetitions)
+        .shape(shape)
+        .cells(cells)
+        .outages(outages)
+        .durability(durability)
+        .slow(slow)
+        .rate(rate)
+        .load(load)
+        .steps(steps)
+        .predictions(predictions)
+        .differences(differences)
+        .rules(rules)
+        .extras(extras);
   }
 
   /** The conditions that apply to all figures of the run, as phrases. */
@@ -139,7 +108,7 @@ public record Plan(
     cells.stream()
         .filter(repeated::loads)
         .forEach(cell -> all.addAll(Predictions.latency(cell, shape, found)));
-    return with(steps, all, differences, rules, extras);
+    return withPredictions(all);
   }
 
   /**
@@ -147,7 +116,7 @@ public record Plan(
    * the machine that ran the plan.
    */
   public Plan withPredictions(List<Prediction> written) {
-    return with(steps, written, differences, rules, extras);
+    return toBuilder().predictions(written).build();
   }
 
   /**
@@ -155,7 +124,7 @@ public record Plan(
    * Each entry includes the differing values.
    */
   public Plan withDifferences(List<String> allowed) {
-    return with(steps, predictions, allowed, rules, extras);
+    return toBuilder().differences(allowed).build();
   }
 
   /** Whether this plan's rules version attaches marks to individual figures. */
@@ -165,30 +134,119 @@ public record Plan(
 
   /** Returns a copy of this plan with the given extra trials, which run after its steps. */
   public Plan withExtras(List<Extra> trials) {
-    return with(steps, predictions, differences, rules, trials);
+    return toBuilder().extras(trials).build();
   }
 
-  private Plan with(
-      List<Step> order,
-      List<Prediction> expected,
-      List<String> allowed,
-      int version,
-      List<Extra> trials) {
-    return new Plan(
-        name,
-        seed,
-        repetitions,
-        shape,
-        cells,
-        outages,
-        durability,
-        slow,
-        rate,
-        load,
-        order,
-        expected,
-        allowed,
-        version,
-        trials);
+  /** Sets the components of a plan by name. */
+  public static final class Builder {
+    private final String name;
+    private long seed = 1;
+    private int repetitions = 1;
+    private Shape shape = Shape.builder(1).build();
+    private List<Cell> cells = List.of();
+    private @Nullable OutagePlan outages;
+    private @Nullable DurabilityPlan durability;
+    private @Nullable SlowPlan slow;
+    private @Nullable RatePlan rate;
+    private @Nullable LoadScope load;
+    private List<Step> steps = List.of();
+    private List<Prediction> predictions = List.of();
+    private List<String> differences = List.of();
+    private int rules = RULES;
+    private List<Extra> extras = List.of();
+
+    private Builder(String name) {
+      this.name = name;
+    }
+
+    public Builder seed(long value) {
+      seed = value;
+      return this;
+    }
+
+    public Builder repetitions(int value) {
+      repetitions = value;
+      return this;
+    }
+
+    public Builder shape(Shape value) {
+      shape = value;
+      return this;
+    }
+
+    public Builder cells(List<Cell> value) {
+      cells = value;
+      return this;
+    }
+
+    public Builder outages(@Nullable OutagePlan value) {
+      outages = value;
+      return this;
+    }
+
+    public Builder durability(@Nullable DurabilityPlan value) {
+      durability = value;
+      return this;
+    }
+
+    public Builder slow(@Nullable SlowPlan value) {
+      slow = value;
+      return this;
+    }
+
+    public Builder rate(@Nullable RatePlan value) {
+      rate = value;
+      return this;
+    }
+
+    public Builder load(@Nullable LoadScope value) {
+      load = value;
+      return this;
+    }
+
+    public Builder steps(List<Step> value) {
+      steps = value;
+      return this;
+    }
+
+    public Builder predictions(List<Prediction> value) {
+      predictions = value;
+      return this;
+    }
+
+    public Builder differences(List<String> value) {
+      differences = value;
+      return this;
+    }
+
+    public Builder rules(int value) {
+      rules = value;
+      return this;
+    }
+
+    public Builder extras(List<Extra> value) {
+      extras = value;
+      return this;
+    }
+
+    /** Returns the plan as it stands. The planner adds the steps and predictions of a new one. */
+    public Plan build() {
+      return new Plan(
+          name,
+          seed,
+          repetitions,
+          shape,
+          cells,
+          outages,
+          durability,
+          slow,
+          rate,
+          load,
+          steps,
+          predictions,
+          differences,
+          rules,
+          extras);
+    }
   }
 }

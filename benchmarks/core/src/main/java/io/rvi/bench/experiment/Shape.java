@@ -36,84 +36,23 @@ public record Shape(
     @Nullable Workload workload,
     @Nullable Integer rounds) {
 
-  /** A shape in which each cell has its own cluster. */
-  public Shape(
-      double ratePerSecond,
-      Duration warmUp,
-      Duration measured,
-      Duration saturation,
-      Duration resumeMax,
-      @Nullable Integer lossRecords,
-      @Nullable String linkDelay,
-      @Nullable Duration warmUpMax,
-      @Nullable Workload workload) {
-    this(
-        ratePerSecond,
-        warmUp,
-        measured,
-        saturation,
-        resumeMax,
-        lossRecords,
-        linkDelay,
-        warmUpMax,
-        workload,
-        null);
+  /** Starts a shape at the given rate, in which every time is zero and every option is absent. */
+  public static Builder builder(double ratePerSecond) {
+    return new Builder(ratePerSecond);
   }
 
-  /** A shape without a link delay. */
-  public Shape(
-      double ratePerSecond,
-      Duration warmUp,
-      Duration measured,
-      Duration saturation,
-      Duration resumeMax,
-      @Nullable Integer lossRecords) {
-    this(ratePerSecond, warmUp, measured, saturation, resumeMax, lossRecords, null);
-  }
-
-  /** A shape with evenly spaced appends and a warm-up of fixed length. */
-  public Shape(
-      double ratePerSecond,
-      Duration warmUp,
-      Duration measured,
-      Duration saturation,
-      Duration resumeMax,
-      @Nullable Integer lossRecords,
-      @Nullable String linkDelay) {
-    this(
-        ratePerSecond, warmUp, measured, saturation, resumeMax, lossRecords, linkDelay, null, null);
-  }
-
-  /** This shape with another workload. */
-  public Shape with(Workload other) {
-    return new Shape(
-        ratePerSecond,
-        warmUp,
-        measured,
-        saturation,
-        resumeMax,
-        lossRecords,
-        linkDelay,
-        warmUpMax,
-        other,
-        rounds);
-  }
-
-  /**
-   * This shape with a warm-up that continues until it is steady, for at most {@code max} in all.
-   */
-  public Shape warmingUpTo(Duration max) {
-    return new Shape(
-        ratePerSecond,
-        warmUp,
-        measured,
-        saturation,
-        resumeMax,
-        lossRecords,
-        linkDelay,
-        max,
-        workload,
-        rounds);
+  /** Starts a changed copy of this shape. */
+  public Builder toBuilder() {
+    return builder(ratePerSecond)
+        .warmUp(warmUp)
+        .measured(measured)
+        .saturation(saturation)
+        .resumeMax(resumeMax)
+        .lossRecords(lossRecords)
+        .linkDelay(linkDelay)
+        .warmUpMax(warmUpMax)
+        .workload(workload)
+        .rounds(rounds);
   }
 
   /** How long the warm-up may last. */
@@ -125,5 +64,88 @@ public record Shape(
   public WarmUpLimits warmUpLimits(Duration min) {
     return new WarmUpLimits(
         min, warmUpMax == null || warmUpMax.compareTo(min) < 0 ? min : warmUpMax);
+  }
+
+  /** Sets the components of a shape by name. */
+  public static final class Builder {
+    private double ratePerSecond;
+    private Duration warmUp = Duration.ZERO;
+    private Duration measured = Duration.ZERO;
+    private Duration saturation = Duration.ZERO;
+    private Duration resumeMax = Duration.ZERO;
+    private @Nullable Integer lossRecords;
+    private @Nullable String linkDelay;
+    private @Nullable Duration warmUpMax;
+    private @Nullable Workload workload;
+    private @Nullable Integer rounds;
+
+    private Builder(double ratePerSecond) {
+      this.ratePerSecond = ratePerSecond;
+    }
+
+    public Builder ratePerSecond(double value) {
+      ratePerSecond = value;
+      return this;
+    }
+
+    public Builder warmUp(Duration value) {
+      warmUp = value;
+      return this;
+    }
+
+    public Builder measured(Duration value) {
+      measured = value;
+      return this;
+    }
+
+    public Builder saturation(Duration value) {
+      saturation = value;
+      return this;
+    }
+
+    public Builder resumeMax(Duration value) {
+      resumeMax = value;
+      return this;
+    }
+
+    public Builder lossRecords(@Nullable Integer value) {
+      lossRecords = value;
+      return this;
+    }
+
+    public Builder linkDelay(@Nullable String value) {
+      linkDelay = value;
+      return this;
+    }
+
+    public Builder warmUpMax(@Nullable Duration value) {
+      warmUpMax = value;
+      return this;
+    }
+
+    public Builder workload(@Nullable Workload value) {
+      workload = value;
+      return this;
+    }
+
+    public Builder rounds(@Nullable Integer value) {
+      rounds = value;
+      return this;
+    }
+
+    /** Returns the shape. */
+    public Shape build() {
+      return new Shape(
+          ratePerSecond,
+          warmUp,
+          measured,
+          saturation,
+          resumeMax,
+          lossRecords,
+          linkDelay,
+          warmUpMax,
+          workload,
+          rounds);
+    }
   }
 }

@@ -35,8 +35,13 @@ final class BaselinesTest {
   @Test
   void shouldTakeEnoughSamplesForAMedianOverDelayedLinks() throws Exception {
     Shape shape =
-        new Shape(30, MINUTE, MINUTE, Duration.ZERO, MINUTE, null, "100ms")
-            .with(new Workload(Workload.Kind.APPEND, Workload.Rhythm.POISSON));
+        Shape.builder(30)
+            .warmUp(MINUTE)
+            .measured(MINUTE)
+            .resumeMax(MINUTE)
+            .linkDelay("100ms")
+            .workload(new Workload(Workload.Kind.APPEND, Workload.Rhythm.POISSON))
+            .build();
 
     FloorFinding found =
         new Baselines(Testbed.LOCAL, base)

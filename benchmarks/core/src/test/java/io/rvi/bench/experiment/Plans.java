@@ -22,7 +22,12 @@ public final class Plans {
       List<Cell> cells,
       @Nullable OutagePlan outages) {
     return Planner.plan(
-        name, seed, repetitions, shape, cells, new Plan.Trials(outages, null, null, null, null));
+        Plan.builder(name)
+            .seed(seed)
+            .repetitions(repetitions)
+            .shape(shape)
+            .cells(cells)
+            .outages(outages));
   }
 
   /** Reads a stored plan, and computes its steps again from its seed. */
@@ -33,31 +38,13 @@ public final class Plans {
 
   /** Returns the plan under another rules version, with its steps in that version's order. */
   public static Plan withRules(Plan plan, int rules) {
-    return copy(plan, StepOrder.of(copy(plan, plan.steps(), rules)), rules);
+    Plan.Builder older = plan.toBuilder().rules(rules);
+    return older.steps(StepOrder.of(older.build())).build();
   }
 
   /** Adds the expected times of a run's parts to that of its rehearsal. */
   public static Duration time(Map<String, Duration> parts) {
     long millis = parts.values().stream().mapToLong(Duration::toMillis).sum();
     return Duration.ofSeconds(Math.round(millis / 1e3 + PlannedRun.REHEARSAL_S));
-  }
-
-  private static Plan copy(Plan plan, List<Step> steps, int rules) {
-    return new Plan(
-        plan.name(),
-        plan.seed(),
-        plan.repetitions(),
-        plan.shape(),
-        plan.cells(),
-        plan.outages(),
-        plan.durability(),
-        plan.slow(),
-        plan.rate(),
-        plan.load(),
-        steps,
-        plan.predictions(),
-        plan.differences(),
-        rules,
-        plan.extras());
   }
 }

@@ -48,7 +48,7 @@ final class BaselineRatioTest {
               null));
     }
     Duration second = Duration.ofSeconds(1);
-    Shape shape = new Shape(500, second, second, Duration.ZERO, second, null, null);
+    Shape shape = Shape.builder(500).warmUp(second).measured(second).resumeMax(second).build();
     Plan plan = Plans.of("test", 7, forks, shape, List.of(CELL), null);
     DecisionTable table = DecisionTables.of(plan, new Findings(cells, baselines, List.of(), true));
     return table.rows().get(0).load().floorRatio();

@@ -44,7 +44,12 @@ final class BaselineTableTest {
           "test",
           1,
           1,
-          new Shape(500, SECOND, SECOND, Duration.ZERO, SECOND, null, "10ms"),
+          Shape.builder(500)
+              .warmUp(SECOND)
+              .measured(SECOND)
+              .resumeMax(SECOND)
+              .linkDelay("10ms")
+              .build(),
           List.of(ISR),
           null);
 

@@ -22,7 +22,7 @@ final class CalibratedPlanTest {
 
   private static Plan plan(Topology topology, Flush flush, Duration measured) {
     Cell cell = new Cell("isr", 3, flush, 1_024, topology, Map.of(), false);
-    Shape shape = new Shape(1, Duration.ZERO, measured, Duration.ZERO, Duration.ofSeconds(1), null);
+    Shape shape = Shape.builder(1).measured(measured).resumeMax(Duration.ofSeconds(1)).build();
     return Plans.of("test", 1, 1, shape, List.of(cell), null).withCalibration(CALIBRATION);
   }
 
@@ -51,14 +51,11 @@ final class CalibratedPlanTest {
   @Test
   void shouldExpectTheDelayOfLinksBothWays() {
     Shape shape =
-        new Shape(
-            4,
-            Duration.ZERO,
-            Duration.ofSeconds(1),
-            Duration.ZERO,
-            Duration.ofSeconds(1),
-            null,
-            "uniform(10ms, 30ms)");
+        Shape.builder(4)
+            .measured(Duration.ofSeconds(1))
+            .resumeMax(Duration.ofSeconds(1))
+            .linkDelay("uniform(10ms, 30ms)")
+            .build();
 
     // then the expected values are quantiles of a triangular density (two uniform delays summed)
     for (String backend : List.of("isr", "raft")) {
@@ -82,7 +79,11 @@ final class CalibratedPlanTest {
   void shouldExpectNothingOfDelayedLinksWhereAppendsAreNotARoundTripApart() {
     Duration second = Duration.ofSeconds(1);
     Shape shape =
-        new Shape(5, Duration.ZERO, second, Duration.ZERO, second, null, "uniform(10ms, 30ms)");
+        Shape.builder(5)
+            .measured(second)
+            .resumeMax(second)
+            .linkDelay("uniform(10ms, 30ms)")
+            .build();
     List<Cell> cells =
         List.of(
             new Cell("isr", 1, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), false),

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that each claim is confirmed or refuted according to the findings. */
 class ClaimsTest {
   private static final Shape SHAPE =
-      new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);
+      Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(50).build();
   private static final AckAudit CLEAN = new AckAudit(100, 0, 0, 0, 0, Map.of(), List.of());
   private static final AckAudit LOSING =
       new AckAudit(100, 3, 0, 0, 0, Map.of("LOST", 3L), List.of());
@@ -491,7 +491,7 @@ class ClaimsTest {
             "none",
             1,
             1,
-            new Shape(100, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1), 0),
+            Shape.builder(100).resumeMax(Duration.ofSeconds(1)).lossRecords(0).build(),
             List.of(),
             null);
 

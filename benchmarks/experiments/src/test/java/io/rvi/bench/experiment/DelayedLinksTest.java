@@ -40,8 +40,12 @@ class DelayedLinksTest {
     Duration second = Duration.ofSeconds(1);
     Cell cell = new Cell(backend, replicas, flush, 128, Topology.PROCESSES, Map.of(), false);
     Shape shape =
-        new Shape(
-            10, second, Duration.ofSeconds(4), Duration.ZERO, Duration.ofSeconds(5), null, "5ms");
+        Shape.builder(10)
+            .warmUp(second)
+            .measured(Duration.ofSeconds(4))
+            .resumeMax(Duration.ofSeconds(5))
+            .linkDelay("5ms")
+            .build();
     RawFiles raw = (step, name) -> directory.resolve(name);
 
     CellFinding finding;

@@ -162,12 +162,15 @@ final class LoadMarksTest {
     RatePlan rates = new RatePlan(List.of(cell), List.of(500), second, second, second, 0, 1);
     Plan plan =
         Planner.plan(
-            "test",
-            1,
-            1,
-            new Shape(500, second, second, second, second, null),
-            List.of(),
-            new Plan.Trials(null, null, null, rates));
+            Plan.builder("test")
+                .shape(
+                    Shape.builder(500)
+                        .warmUp(second)
+                        .measured(second)
+                        .saturation(second)
+                        .resumeMax(second)
+                        .build())
+                .rate(rates));
     RateFinding.Rung rung = new RateFinding.Rung(500, false, SampleLoads.warmed(steady, true));
     List<RateFinding> found = List.of(new RateFinding(cell.name(), 0, List.of(rung), null));
 

@@ -21,13 +21,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanTest {
   private static final Shape SHAPE =
-      new Shape(
-          500,
-          Duration.ofSeconds(1),
-          Duration.ofSeconds(6),
-          Duration.ofSeconds(3),
-          Duration.ofSeconds(5),
-          50);
+      Shape.builder(500)
+          .warmUp(Duration.ofSeconds(1))
+          .measured(Duration.ofSeconds(6))
+          .saturation(Duration.ofSeconds(3))
+          .resumeMax(Duration.ofSeconds(5))
+          .lossRecords(50)
+          .build();
 
   private static List<Cell> cells() {
     List<Cell> cells = new ArrayList<>();
@@ -75,11 +75,11 @@ class PlanTest {
   void shouldLoadOnlyTheChosenCellsAndThoseAsOftenAsAskedFor() {
     // given two repetitions with crashes for every cell, and six repetitions under load for one
     // cell
-    LoadScope load = new LoadScope(List.of("isr-n3-none-1024"), 6, null, null, null, null, null);
+    LoadScope load = LoadScope.builder(List.of("isr-n3-none-1024"), 6).build();
 
     // when
     Plan plan =
-        Planner.plan("quick", 1, 2, SHAPE, cells(), new Plan.Trials(null, null, null, null, load));
+        Planner.plan(Plan.builder("quick").repetitions(2).shape(SHAPE).cells(cells()).load(load));
 
     // then
     Repetitions repeated = Repetitions.of(plan);
@@ -133,11 +133,19 @@ class PlanTest {
     Cell cell = new Cell("isr", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), true);
     LoadScope load = new LoadScope(List.of(cell.name()), 1, true, null, stored, null, null);
 
-    Plan.Trials trials = new Plan.Trials(null, null, null, null, load);
     Duration second = Duration.ofSeconds(1);
-    Shape withoutLosses = new Shape(500, second, second, second, second, 0);
+    Shape withoutLosses =
+        Shape.builder(500)
+            .warmUp(second)
+            .measured(second)
+            .saturation(second)
+            .resumeMax(second)
+            .lossRecords(0)
+            .build();
     Plan plan =
-        Plans.withRules(Planner.plan(name, 1, 1, withoutLosses, List.of(cell), trials), rules);
+        Plans.withRules(
+            Planner.plan(Plan.builder(name).shape(withoutLosses).cells(List.of(cell)).load(load)),
+            rules);
 
     assertThat(Pairing.haltsNodes(plan)).isEqualTo(halts);
   }

@@ -59,7 +59,7 @@ final class ProcessorTableTest {
 
   private static ProcessorTable table(CellFinding... findings) {
     Duration second = Duration.ofSeconds(1);
-    Shape shape = new Shape(250, second, second, Duration.ZERO, second, null, null);
+    Shape shape = Shape.builder(250).warmUp(second).measured(second).resumeMax(second).build();
     Plan plan = Plans.of("test", 1, findings.length, shape, List.of(CELL), null);
     return ResourceTables.cpu(plan, new Findings(List.of(findings), List.of(), List.of(), true));
   }

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RealTrialsTest {
   private static final Topology TOPOLOGY = Topology.PROCESSES;
   private static final Shape SHAPE =
-      new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 20);
+      Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(20).build();
 
   @TempDir private Path directory;
 
@@ -205,7 +205,7 @@ class RealTrialsTest {
   void shouldRecordUnderWhatConditionsALoadWasMeasured(String backend) throws Exception {
     Cell cell = new Cell(backend, 3, Flush.NONE, 128, TOPOLOGY, Map.of(), false);
     Duration second = Duration.ofSeconds(1);
-    Shape shape = new Shape(200, second, second, Duration.ZERO, second, null);
+    Shape shape = Shape.builder(200).warmUp(second).measured(second).resumeMax(second).build();
     Step.CellStep step = new Step.CellStep(cell, 0);
 
     CellFinding finding;

@@ -24,13 +24,12 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class RunnerTest {
   private static final Shape SHORT =
-      new Shape(
-          200,
-          Duration.ofMillis(50),
-          Duration.ofMillis(300),
-          Duration.ZERO,
-          Duration.ofSeconds(5),
-          20);
+      Shape.builder(200)
+          .warmUp(Duration.ofMillis(50))
+          .measured(Duration.ofMillis(300))
+          .resumeMax(Duration.ofSeconds(5))
+          .lossRecords(20)
+          .build();
 
   @TempDir private Path directory;
 

@@ -39,11 +39,10 @@ public final class SlowFindings {
    */
   public static Plan plan(List<SlowLevel> levels) {
     Duration second = Duration.ofSeconds(1);
-    Shape shape =
-        new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, second.multipliedBy(5), 0);
+    Shape shape = Shape.builder(200).resumeMax(second.multipliedBy(5)).lossRecords(0).build();
     List<Cell> cells = List.of(cell("isr", 3), cell("raft", 3), cell("isr", 5), cell("raft", 5));
     SlowPlan slow = new SlowPlan(cells, levels, second.multipliedBy(10), 3, 200);
-    return Planner.plan("test", 1, 1, shape, List.of(), new Plan.Trials(null, null, slow, null));
+    return Planner.plan(Plan.builder("test").shape(shape).slow(slow));
   }
 
   private static Window window(long p50Ms) {

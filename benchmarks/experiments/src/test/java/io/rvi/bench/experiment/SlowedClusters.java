@@ -146,8 +146,12 @@ public final class SlowedClusters {
   /** The median response time of one repetition. */
   private double p50Ms(long delayUs, int number) throws IOException, InterruptedException {
     Shape shape =
-        new Shape(
-            RATE, WARM_UP, MEASURED, Duration.ZERO, Duration.ofSeconds(1), null, delayUs + "us");
+        Shape.builder(RATE)
+            .warmUp(WARM_UP)
+            .measured(MEASURED)
+            .resumeMax(Duration.ofSeconds(1))
+            .linkDelay(delayUs + "us")
+            .build();
     Path raw =
         Files.createDirectories(directory.resolve(String.format(Locale.ROOT, "f%03d", number)));
     CellFinding finding =

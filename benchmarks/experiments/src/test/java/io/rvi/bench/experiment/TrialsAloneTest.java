@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** A run of only outages has no load or crash trials, but its report still lists its cells. */
 final class TrialsAloneTest {
   private static final Shape SHAPE =
-      new Shape(250, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);
+      Shape.builder(250).resumeMax(Duration.ofSeconds(5)).lossRecords(50).build();
   private static final Cell CELL =
       new Cell("isr", 3, Flush.NONE, 1024, Topology.PROCESSES, Map.of(), false);
 

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class VoidTrialsTest {
   private static final Shape SHAPE =
-      new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1), 0);
+      Shape.builder(1).resumeMax(Duration.ofSeconds(1)).lossRecords(0).build();
   private static final Cell ISR = cell("isr", 3);
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

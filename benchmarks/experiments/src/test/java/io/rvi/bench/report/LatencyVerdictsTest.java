@@ -57,13 +57,11 @@ final class LatencyVerdictsTest {
           "test",
           1,
           FORKS,
-          new Shape(
-              100,
-              Duration.ofSeconds(1),
-              Duration.ofSeconds(1),
-              Duration.ZERO,
-              Duration.ofSeconds(1),
-              null),
+          Shape.builder(100)
+              .warmUp(Duration.ofSeconds(1))
+              .measured(Duration.ofSeconds(1))
+              .resumeMax(Duration.ofSeconds(1))
+              .build(),
           List.of(cell("isr"), cell("raft")),
           null);
 

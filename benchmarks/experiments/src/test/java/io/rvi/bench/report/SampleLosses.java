@@ -127,10 +127,9 @@ final class SampleLosses {
             1,
             100,
             null);
-    Shape shape =
-        new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);
+    Shape shape = Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(50).build();
     return new RunData(
-        Planner.plan("test", 1, 1, shape, wiped, new Plan.Trials(null, durability, null, null)),
+        Planner.plan(Plan.builder("test").shape(shape).cells(wiped).durability(durability)),
         new Findings(diskLosses, List.of(), List.of(), powerLosses, List.of(), List.of(), true),
         null);
   }

@@ -42,7 +42,12 @@ public final class HarnessNoise {
   public static Optional<Noise> measure(Lab lab, Path scratch, int recordBytes)
       throws InterruptedException {
     Cell cell = new Cell(BACKEND, 1, Flush.NONE, recordBytes, Topology.EMBEDDED, Map.of(), false);
-    Shape shape = new Shape(RATE, WARM_UP, MEASURED, Duration.ZERO, Duration.ofSeconds(1), null);
+    Shape shape =
+        Shape.builder(RATE)
+            .warmUp(WARM_UP)
+            .measured(MEASURED)
+            .resumeMax(Duration.ofSeconds(1))
+            .build();
     Step.CellStep step = new Step.CellStep(cell, 0);
     RawFiles raw = (part, name) -> Files.createDirectories(scratch).resolve(name);
     CellFinding finding =

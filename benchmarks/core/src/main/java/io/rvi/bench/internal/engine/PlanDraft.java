@@ -41,8 +41,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +56,7 @@ public final class PlanDraft {
   private final Map<String, Set<String>> skipped = new HashMap<>();
   private final Set<String> misfits = new LinkedHashSet<>();
   private final Set<String> needVolumes = new LinkedHashSet<>();
-  private Plan.Trials trials = new Plan.Trials(null, null, null, null);
+  private final Plan.Builder wanted;
   private @Nullable Function<List<Cell>, Optional<LoadScope>> scope;
   private String experiment = "";
 
@@ -68,6 +68,8 @@ public final class PlanDraft {
 
   private PlanDraft(RunConfig config) {
     this.config = config;
+    wanted =
+        Plan.builder(config.preset().label()).seed(config.seed()).repetitions(config.repetitions());
   }
 
   /** Plans a run, or throws a {@code ConfigException}. */
@@ -376,23 +378,14 @@ public final class PlanDraft {
     scope = which;
   }
 
-  /** Updates the field of {@link Plan} that describes this experiment's trials. */
-  public void trials(UnaryOperator<Plan.Trials> change) {
-    trials = change.apply(trials);
+  /** Sets the component of {@link Plan} that describes this experiment's trials. */
+  public void trials(Consumer<Plan.Builder> own) {
+    own.accept(wanted);
   }
 
   private PlannedRun finish() {
     LoadScope loaded = scope == null ? null : scope.apply(grid()).orElse(null);
-    Plan plan =
-        Planner.plan(
-                config.preset().label(),
-                config.seed(),
-                config.repetitions(),
-                shape(),
-                grid(),
-                new Plan.Trials(
-                    trials.outages(), trials.durability(), trials.slow(), trials.rate(), loaded))
-            .withExtras(places());
+    Plan plan = Planner.plan(wanted.shape(shape()).cells(grid()).load(loaded)).withExtras(places());
     if (plan.steps().isEmpty() && extras.isEmpty() && !notes.isEmpty()) {
       throw config.refusal(Experiments.KEY, "nothing to run; " + String.join("; ", notes));
     }
@@ -495,16 +488,17 @@ public final class PlanDraft {
     Workload.Rhythm rhythm =
         SettingType.oneOf(Workload.Rhythm.class).parse(config.value(CellKeys.ARRIVALS));
     Workload workload = new Workload(Workload.Kind.APPEND, rhythm, WorkloadKeys.layout(config));
-    return new Shape(
-        config.value(RunKeys.RATE_PER_SECOND),
-        config.value(RunKeys.WARMUP),
-        measured,
-        config.value(CellKeys.SATURATION),
-        config.value(RunKeys.RESUME_MAX),
-        config.value(CellKeys.LOSS_RECORDS),
-        CellKeys.linkDelay(config).orElse(null),
-        config.value(RunKeys.WARMUP_MAX).isZero() ? null : config.value(RunKeys.WARMUP_MAX),
-        workload.equals(Workload.APPENDS) ? null : workload,
-        rounds);
+    return Shape.builder(config.value(RunKeys.RATE_PER_SECOND))
+        .warmUp(config.value(RunKeys.WARMUP))
+        .measured(measured)
+        .saturation(config.value(CellKeys.SATURATION))
+        .resumeMax(config.value(RunKeys.RESUME_MAX))
+        .lossRecords(config.value(CellKeys.LOSS_RECORDS))
+        .linkDelay(CellKeys.linkDelay(config).orElse(null))
+        .warmUpMax(
+            config.value(RunKeys.WARMUP_MAX).isZero() ? null : config.value(RunKeys.WARMUP_MAX))
+        .workload(workload.equals(Workload.APPENDS) ? null : workload)
+        .rounds(rounds)
+        .build();
   }
 }

@@ -52,12 +52,11 @@ public final class TrialRunner {
   public CellFinding run(Shape shape, Step.CellStep step, long seed) throws InterruptedException {
     Plan plan =
         Planner.plan(
-            step.name(),
-            seed,
-            step.fork() + 1,
-            shape,
-            List.of(step.cell()),
-            new Plan.Trials(null, null, null, null));
+            Plan.builder(step.name())
+                .seed(seed)
+                .repetitions(step.fork() + 1)
+                .shape(shape)
+                .cells(List.of(step.cell())));
     for (Trial trial : Trial.of(plan, step, 1)) {
       run(seed, trial);
     }

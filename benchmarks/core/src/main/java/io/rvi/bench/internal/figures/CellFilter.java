@@ -78,40 +78,39 @@ public final class CellFilter {
     SlowPlan s = plan.slow();
     RatePlan r = plan.rate();
     UnaryOperator<List<Cell>> kept = cells -> only(cells, keep);
-    return new Plan(
-        plan.name(),
-        plan.seed(),
-        plan.repetitions(),
-        plan.shape(),
-        kept.apply(plan.cells()),
-        o == null
-            ? null
-            : new OutagePlan(
-                only(o.cells(), scope -> keep.test(scope.cell())), o.ratePerSecond(), o.events()),
-        d == null
-            ? null
-            : new DurabilityPlan(
-                kept.apply(d.cells()), d.events(), d.trials(), d.records(), d.writeBack()),
-        s == null
-            ? null
-            : new SlowPlan(
-                kept.apply(s.cells()), s.levels(), s.length(), s.clusters(), s.ratePerSecond()),
-        r == null
-            ? null
-            : new RatePlan(
-                kept.apply(r.cells()),
-                r.ladder(),
-                r.length(),
-                r.warmUp(),
-                r.latencyMax(),
-                r.steps(),
-                r.clusters()),
-        plan.load(),
-        List.of(),
-        plan.predictions(),
-        plan.differences(),
-        plan.rules(),
-        only(plan.extras(), trial -> keep.test(trial.cell())));
+    return plan.toBuilder()
+        .cells(kept.apply(plan.cells()))
+        .outages(
+            o == null
+                ? null
+                : new OutagePlan(
+                    only(o.cells(), scope -> keep.test(scope.cell())),
+                    o.ratePerSecond(),
+                    o.events()))
+        .durability(
+            d == null
+                ? null
+                : new DurabilityPlan(
+                    kept.apply(d.cells()), d.events(), d.trials(), d.records(), d.writeBack()))
+        .slow(
+            s == null
+                ? null
+                : new SlowPlan(
+                    kept.apply(s.cells()), s.levels(), s.length(), s.clusters(), s.ratePerSecond()))
+        .rate(
+            r == null
+                ? null
+                : new RatePlan(
+                    kept.apply(r.cells()),
+                    r.ladder(),
+                    r.length(),
+                    r.warmUp(),
+                    r.latencyMax(),
+                    r.steps(),
+                    r.clusters()))
+        .steps(List.of())
+        .extras(only(plan.extras(), trial -> keep.test(trial.cell())))
+        .build();
   }
 
   /** Returns only the findings of the plan's cells, together with the findings of all baselines. */

@@ -21,13 +21,11 @@ final class BaselineShapeTest {
   })
   void shouldCapItsTimeAndItsAppends(int rate, int loadSeconds, int baselineSeconds) {
     Shape load =
-        new Shape(
-            rate,
-            Duration.ofMillis(400),
-            Duration.ofSeconds(loadSeconds),
-            Duration.ZERO,
-            Duration.ZERO,
-            0);
+        Shape.builder(rate)
+            .warmUp(Duration.ofMillis(400))
+            .measured(Duration.ofSeconds(loadSeconds))
+            .lossRecords(0)
+            .build();
 
     Shape baseline = Loads.forBaseline(load);
 

@@ -141,7 +141,7 @@ final class LoadAuditTest {
   void shouldRepeatTheRoundThatAReplicaDroppedOutOf() throws Exception {
     Cell cell = cell(DropsAReplica.NAME);
     Cluster cluster = lab.start(CellCluster.spec(cell));
-    Shape shape = new Shape(200, Duration.ZERO, BRIEF, Duration.ZERO, Duration.ZERO, 0);
+    Shape shape = Shape.builder(200).measured(BRIEF).lossRecords(0).build();
     try (TopicClients clients = clients(cluster, DropsAReplica.ONCE, Layout.SINGLE);
         LoadTrial trial = new LoadTrial(cluster, clients, cell, shape, 1)) {
       trial.latencyRound();

@@ -34,9 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class LongLoadTest {
   private static final Shape SHAPE =
       Loads.withRounds(
-          new Shape(
-              2_000, Duration.ZERO, Duration.ofMillis(1_500), Duration.ZERO, Duration.ZERO, 0),
-          3);
+          Shape.builder(2_000).measured(Duration.ofMillis(1_500)).lossRecords(0).build(), 3);
 
   @TempDir private Path directory;
   private final OpenResources held = new OpenResources();

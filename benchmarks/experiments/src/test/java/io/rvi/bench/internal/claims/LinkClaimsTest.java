@@ -56,7 +56,13 @@ final class LinkClaimsTest {
 
   private static Plan plan(double rate, @Nullable String delay, Cell... cells) {
     Duration second = Duration.ofSeconds(1);
-    Shape shape = new Shape(rate, second, second, Duration.ZERO, second, null, delay);
+    Shape shape =
+        Shape.builder(rate)
+            .warmUp(second)
+            .measured(second)
+            .resumeMax(second)
+            .linkDelay(delay)
+            .build();
     return Plans.of("test", 1, 3, shape, List.of(cells), null).withCalibration(CALIBRATION);
   }
 

@@ -73,7 +73,8 @@ final class ShareClaimTest {
 
   private static Claim claim(String delay, List<CellFinding> cells) {
     Duration second = Duration.ofSeconds(1);
-    Shape shape = new Shape(5, second, second, Duration.ZERO, second, null, delay);
+    Shape shape =
+        Shape.builder(5).warmUp(second).measured(second).resumeMax(second).linkDelay(delay).build();
     Plan plan = Plans.of("test", 1, 3, shape, List.of(cell(1), cell(3)), null);
     return new ShareClaim(plan, new Findings(cells, List.of(), List.of(), true)).judge();
   }

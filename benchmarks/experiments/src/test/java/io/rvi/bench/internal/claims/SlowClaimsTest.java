@@ -225,8 +225,7 @@ final class SlowClaimsTest {
             false);
     SlowPlan slow = new SlowPlan(List.of(strict), LEVELS, Duration.ofSeconds(10), 3, 100);
     Plan plan =
-        Planner.plan(
-            "test", 1, 3, plan(LEVELS).shape(), List.of(), new Plan.Trials(null, null, slow, null));
+        Planner.plan(Plan.builder("test").repetitions(3).shape(plan(LEVELS).shape()).slow(slow));
     Findings evicted = findings(three(strict, delay(100, 1), 0, new Roles(1, 1, 0, 0, 100, 1), 10));
 
     assertThat(ClaimJudge.of(new RunData(Plans.withRules(plan, rules), evicted, null)).claims())

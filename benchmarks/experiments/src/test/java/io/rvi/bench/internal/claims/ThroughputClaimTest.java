@@ -41,7 +41,13 @@ final class ThroughputClaimTest {
 
   private static Claim claim(CellFinding... cells) {
     Duration second = Duration.ofSeconds(1);
-    Shape shape = new Shape(5, second, second, second, second, null);
+    Shape shape =
+        Shape.builder(5)
+            .warmUp(second)
+            .measured(second)
+            .saturation(second)
+            .resumeMax(second)
+            .build();
     Plan plan = Plans.of("test", 1, 1, shape, List.of(SET, MAJORITY), null);
     return new ThroughputClaim(plan, new Findings(List.of(cells), List.of(), List.of(), true))
         .judge();

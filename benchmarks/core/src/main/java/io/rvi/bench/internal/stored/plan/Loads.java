@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Interprets a {@link Shape}, whose optional components are null in older plans. */
 public final class Loads {
@@ -80,7 +79,7 @@ public final class Loads {
    * means no load.
    */
   public static Shape withMeasured(Shape shape, Duration length) {
-    return with(shape, shape.ratePerSecond(), length, shape.rounds());
+    return shape.toBuilder().measured(length).build();
   }
 
   /**
@@ -99,41 +98,20 @@ public final class Loads {
     } else if (forP99.compareTo(cap) > 0 && forP99.compareTo(P99_TIME_MAX) <= 0) {
       cap = forP99;
     }
-    return new Shape(
-        rate,
-        Collections.min(List.of(shape.warmUp(), cap.dividedBy(4))),
-        Collections.min(List.of(shape.measured(), cap)),
-        shape.saturation(),
-        shape.resumeMax(),
-        shape.lossRecords(),
-        shape.linkDelay(),
-        shape.warmUpMax(),
-        shape.workload(),
-        shape.rounds());
+    return shape.toBuilder()
+        .warmUp(Collections.min(List.of(shape.warmUp(), cap.dividedBy(4))))
+        .measured(Collections.min(List.of(shape.measured(), cap)))
+        .build();
   }
 
   /** Returns a copy of the shape with a different rate. */
   public static Shape withRate(Shape shape, double ratePerSecond) {
-    return with(shape, ratePerSecond, shape.measured(), shape.rounds());
+    return shape.toBuilder().ratePerSecond(ratePerSecond).build();
   }
 
   /** Returns a copy of the shape with a different number of rounds. */
   public static Shape withRounds(Shape shape, int rounds) {
-    return with(shape, shape.ratePerSecond(), shape.measured(), rounds);
-  }
-
-  private static Shape with(Shape shape, double rate, Duration measured, @Nullable Integer rounds) {
-    return new Shape(
-        rate,
-        shape.warmUp(),
-        measured,
-        shape.saturation(),
-        shape.resumeMax(),
-        shape.lossRecords(),
-        shape.linkDelay(),
-        shape.warmUpMax(),
-        shape.workload(),
-        rounds);
+    return shape.toBuilder().rounds(rounds).build();
   }
 
   /** The workload of the open loop. */

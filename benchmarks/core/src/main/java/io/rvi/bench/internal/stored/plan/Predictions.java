@@ -109,7 +109,8 @@ public final class Predictions {
   public static List<Prediction> latency(Cell cell, double ratePerSecond, Calibration found) {
     // The prediction needs a load, but does not depend on its length.
     Duration any = Duration.ofSeconds(1);
-    return latency(cell, new Shape(ratePerSecond, any, any, Duration.ZERO, any, null), found);
+    return latency(
+        cell, Shape.builder(ratePerSecond).warmUp(any).measured(any).resumeMax(any).build(), found);
   }
 
   /**

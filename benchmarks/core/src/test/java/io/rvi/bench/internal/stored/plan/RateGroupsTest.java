@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 final class RateGroupsTest {
   private static Plan sweep(Duration length) {
     Cell cell = new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
-    Shape shape = new Shape(200, length, Duration.ZERO, Duration.ZERO, length, 0);
+    Shape shape = Shape.builder(200).warmUp(length).resumeMax(length).lossRecords(0).build();
     RatePlan rate = new RatePlan(List.of(cell), List.of(2_000), length, length, length, 0, 1);
-    return Planner.plan("test", 1, 1, shape, List.of(), new Plan.Trials(null, null, null, rate));
+    return Planner.plan(Plan.builder("test").shape(shape).rate(rate));
   }
 
   @Test

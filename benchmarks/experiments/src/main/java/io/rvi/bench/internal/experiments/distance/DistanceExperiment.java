@@ -272,17 +272,15 @@ public final class DistanceExperiment implements Experiment {
     for (Distance one : distances) {
       shapes.put(
           one,
-          new Shape(
-              run.ratePerSecond(),
-              run.warmUp(),
-              run.measured(),
-              Duration.ZERO,
-              run.resumeMax(),
-              0,
-              one.linkDelay(),
-              run.warmUpMax(),
-              null,
-              rounds));
+          Shape.builder(run.ratePerSecond())
+              .warmUp(run.warmUp())
+              .measured(run.measured())
+              .resumeMax(run.resumeMax())
+              .lossRecords(0)
+              .linkDelay(one.linkDelay())
+              .warmUpMax(run.warmUpMax())
+              .rounds(rounds)
+              .build());
     }
     return shapes;
   }

@@ -187,7 +187,7 @@ public final class DurabilityExperiment implements Experiment {
             config.value(TRIALS),
             DURABILITY_RECORDS,
             waits ? writeBack(draft) : null);
-    draft.trials(all -> new Plan.Trials(all.outages(), own, all.slow(), all.rate()));
+    draft.trials(builder -> builder.durability(own));
   }
 
   private static void noteSkipped(PlanDraft draft, String backend, List<DurabilityEvent> events) {

@@ -273,16 +273,29 @@ public final class LatencyExperiment implements Experiment {
                   .map(Cell::name)
                   .filter(name -> isOfAll || plain.contains(name))
                   .toList();
-          Boolean oneJvm = config.value(OneJvm.KEY) ? true : null;
-          Boolean halts = (oneJvm != null && config.preset() == Preset.BRIEF) ? true : null;
-          Integer highRate = hasHighRate(config) ? config.value(HIGH_RATE) : null;
-          boolean isUsual = isOfAll && names.size() == cells.size();
-          Boolean skipsBaselines = config.value(BASELINE) ? null : true;
-          return isUsual && oneJvm == null && highRate == null && skipsBaselines == null
-              ? Optional.empty()
-              : Optional.of(
-                  new LoadScope(names, forks, oneJvm, highRate, halts, skipsBaselines, null));
+          LoadScope scope = withOptions(LoadScope.builder(names, forks), config);
+          boolean isUsual =
+              isOfAll
+                  && names.size() == cells.size()
+                  && scope.equals(LoadScope.builder(names, forks).build());
+          return isUsual ? Optional.empty() : Optional.of(scope);
         });
+  }
+
+  private static LoadScope withOptions(LoadScope.Builder scope, RunConfig config) {
+    if (config.value(OneJvm.KEY)) {
+      scope.oneJvm(true);
+      if (config.preset() == Preset.BRIEF) {
+        scope.haltsNodes();
+      }
+    }
+    if (hasHighRate(config)) {
+      scope.highRatePerSecond(config.value(HIGH_RATE));
+    }
+    if (!config.value(BASELINE)) {
+      scope.skipsBaselines();
+    }
+    return scope.build();
   }
 
   private static int rounds(RunConfig config) {

@@ -218,7 +218,7 @@ public final class OutageExperiment implements Experiment {
     }
     List<OutageEvent> all = Stream.concat(events.stream(), minor.stream()).sorted().toList();
     OutagePlan own = new OutagePlan(scopes, config.value(CellKeys.OUTAGE_RATE), all);
-    draft.trials(others -> new Plan.Trials(own, others.durability(), others.slow(), others.rate()));
+    draft.trials(builder -> builder.outages(own));
   }
 
   /**

@@ -157,7 +157,7 @@ public final class RateExperiment implements Experiment {
               + RatePlan.appendsMin()
               + " appends that a p99 takes in two thirds of it; raise it, or add a higher rate");
     }
-    draft.trials(all -> new Plan.Trials(all.outages(), all.durability(), all.slow(), plan));
+    draft.trials(builder -> builder.rate(plan));
   }
 
   /**

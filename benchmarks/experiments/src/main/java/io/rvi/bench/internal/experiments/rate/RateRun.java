@@ -124,13 +124,11 @@ final class RateRun {
     TopicClients clients = topic.clients();
     int group = RateGroups.size(run, rate);
     Shape shape =
-        new Shape(
-            (double) rate / group,
-            plan.uncounted(),
-            plan.counted(),
-            Duration.ZERO,
-            Duration.ZERO,
-            0);
+        Shape.builder((double) rate / group)
+            .warmUp(plan.uncounted())
+            .measured(plan.counted())
+            .lossRecords(0)
+            .build();
     try (LoadTrial trial =
         new LoadTrial(cluster, clients, step.cell(), shape, context.seed(), group)) {
       topic.warmUp().prepare(trial.openLoop(), trial.closedLoop());

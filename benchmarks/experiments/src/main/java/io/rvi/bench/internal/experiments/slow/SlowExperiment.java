@@ -173,7 +173,7 @@ public final class SlowExperiment implements Experiment {
             config.value(TIME),
             config.repetitions(),
             config.value(CellKeys.OUTAGE_RATE));
-    draft.trials(all -> new Plan.Trials(all.outages(), all.durability(), own, all.rate()));
+    draft.trials(builder -> builder.slow(own));
     if (config.value(MATCHED)) {
       Shape shape = draft.shape();
       List<Cell> cells = matchedCells(draft, own);

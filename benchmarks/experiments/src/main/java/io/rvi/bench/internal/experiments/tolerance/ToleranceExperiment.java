@@ -29,7 +29,6 @@ import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -189,13 +188,10 @@ public final class ToleranceExperiment implements Experiment {
       return;
     }
     Shape shape =
-        new Shape(
-            crashRate(config.value(RunKeys.RATE_PER_SECOND), config.value(OneJvm.KEY)),
-            Duration.ZERO,
-            Duration.ZERO,
-            Duration.ZERO,
-            config.value(RunKeys.RESUME_MAX),
-            0);
+        Shape.builder(crashRate(config.value(RunKeys.RATE_PER_SECOND), config.value(OneJvm.KEY)))
+            .resumeMax(config.value(RunKeys.RESUME_MAX))
+            .lossRecords(0)
+            .build();
     int servers = Colocation.servers(cell.replicas());
     double seconds =
         Estimates.start(cell, servers)

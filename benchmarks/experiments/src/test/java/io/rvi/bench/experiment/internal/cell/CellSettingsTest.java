@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that backend-specific settings are applied to the trials and to their time estimates. */
 final class CellSettingsTest {
   private static final Shape SHAPE =
-      new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);
+      Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(50).build();
 
   private static Cell isr(Map<String, String> settings) {
     return new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, settings, true);
@@ -51,7 +51,8 @@ final class CellSettingsTest {
         List.of(isr(Map.of(Cell.MIN_IN_SYNC, minInSync, "replica.recovery.wait.max", wait)));
     DurabilityPlan durability = new DurabilityPlan(cells, List.of(event), 1, 10, null);
     Plan plan =
-        Planner.plan("test", 1, 4, SHAPE, cells, new Plan.Trials(null, durability, null, null));
+        Planner.plan(
+            Plan.builder("test").repetitions(4).shape(SHAPE).cells(cells).durability(durability));
     return Objects.requireNonNull(PlannedRun.times(Trial.of(plan)).get(kind));
   }
 

@@ -31,7 +31,13 @@ final class FailureRunTest {
 
   private static Shape shape(@Nullable String linkDelay) {
     Duration second = Duration.ofSeconds(1);
-    return new Shape(100, second, second, Duration.ZERO, second, 0, linkDelay, null, null);
+    return Shape.builder(100)
+        .warmUp(second)
+        .measured(second)
+        .resumeMax(second)
+        .lossRecords(0)
+        .linkDelay(linkDelay)
+        .build();
   }
 
   @Test

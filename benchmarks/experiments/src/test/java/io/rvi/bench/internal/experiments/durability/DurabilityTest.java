@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class DurabilityTest {
   private static final Shape SHAPE =
-      new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
+      Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(0).build();
   private static final List<NodeId> NODES = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
 
   @TempDir Path directory;
@@ -68,8 +68,7 @@ class DurabilityTest {
     }
     DurabilityPlan durability =
         new DurabilityPlan(cells, List.of(DurabilityEvent.values()), 1, 100, null);
-    return Planner.plan(
-        "test", 1, 1, SHAPE, List.of(), new Plan.Trials(null, durability, null, null));
+    return Planner.plan(Plan.builder("test").shape(SHAPE).durability(durability));
   }
 
   private static DurabilityFinding found(

@@ -139,8 +139,7 @@ final class ForkMarksTest {
 
   /** Returns a published run with one or two starved forks, as if it had today's rules. */
   private static RunData published() {
-    Shape shape =
-        new Shape(1, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, 0);
+    Shape shape = Shape.builder(1).measured(Duration.ofSeconds(1)).lossRecords(0).build();
     return new RunData(
         Plans.of("test", 1, 1, shape, List.of(), null),
         new Findings(List.of(), List.of(), List.of(), true),

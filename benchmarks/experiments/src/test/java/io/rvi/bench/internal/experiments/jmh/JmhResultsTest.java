@@ -22,7 +22,6 @@ import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -456,7 +455,7 @@ final class JmhResultsTest {
         Files.createDirectories(bundle.resolve("config")).resolve(JmhPlan.FILE), asked);
     Files.writeString(
         Files.createDirectories(bundle.resolve("raw")).resolve(JmhPlan.FILE), "[" + entry + "]");
-    Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+    Shape shape = Shape.builder(1).lossRecords(0).build();
     Plan plan = Plans.of("jmh", 1, 1, shape, List.of(), null);
     return new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), bundle);
   }

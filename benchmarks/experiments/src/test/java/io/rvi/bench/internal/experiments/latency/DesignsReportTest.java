@@ -364,12 +364,12 @@ final class DesignsReportTest {
   private RunData run() {
     Duration second = Duration.ofSeconds(1);
     Shape shape =
-        new Shape(100, Duration.ZERO, second, Duration.ZERO, second, 0, null, null, null, ROUNDS);
+        Shape.builder(100).measured(second).resumeMax(second).lossRecords(0).rounds(ROUNDS).build();
     LoadScope scope =
-        new LoadScope(
-            cells.stream().map(Cell::name).toList(), repetitions, null, 2_000, null, null, null);
-    Plan plan =
-        Planner.plan("test", 1, 1, shape, cells, new Plan.Trials(null, null, null, null, scope));
+        LoadScope.builder(cells.stream().map(Cell::name).toList(), repetitions)
+            .highRatePerSecond(2_000)
+            .build();
+    Plan plan = Planner.plan(Plan.builder("test").shape(shape).cells(cells).load(scope));
     return new RunData(plan, new Findings(found, List.of(), List.of(), true), directory);
   }
 

@@ -70,7 +70,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LatencyRunTest {
   private static final Duration SHORT = Duration.ofMillis(300);
   private static final Shape SHAPE =
-      new Shape(200, SHORT, SHORT, Duration.ZERO, Duration.ofSeconds(5), 0, null, null, null, 3);
+      Shape.builder(200)
+          .warmUp(SHORT)
+          .measured(SHORT)
+          .resumeMax(Duration.ofSeconds(5))
+          .lossRecords(0)
+          .rounds(3)
+          .build();
 
   @TempDir private Path directory;
 
@@ -181,9 +187,7 @@ final class LatencyRunTest {
     Cell cell = new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
     LoadScope scope =
         new LoadScope(List.of(cell.name()), 1, null, null, null, skipsBaselines, onlyLatency);
-    Plan plan =
-        Planner.plan(
-            "test", 1, 1, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, scope));
+    Plan plan = Planner.plan(Plan.builder("test").shape(SHAPE).cells(List.of(cell)).load(scope));
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       TrialRunner runner = new TrialRunner(lab, directory, ClusterSpec::startingOften, this::raw);
 
@@ -201,17 +205,14 @@ final class LatencyRunTest {
     Cell cell = Repetitions.withCrashes(cell("isr", 2, Map.of()), false);
     // At this rate, a load is light unless an append takes 100 ms.
     Shape shape =
-        new Shape(
-            1,
-            Duration.ofSeconds(2),
-            SHORT,
-            Duration.ZERO,
-            Duration.ofSeconds(5),
-            0,
-            linkDelay,
-            null,
-            null,
-            3);
+        Shape.builder(1)
+            .warmUp(Duration.ofSeconds(2))
+            .measured(SHORT)
+            .resumeMax(Duration.ofSeconds(5))
+            .lossRecords(0)
+            .linkDelay(linkDelay)
+            .rounds(3)
+            .build();
     Plan plan = Plans.of("test", 1, 1, shape, List.of(cell), null);
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       TrialContext context =

@@ -58,8 +58,7 @@ final class ControlTest {
   }
 
   private static List<String> withoutStall(OutageFinding... clusters) {
-    Shape shape =
-        new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
+    Shape shape = Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(0).build();
     RunData run =
         new RunData(
             Plans.of("test", 1, 1, shape, List.of(), null),

@@ -126,7 +126,7 @@ class OutageTimingTest {
   }
 
   private static List<String> complaints(OperationLog log, OutageFinding.Gap gap, int rules) {
-    Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+    Shape shape = Shape.builder(1).lossRecords(0).build();
     return OutageReporter.checkGaps(
         IntStream.range(0, log.size()).mapToLong(log::endedNs).sorted().toArray(),
         List.of(

@@ -83,8 +83,7 @@ final class OverheadsTest {
             .map(name -> new Cell(name, 3, Flush.NONE, 128, Topology.PROCESSES, Map.of(), false))
             .map(cell -> new OutagePlan.Scope(cell, 1, 10, null))
             .toList();
-    Shape shape =
-        new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
+    Shape shape = Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(0).build();
     Plan plan = Plans.of("test", 1, 1, shape, List.of(), new OutagePlan(scopes, 100, null));
     // Both backends have the same mean, but raft has the lower median.
     List<OutageFinding> clusters =

@@ -56,8 +56,7 @@ final class PhasesTest {
             new OutageFinding.Gap(100 * MILLISECOND_NS, 770 * MILLISECOND_NS, true, 1, null, null),
             null);
     OutageFinding cluster = new OutageFinding("a", 0, 1, 600, List.of(trial), null, null, null);
-    Shape shape =
-        new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
+    Shape shape = Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(0).build();
     return new RunData(
         Plans.of("test", 1, 1, shape, List.of(), null),
         new Findings(List.of(), List.of(), List.of(cluster), true),

@@ -54,7 +54,11 @@ final class RateTest {
   private static final Cell CELL =
       new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
   private static final Shape SHAPE =
-      new Shape(200, Duration.ofSeconds(2), Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
+      Shape.builder(200)
+          .warmUp(Duration.ofSeconds(2))
+          .resumeMax(Duration.ofSeconds(5))
+          .lossRecords(0)
+          .build();
   private static final OutcomeCounts NONE = new OutcomeCounts(Map.of());
 
   private final VirtualClock clock = new VirtualClock();
@@ -71,7 +75,7 @@ final class RateTest {
   }
 
   private static Plan run(RatePlan rate) {
-    return Planner.plan("test", 1, 1, SHAPE, List.of(), new Plan.Trials(null, null, null, rate));
+    return Planner.plan(Plan.builder("test").shape(SHAPE).rate(rate));
   }
 
   private static RateTable table(RatePlan plan, RateFinding... found) {

@@ -157,23 +157,17 @@ final class SustainedRateTest {
 
   private static Plan run(Duration step) {
     return Planner.plan(
-        "test",
-        1,
-        1,
-        new Shape(200, LENGTH, Duration.ZERO, Duration.ZERO, LENGTH, 0),
-        List.of(),
-        new Plan.Trials(
-            null,
-            null,
-            null,
-            new RatePlan(
-                List.of(CELL),
-                List.of(2_000, 5_000, 10_000),
-                step,
-                LENGTH,
-                Duration.ofMillis(50),
-                0,
-                6)));
+        Plan.builder("test")
+            .shape(Shape.builder(200).warmUp(LENGTH).resumeMax(LENGTH).lossRecords(0).build())
+            .rate(
+                new RatePlan(
+                    List.of(CELL),
+                    List.of(2_000, 5_000, 10_000),
+                    step,
+                    LENGTH,
+                    Duration.ofMillis(50),
+                    0,
+                    6)));
   }
 
   private static RunVerdict afterOneRate(boolean isMissed, LoadFinding.Audit audit) {

@@ -55,8 +55,7 @@ class ColocationTest {
   void shouldStopWritingWithZooKeepersMajority(
       int machines, CrashVariant variant, int tolerated, @TempDir Path directory) throws Exception {
     Cell cell = new Cell("isr", machines, Flush.NONE, 64, Topology.PROCESSES, Map.of(), true);
-    Shape shape =
-        new Shape(100, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(6), 0);
+    Shape shape = Shape.builder(100).resumeMax(Duration.ofSeconds(6)).lossRecords(0).build();
     ClusterSpec spec = CellCluster.spec(cell).startingOften();
 
     try (Lab lab = Lab.open(directory.resolve("lab"));

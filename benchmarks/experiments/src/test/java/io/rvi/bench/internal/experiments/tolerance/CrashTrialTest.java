@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class CrashTrialTest {
   private static final Shape SHAPE =
-      new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), 0);
+      Shape.builder(200).resumeMax(Duration.ofSeconds(3)).lossRecords(0).build();
 
   @TempDir private Path directory;
 

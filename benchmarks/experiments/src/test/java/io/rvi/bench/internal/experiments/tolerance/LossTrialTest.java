@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class LossTrialTest {
   private static final Shape SHAPE =
-      new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1), 20);
+      Shape.builder(200).resumeMax(Duration.ofSeconds(1)).lossRecords(20).build();
 
   @TempDir private Path directory;
 

@@ -39,12 +39,10 @@ final class AttachBundle implements RawPlace {
     this.config = config;
     Plan plan =
         Planner.plan(
-            AttachAnalysis.NAME,
-            config.seed(),
-            Math.max(1, config.repetitions()),
-            config.shape(),
-            List.of(),
-            new Plan.Trials(null, null, null, null));
+            Plan.builder(AttachAnalysis.NAME)
+                .seed(config.seed())
+                .repetitions(Math.max(1, config.repetitions()))
+                .shape(config.shape()));
     session = BundleSession.open(config.output(), plan);
     BundleWriter writer = session.writer();
     writer.add(

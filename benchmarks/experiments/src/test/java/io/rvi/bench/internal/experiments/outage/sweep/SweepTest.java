@@ -132,8 +132,7 @@ final class SweepTest {
   })
   void shouldJudgeBothHalvesOfTheLagLimitClaim(
       double lagMs, long outageMs, int evictions, int evictionsAtLongest, Status status) {
-    Shape shape =
-        new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
+    Shape shape = Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(0).build();
     Plan plan =
         Plans.of("test", 1, 1, shape, List.of(CELL), null)
             .withExtras(List.of(new Plan.Extra("detection", CELL, 0)));
@@ -170,8 +169,7 @@ final class SweepTest {
   @Test
   void shouldNotJudgeTheLagLimitWhereTheSweepChangesTheSessionToo() {
     Cell kafka = new Cell("kafka", 3, Flush.NONE, 128, Topology.PROCESSES, Map.of(), false);
-    Shape shape =
-        new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
+    Shape shape = Shape.builder(200).resumeMax(Duration.ofSeconds(5)).lossRecords(0).build();
     Plan plan =
         Plans.of("test", 1, 1, shape, List.of(kafka), null)
             .withExtras(List.of(new Plan.Extra("detection", kafka, 0)));

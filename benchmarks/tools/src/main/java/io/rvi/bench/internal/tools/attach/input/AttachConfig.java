@@ -292,17 +292,15 @@ public final class AttachConfig {
             Workload.Kind.APPEND,
             SettingType.oneOf(Workload.Rhythm.class).parse((String) value("arrivals")),
             new Workload.Layout(number("partitions"), number("producers"), number("consumers")));
-    return new Shape(
-        number("ratePerSecond"),
-        time("warmup"),
-        watch == null && repetitions() > 0 ? time("duration") : Duration.ZERO,
-        Duration.ZERO,
-        time("resumeMax"),
-        0,
-        null,
-        time("warmupMax").isZero() ? null : time("warmupMax"),
-        workload,
-        ROUNDS);
+    return Shape.builder(number("ratePerSecond"))
+        .warmUp(time("warmup"))
+        .measured(watch == null && repetitions() > 0 ? time("duration") : Duration.ZERO)
+        .resumeMax(time("resumeMax"))
+        .lossRecords(0)
+        .warmUpMax(time("warmupMax").isZero() ? null : time("warmupMax"))
+        .workload(workload)
+        .rounds(ROUNDS)
+        .build();
   }
 
   /** Returns the plan of the rate sweep, or null if the run has no sweep. */
