@@ -12,6 +12,7 @@ import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.RunConditions;
 import io.rvi.bench.internal.engine.BundleSession;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
@@ -301,7 +302,7 @@ final class RunSession {
       throws IOException {
     RemoteHost lost = findings.complete() ? null : fleet.lost().orElse(null);
     List<String> circumstances = planned.circumstances();
-    circumstances.addAll(plan.circumstances());
+    circumstances.addAll(RunConditions.of(plan));
     if (journal.interruptions() > 0) {
       circumstances.add(Figures.count(journal.interruptions(), "interruption", "interruptions"));
     }

@@ -4,6 +4,7 @@ import io.rvi.bench.cli.internal.checks.MachineCheck;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.analysis.RunConditions;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.engine.BundleSession;
 import io.rvi.bench.internal.engine.PlannedRun;
@@ -121,7 +122,7 @@ final class JmhBundle {
         RunFiles.read(
                 Files.readString(directory().resolve("config/" + JmhPlan.FILE)), JmhPlan.class)
             .conditions());
-    circumstances.addAll(planned.plan().circumstances());
+    circumstances.addAll(RunConditions.of(planned.plan()));
     BundleSession.Closed closed =
         session.close(run -> RunJudge.judge(run, planned.config(), hosts), circumstances);
     report.accept(closed.report());

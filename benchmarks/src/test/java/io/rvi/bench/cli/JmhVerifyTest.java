@@ -8,7 +8,6 @@ import io.rvi.bench.internal.engine.BundleSession;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
@@ -81,7 +80,8 @@ final class JmhVerifyTest {
     List<Long> slowestNs = new ArrayList<>();
     try (Stream<Path> files = Files.walk(published.resolve("raw/jmh"))) {
       for (Path file : files.filter(one -> one.endsWith("findings.json")).toList()) {
-        Loads.found(RunFiles.read(Files.readString(file), Findings.class), cell)
+        RunFiles.read(Files.readString(file), Findings.class)
+            .loads(cell)
             .forEach(load -> slowestNs.addAll(Objects.requireNonNull(load.slowest()).responseNs()));
       }
     }

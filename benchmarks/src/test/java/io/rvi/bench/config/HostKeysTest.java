@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.RunConditions;
 import io.rvi.bench.internal.engine.HostRoles;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -35,7 +36,7 @@ final class HostKeysTest {
     assertThat(HostKeys.hosts(config, ""))
         .extracting(host -> host.destination() + " " + host.address())
         .containsExactly("a ", "me@b ", "c 10.0.0.3");
-    assertThat(PlanDraft.plan(config).plan().circumstances())
+    assertThat(RunConditions.of(PlanDraft.plan(config).plan()))
         .contains("one host per node")
         .noneMatch(text -> text.contains("loopback"));
   }

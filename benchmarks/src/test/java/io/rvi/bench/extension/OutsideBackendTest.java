@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.lab.internal.host.Digests;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
@@ -72,7 +73,7 @@ final class OutsideBackendTest {
         .extracting(row -> row.faults().writesResume())
         .containsExactly(
             new DecisionTable.Tolerance(2, 2, 1, ""),
-            new DecisionTable.Tolerance(DecisionTable.Tolerance.NO_THEORY, 2, 1, ""));
+            new DecisionTable.Tolerance(Predictions.NO_THEORY, 2, 1, ""));
     assertThat(rows.get(0).load().floorP50().value()).isPositive();
     assertThat(rows.get(1).load().floorP50().value()).isNull();
     assertThat(RunFiles.plan(bundle.read(RunFiles.PLAN)).predictions())

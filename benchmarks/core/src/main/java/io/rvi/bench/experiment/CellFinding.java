@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,5 +32,10 @@ public record CellFinding(
       @Nullable LossFinding loss,
       @Nullable String failure) {
     this(cell, fork, load, crash, loss, failure, null);
+  }
+
+  /** Returns the load at a level, or null if this repetition has none. */
+  public @Nullable LoadFinding load(LoadLevel level) {
+    return level == LoadLevel.BASE ? load : highRateLoad;
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.stored.plan.Predictions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -103,18 +104,16 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
   /**
    * A number of failures survived.
    *
-   * @param theory what the protocol promises; {@link #NO_THEORY} if the backend declares none
+   * @param theory what the protocol promises; {@link Predictions#NO_THEORY} if the backend declares
+   *     none
    * @param measured the minimum over all trials; null if the preset does not measure it
    * @param trials the number of trials; 0 if not measured, and in older bundles
    * @param remark such as {@code not measured in this preset}, or how measured and theory differ
    */
   public record Tolerance(int theory, @Nullable Integer measured, int trials, String remark) {
-    /** The value of {@code theory} for a backend that declares no protocol. */
-    public static final int NO_THEORY = -1;
-
     /** Whether there is a prediction to compare with. */
     public boolean hasTheory() {
-      return theory != NO_THEORY;
+      return theory != Predictions.NO_THEORY;
     }
 
     /** A tolerance that is known only from theory. */

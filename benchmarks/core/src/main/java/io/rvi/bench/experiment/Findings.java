@@ -1,6 +1,11 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.load.floor.FloorSpec;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The results of a run, in the order of its steps. They serialise to JSON.
@@ -42,5 +47,39 @@ public record Findings(
       List<OutageFinding> outages,
       boolean complete) {
     this(cells, floors, outages, List.of(), List.of(), List.of(), complete);
+  }
+
+  /** Returns a cell's loads at the plan's own rate, one for each repetition that has one. */
+  public List<LoadFinding> loads(String cell) {
+    return loads(cell, LoadLevel.BASE);
+  }
+
+  /** Returns a cell's loads at a level, one for each repetition that has one. */
+  public List<LoadFinding> loads(String cell, LoadLevel level) {
+    return cells.stream()
+        .filter(found -> found.cell().equals(cell))
+        .flatMap(found -> Stream.ofNullable(found.load(level)))
+        .toList();
+  }
+
+  /**
+   * Whether a cell's baseline ran with the same link delay as the cell. Older bundles never delayed
+   * the baseline's links.
+   */
+  public boolean hasBaselineOnSameLinks(Cell cell, Shape shape) {
+    String name = BaselineSpecs.name(BaselineSpecs.under(cell), shape);
+    return Loads.delay(shape, cell).isEmpty()
+        || floors.stream().anyMatch(found -> found.floor().equals(name));
+  }
+
+  /** The successful runs of a cell's baseline in the latency experiment. */
+  public List<FloorFinding> baselinesOf(Cell cell, Shape shape) {
+    FloorSpec spec = BaselineSpecs.under(cell);
+    String name =
+        hasBaselineOnSameLinks(cell, shape) ? BaselineSpecs.name(spec, shape) : spec.name();
+    return floors.stream()
+        .filter(found -> cell.declaresProtocol() && found.floor().equals(name))
+        .filter(found -> found.failure() == null)
+        .toList();
   }
 }

@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.analysis.RunConditions;
 import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.load.Calibration;
@@ -92,11 +91,6 @@ public record Plan(
         .differences(differences)
         .rules(rules)
         .extras(extras);
-  }
-
-  /** The conditions that apply to all figures of the run, as phrases. */
-  public List<String> circumstances() {
-    return RunConditions.of(this);
   }
 
   /**

@@ -3,10 +3,7 @@ package io.rvi.bench.lab;
 import io.rvi.bench.lab.link.CutStyle;
 import java.util.List;
 
-/**
- * The connections in a cluster that can be cut. {@link Links} and {@link Namespaces} are the two
- * implementations.
- */
+/** The connections in a cluster that can be cut, either in link proxies or in a firewall. */
 public interface Connections {
   /** All parties (servers and clients) that have a connection. */
   List<Party> parties();

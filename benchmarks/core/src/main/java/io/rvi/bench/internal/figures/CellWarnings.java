@@ -58,7 +58,7 @@ public final class CellWarnings {
     }
     // Among the marks of the high-rate load, only PROMISE_BROKEN applies to the whole cell. The
     // other marks apply only to the figures at that rate.
-    ConditionMarks.of(LoadLevel.HIGH.loads(findings, cell.name()), "repetitions", true).stream()
+    ConditionMarks.of(findings.loads(cell.name(), LoadLevel.HIGH), "repetitions", true).stream()
         .filter(warning -> warning.mark() == Mark.PROMISE_BROKEN)
         .forEach(warnings::add);
     if (CrashCounts.allTrials(CellFilter.found(findings, cell, CellFinding::crash)).stream()

@@ -75,8 +75,7 @@ public final class DecisionTables {
     return PooledPercentile.inWords(
             rows.stream()
                 .filter(row -> row.load().p99().value() != null)
-                .mapToLong(
-                    row -> PooledPercentile.operations(0.99, Loads.found(findings, row.cell()))))
+                .mapToLong(row -> PooledPercentile.operations(0.99, findings.loads(row.cell()))))
         .map(words -> "p99: " + words + " of all repetitions, as one alone has too few.");
   }
 
@@ -195,7 +194,7 @@ public final class DecisionTables {
 
   private DecisionTable.Load load(Cell cell, List<LoadFinding> loads) {
     Figure p50 = figures.percentile(loads, LoadFinding::p50);
-    List<FloorFinding> baselines = BaselineSpecs.measured(cell, plan.shape(), findings);
+    List<FloorFinding> baselines = findings.baselinesOf(cell, plan.shape());
     Figure baseline =
         BaselineSpecs.whyNone(plan)
             .map(why -> Figure.missing("ms", "not measured: the baseline " + why))
@@ -212,7 +211,7 @@ public final class DecisionTables {
             ? Figure.missing("records/s", NOT_MEASURED)
             : figures.throughput(loads),
         baseline,
-        !BaselineSpecs.sameLinks(cell, plan.shape(), findings)
+        !findings.hasBaselineOnSameLinks(cell, plan.shape())
             ? Figure.missing("x", "the cell's links were delayed, the baseline's were not")
             : baselineRatio(loads, p50, baselines, baseline).withMarks(p50.marks()));
   }
@@ -294,8 +293,7 @@ public final class DecisionTables {
       int theory, List<LossFinding> losses, ToIntFunction<LossFinding> measure) {
     if (losses.isEmpty()) {
       return DecisionTable.Tolerance.notMeasured(
-          theory,
-          theory == DecisionTable.Tolerance.NO_THEORY ? "needs a declared protocol" : NOT_MEASURED);
+          theory, theory == Predictions.NO_THEORY ? "needs a declared protocol" : NOT_MEASURED);
     }
     IntSummaryStatistics decided =
         losses.stream()

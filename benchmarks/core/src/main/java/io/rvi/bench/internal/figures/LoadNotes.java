@@ -106,7 +106,7 @@ public final class LoadNotes {
                 group == 1 ? "" : " Appends were due in groups of " + group + "."));
       }
       for (Cell cell : plan.cells()) {
-        List<LoadFinding> loads = level.loads(findings, cell.name());
+        List<LoadFinding> loads = findings.loads(cell.name(), level);
         boolean hasDeleted =
             loads.stream()
                 .flatMap(load -> Stream.ofNullable(load.audit()))

@@ -114,7 +114,7 @@ public final class Pairing {
         .filter(found -> found.cell().equals(cell))
         .flatMap(
             found ->
-                Stream.ofNullable(level.load(found))
+                Stream.ofNullable(found.load(level))
                     .flatMap(load -> Series.of(found.fork(), load.slices())))
         .toList();
   }

@@ -9,7 +9,6 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Interval;
@@ -122,7 +121,7 @@ final class LoadFiguresTest {
     List<Boolean> held = new ArrayList<>();
     for (String cell : recorded.cells().stream().map(CellFinding::cell).distinct().toList()) {
       double[] all =
-          Loads.found(recorded, cell).stream().mapToDouble(load -> load.p50().valueNs()).toArray();
+          recorded.loads(cell).stream().mapToDouble(load -> load.p50().valueNs()).toArray();
       for (int draw = 0; draw < 200 && all.length > 0; draw++) {
         double[] five = random.ints(5, 0, all.length).mapToDouble(i -> all[i]).toArray();
         Interval interval = FewRepetitions.median(five, StatUtils.percentile(five, 50));

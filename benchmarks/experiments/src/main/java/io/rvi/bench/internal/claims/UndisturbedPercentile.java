@@ -9,7 +9,6 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.internal.marks.ConditionMarks;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.experiment.internal.marks.Warning;
-import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ public record UndisturbedPercentile(
       Function<LoadFinding, Percentile> which) {
     List<Double> ms = new ArrayList<>();
     List<String> disturbed = new ArrayList<>();
-    boolean hasTrend = !SliceMarks.ofTrend(Loads.found(findings, cell.name())).isEmpty();
+    boolean hasTrend = !SliceMarks.ofTrend(findings.loads(cell.name())).isEmpty();
     for (CellFinding finding : findings.cells()) {
       LoadFinding load = finding.load();
       // A repetition without a load phase does not count as disturbed.

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.host;
 
+import io.rvi.bench.lab.internal.host.Signal;
 import java.io.IOException;
 
 /** A process that {@link Host#startJvm} started. */
@@ -20,10 +21,4 @@ public interface Child extends Remote, AutoCloseable {
   /** Kills the process and waits until it is gone. */
   @Override
   void close();
-
-  /** The signals that freeze a process and let it continue. */
-  enum Signal {
-    STOP,
-    CONT
-  }
 }

@@ -5,6 +5,7 @@ import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.Relay;
 import io.rvi.bench.internal.host.Relays;
 import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.internal.host.Signal;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.lab.link.Direction;
 import io.rvi.bench.lab.link.LinkShape;
@@ -50,10 +51,10 @@ public final class BaselineFaults implements AutoCloseable {
   /** Pauses processes for a time. They are resumed even if this thread is interrupted. */
   public static void pause(List<Child> processes, long millis) throws InterruptedException {
     try {
-      processes.forEach(process -> process.signal(Child.Signal.STOP));
+      processes.forEach(process -> process.signal(Signal.STOP));
       Thread.sleep(millis);
     } finally {
-      processes.forEach(process -> process.signal(Child.Signal.CONT));
+      processes.forEach(process -> process.signal(Signal.CONT));
     }
   }
 

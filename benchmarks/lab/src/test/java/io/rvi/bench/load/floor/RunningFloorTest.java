@@ -10,6 +10,7 @@ import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.host.Signal;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
@@ -107,11 +108,11 @@ final class RunningFloorTest {
       baseline.closed(SHORT);
       baseline.waitFor(1);
       Child follower = baseline.followers().get(0);
-      follower.signal(Child.Signal.STOP);
+      follower.signal(Signal.STOP);
       try {
         assertAllCommitted(baseline);
       } finally {
-        follower.signal(Child.Signal.CONT);
+        follower.signal(Signal.CONT);
       }
 
       baseline.waitFor(2);

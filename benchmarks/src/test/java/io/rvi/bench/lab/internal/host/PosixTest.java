@@ -3,7 +3,6 @@ package io.rvi.bench.lab.internal.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.trial.BoundedWait;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,7 +19,7 @@ final class PosixTest {
     try {
       assertThat(Posix.isStopped(pid, Optional.empty())).isFalse();
 
-      Posix.signal(pid, Child.Signal.STOP);
+      Posix.signal(pid, Signal.STOP);
 
       assertThat(
               BoundedWait.until(

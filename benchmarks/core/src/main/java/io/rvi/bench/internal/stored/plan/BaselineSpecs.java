@@ -2,8 +2,6 @@ package io.rvi.bench.internal.stored.plan;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
@@ -109,25 +107,6 @@ public final class BaselineSpecs {
   /** Returns the name of the findings of a baseline that ran with slow followers. */
   public static String name(FloorSpec spec, SlowLevel level) {
     return spec.name() + "-" + level.label();
-  }
-
-  /**
-   * Whether the baseline ran with the same link delay as the cell. Older bundles never delayed the
-   * baseline's links.
-   */
-  public static boolean sameLinks(Cell cell, Shape shape, Findings findings) {
-    String name = name(under(cell), shape);
-    return Loads.delay(shape, cell).isEmpty()
-        || findings.floors().stream().anyMatch(found -> found.floor().equals(name));
-  }
-
-  /** The successful runs of a cell's baseline in the latency experiment. */
-  public static List<FloorFinding> measured(Cell cell, Shape shape, Findings findings) {
-    String name = sameLinks(cell, shape, findings) ? name(under(cell), shape) : under(cell).name();
-    return findings.floors().stream()
-        .filter(found -> cell.declaresProtocol() && found.floor().equals(name))
-        .filter(found -> found.failure() == null)
-        .toList();
   }
 
   /** Returns the baseline that uses the acknowledgement rule of the given replication protocol. */

@@ -1,14 +1,10 @@
 package io.rvi.bench.internal.stored.plan;
 
-import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rates at which the latency experiment loads its clusters, in execution order. */
@@ -41,19 +37,6 @@ public enum LoadLevel {
   /** Whether this level's load stores histograms instead of single times. */
   public boolean isLong(Plan plan) {
     return Rules.of(plan).takesLongLoads() && Loads.isLong(shape(plan));
-  }
-
-  /** Returns this level's load in one repetition, or null if the repetition has none. */
-  public @Nullable LoadFinding load(CellFinding found) {
-    return this == BASE ? found.load() : found.highRateLoad();
-  }
-
-  /** Returns this level's loads for a cell, one for each repetition that has one. */
-  public List<LoadFinding> loads(Findings findings, String cell) {
-    return findings.cells().stream()
-        .filter(found -> found.cell().equals(cell))
-        .flatMap(found -> Stream.ofNullable(load(found)))
-        .toList();
   }
 
   /**

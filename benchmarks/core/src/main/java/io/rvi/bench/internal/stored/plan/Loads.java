@@ -1,8 +1,6 @@
 package io.rvi.bench.internal.stored.plan;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.lab.link.Delay;
@@ -12,7 +10,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Interprets a {@link Shape}, whose optional components are null in older plans. */
 public final class Loads {
@@ -194,13 +191,5 @@ public final class Loads {
     return workload(shape).rhythm() == Workload.Rhythm.POISSON
         ? new Arrivals.Poisson(perSecond, seed)
         : new Arrivals.Constant(perSecond);
-  }
-
-  /** Returns the load findings of a cell, one for each repetition that ran a load. */
-  public static List<LoadFinding> found(Findings findings, String cell) {
-    return findings.cells().stream()
-        .filter(found -> found.cell().equals(cell))
-        .flatMap(found -> Stream.ofNullable(found.load()))
-        .toList();
   }
 }

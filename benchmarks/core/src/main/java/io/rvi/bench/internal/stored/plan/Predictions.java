@@ -1,7 +1,5 @@
 package io.rvi.bench.internal.stored.plan;
 
-import static io.rvi.bench.experiment.DecisionTable.Tolerance.NO_THEORY;
-
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Replication;
@@ -21,6 +19,9 @@ import java.util.SplittableRandom;
 
 /** Computes what theory predicts for a cell. */
 public final class Predictions {
+  /** Stands for a predicted count if the backend declares no protocol. */
+  public static final int NO_THEORY = -1;
+
   /** Replaces a leader service time of zero, because the model requires a positive one. */
   private static final double NO_TIME_S = 1e-9;
 

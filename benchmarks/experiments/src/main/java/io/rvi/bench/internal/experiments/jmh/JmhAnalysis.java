@@ -115,11 +115,9 @@ public final class JmhAnalysis implements ExperimentAnalysis {
                 MainFigure.CRASHES, theory.writesResume(),
                 MainFigure.DISK_LOSSES, theory.permanentLoss(),
                 MainFigure.DISK_LOSSES_IN_SYNC, theory.permanentLossFull())
-            .getOrDefault(score.main(), DecisionTable.Tolerance.NO_THEORY);
+            .getOrDefault(score.main(), Predictions.NO_THEORY);
     Double measured = score.figure().value();
-    return expected != DecisionTable.Tolerance.NO_THEORY
-        && measured != null
-        && measured != expected;
+    return expected != Predictions.NO_THEORY && measured != null && measured != expected;
   }
 
   private static void judge(JmhResults results, Score score, RunVerdict verdict) {

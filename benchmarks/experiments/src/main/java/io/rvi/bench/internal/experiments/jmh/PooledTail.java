@@ -10,8 +10,6 @@ import io.rvi.bench.internal.figures.PooledPercentile;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.plan.BaselineSpecs;
-import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.stats.SampleSize;
 import java.time.Duration;
@@ -91,7 +89,7 @@ record PooledTail(Score score, long operations) {
   private static Optional<PooledTail> ofBackend(
       JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
     List<LoadFinding> loads =
-        forks.stream().flatMap(fork -> Loads.found(fork.findings, cell.name()).stream()).toList();
+        forks.stream().flatMap(fork -> fork.findings.loads(cell.name()).stream()).toList();
     return PooledPercentile.p99(loads, rules)
         .map(p99 -> entry.rules().countsMarkedForks() ? withMarkedForks(p99, loads) : p99)
         .flatMap(
@@ -108,8 +106,7 @@ record PooledTail(Score score, long operations) {
       JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
     List<SlowestTimes> times =
         forks.stream()
-            .flatMap(
-                fork -> BaselineSpecs.measured(cell, fork.plan.shape(), fork.findings).stream())
+            .flatMap(fork -> fork.findings.baselinesOf(cell, fork.plan.shape()).stream())
             .flatMap(found -> Stream.ofNullable(found.slowest()))
             .toList();
     long operations = times.stream().mapToLong(SlowestTimes::operations).sum();

@@ -19,7 +19,6 @@ import io.rvi.bench.internal.figures.PairedRatio;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
@@ -103,7 +102,7 @@ public final class TrialScores {
    * appends.
    */
   private static @Nullable Double baselineP99Ms(Plan plan, Findings findings, Cell cell) {
-    return BaselineSpecs.measured(cell, plan.shape(), findings).stream()
+    return findings.baselinesOf(cell, plan.shape()).stream()
         .filter(
             found ->
                 Objects.requireNonNullElse(found.pacedOperations(), 0L)

@@ -16,7 +16,6 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.stored.meaning.Basis;
-import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.result.CitedFigure;
@@ -92,7 +91,7 @@ final class BaselineSection {
    * p99, it is pooled over the repetitions unless each one has enough appends for a p99.
    */
   private static Optional<DescribedFigure> tail(RunData run, Cell cell) {
-    List<FloorFinding> runs = BaselineSpecs.measured(cell, run.plan().shape(), run.findings());
+    List<FloorFinding> runs = run.findings().baselinesOf(cell, run.plan().shape());
     LongSummaryStatistics appends =
         runs.stream()
             .mapToLong(one -> Objects.requireNonNullElse(one.pacedOperations(), 0L))

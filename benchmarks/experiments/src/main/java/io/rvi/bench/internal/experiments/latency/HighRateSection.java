@@ -38,7 +38,7 @@ final class HighRateSection {
     this.figures = new LoadFigures(run.plan());
     this.rows =
         run.table().rows().stream()
-            .map(row -> new Row(row.cell(), LEVEL.loads(run.findings(), row.cell())))
+            .map(row -> new Row(row.cell(), run.findings().loads(row.cell(), LEVEL)))
             .filter(row -> !row.loads().isEmpty())
             .toList();
   }

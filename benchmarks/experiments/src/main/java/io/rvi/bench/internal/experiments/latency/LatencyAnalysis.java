@@ -82,7 +82,7 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
    * that is a valid result, so its figures are marked but the bundle is not degraded.
    */
   private void judgeHighRate(RunData run, Cell cell, RunVerdict verdict) {
-    List<LoadFinding> loads = LoadLevel.HIGH.loads(run.findings(), cell.name());
+    List<LoadFinding> loads = run.findings().loads(cell.name(), LoadLevel.HIGH);
     if (loads.isEmpty()) {
       return;
     }
@@ -119,7 +119,7 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   private static boolean hasHighRateWithoutFsync(RunData run) {
     return run.plan().cells().stream()
         .filter(cell -> cell.flush() == Flush.NONE)
-        .anyMatch(cell -> !LoadLevel.HIGH.loads(run.findings(), cell.name()).isEmpty());
+        .anyMatch(cell -> !run.findings().loads(cell.name(), LoadLevel.HIGH).isEmpty());
   }
 
   @Override

@@ -87,7 +87,7 @@ final class LatencyRatios {
           level == LoadLevel.BASE
               ? row.load().p50()
               : new LoadFigures(run.plan())
-                  .percentile(level.loads(run.findings(), row.cell()), LoadFinding::p50);
+                  .percentile(run.findings().loads(row.cell(), level), LoadFinding::p50);
       run.plan().cells().stream()
           .filter(cell -> cell.name().equals(row.cell()) && p50.value() != null && !p50.atLeast())
           .forEach(cell -> loads.add(new Load(cell, row, level, p50)));

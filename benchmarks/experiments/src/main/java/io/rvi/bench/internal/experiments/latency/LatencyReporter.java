@@ -23,7 +23,6 @@ import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
-import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
@@ -113,7 +112,7 @@ public final class LatencyReporter implements ExperimentReport {
                 rowFigures(
                     row,
                     percentile -> verdicts.isNoisy(row.cell(), percentile),
-                    PooledPercentile.operations(0.99, Loads.found(run.findings(), row.cell())))
+                    PooledPercentile.operations(0.99, run.findings().loads(row.cell())))
                     .stream())
         .toList();
   }
@@ -141,7 +140,7 @@ public final class LatencyReporter implements ExperimentReport {
     MissedLoads missed = new MissedLoads(run.plan().cells(), true);
     for (LoadLevel level : LoadLevel.of(run.plan())) {
       for (Cell cell : run.plan().cells()) {
-        missed.add(cell, level.loads(run.findings(), cell.name()));
+        missed.add(cell, run.findings().loads(cell.name(), level));
       }
     }
     List<Section> sections = new ArrayList<>(missed.sections("Missed rates"));
@@ -161,7 +160,7 @@ public final class LatencyReporter implements ExperimentReport {
     EndToEnd table = new EndToEnd(run.plan());
     for (LoadLevel level : LoadLevel.of(run.plan())) {
       for (Cell cell : run.plan().cells()) {
-        List<LoadFinding> loads = level.loads(run.findings(), cell.name());
+        List<LoadFinding> loads = run.findings().loads(cell.name(), level);
         table.add(
             NAME + "/" + cell.name() + "/" + level.prefix(),
             cell.name(),
@@ -200,7 +199,7 @@ public final class LatencyReporter implements ExperimentReport {
     for (CellFinding finding : run.findings().cells()) {
       String raw = RawCheck.directory(finding.cell(), finding.fork());
       for (LoadLevel level : LoadLevel.values()) {
-        LoadFinding load = level.load(finding);
+        LoadFinding load = finding.load(level);
         if (load != null && level.isLong(run.plan())) {
           check.longLoad(raw + LatencyAnalysis.file(level), load);
         } else if (load != null) {

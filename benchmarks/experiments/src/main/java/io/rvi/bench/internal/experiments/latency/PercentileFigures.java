@@ -50,7 +50,7 @@ final class PercentileFigures {
   static List<DescribedFigure> of(RunData run, LoadLevel level) throws IOException {
     List<DescribedFigure> figures = new ArrayList<>();
     for (Cell cell : run.plan().cells()) {
-      int repetitions = level.loads(run.findings(), cell.name()).size();
+      int repetitions = run.findings().loads(cell.name(), level).size();
       for (Map.Entry<Double, Value> one : values(run, level, cell.name()).entrySet()) {
         String id = new LatencyIds(level).percentile(cell.name(), one.getKey()).toString();
         figures.add(
@@ -83,7 +83,7 @@ final class PercentileFigures {
       throws IOException {
     List<LoadTimes> forks = new ArrayList<>();
     for (CellFinding finding : run.findings().cells()) {
-      if (finding.cell().equals(cell) && level.load(finding) != null) {
+      if (finding.cell().equals(cell) && finding.load(level) != null) {
         String name = RawCheck.directory(cell, finding.fork()) + LatencyAnalysis.file(level);
         forks.add(
             level.isLong(run.plan())
@@ -92,7 +92,7 @@ final class PercentileFigures {
                     run.path(name + ".csv.gz"), run.plan().shape().warmUp().toNanos()));
       }
     }
-    List<LoadFinding> loads = level.loads(run.findings(), cell);
+    List<LoadFinding> loads = run.findings().loads(cell, level);
     // At the base rate, pool the tail percentiles only if every load stored its slowest times for a
     // pooled p99. The figures of released bundles were computed that way, and must not change.
     List<SlowestTimes> times =

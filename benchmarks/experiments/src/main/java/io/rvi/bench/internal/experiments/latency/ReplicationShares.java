@@ -7,7 +7,6 @@ import io.rvi.bench.internal.figures.PairedRatio;
 import io.rvi.bench.internal.figures.PairedRatio.Series;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 
@@ -55,7 +54,7 @@ final class ReplicationShares {
         added(Pairing.medians(run.findings(), single), Pairing.medians(run.findings(), cell))
             .withMarks(Mark.union(Share.marks(run, single), Share.marks(run, cell))),
         added(
-            medians(BaselineSpecs.measured(single, run.plan().shape(), run.findings())),
+            medians(run.findings().baselinesOf(single, run.plan().shape())),
             medians(Share.baselines(run, cell))));
   }
 

@@ -15,7 +15,6 @@ import io.rvi.bench.experiment.ProcessorUse;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.internal.figures.Pairing;
-import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.Outcome;
 import java.util.List;
@@ -69,7 +68,7 @@ public final class ResourceTables {
 
   private static Optional<ProcessorTable.Row> cpu(
       Plan plan, Findings findings, Cell cell, LoadFigures figures) {
-    if (Pairing.isInOneJvm(plan) && !Loads.found(findings, cell.name()).isEmpty()) {
+    if (Pairing.isInOneJvm(plan) && !findings.loads(cell.name()).isEmpty()) {
       String why = "nodes and client share one JVM; set latencyInOneJvm=false";
       Figure time = Figure.missing(TIME, why);
       return Optional.of(

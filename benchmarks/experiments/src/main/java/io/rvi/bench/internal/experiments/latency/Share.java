@@ -12,8 +12,6 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
-import io.rvi.bench.internal.stored.plan.BaselineSpecs;
-import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Topology;
@@ -86,14 +84,13 @@ record Share(Cell cell, Figure own, Figure baseline) {
                     && !Pairing.isInOneJvm(run.plan())
                     && cell.topology() != Topology.EMBEDDED
                     && repetitions.loads(cell)
-                    && Loads.found(run.findings(), cell.name()).size()
-                        >= CitingRule.MEASUREMENTS_MIN);
+                    && run.findings().loads(cell.name()).size() >= CitingRule.MEASUREMENTS_MIN);
   }
 
   /** Returns the warning marks of a cell's median latency. The cell's shares inherit them. */
   static List<Mark> marks(RunData run, Cell cell) {
     return new LoadFigures(run.plan())
-        .percentile(Loads.found(run.findings(), cell.name()), LoadFinding::p50)
+        .percentile(run.findings().loads(cell.name()), LoadFinding::p50)
         .marks();
   }
 
@@ -102,8 +99,8 @@ record Share(Cell cell, Figure own, Figure baseline) {
    * from the cell's.
    */
   static List<FloorFinding> baselines(RunData run, Cell cell) {
-    return BaselineSpecs.sameLinks(cell, run.plan().shape(), run.findings())
-        ? BaselineSpecs.measured(cell, run.plan().shape(), run.findings())
+    return run.findings().hasBaselineOnSameLinks(cell, run.plan().shape())
+        ? run.findings().baselinesOf(cell, run.plan().shape())
         : List.of();
   }
 }

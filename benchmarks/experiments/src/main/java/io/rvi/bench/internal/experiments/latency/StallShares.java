@@ -5,7 +5,6 @@ import io.rvi.bench.internal.figures.FewRepetitions;
 import io.rvi.bench.internal.figures.PairedRatio;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
-import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.report.Conditions;
@@ -45,7 +44,7 @@ final class StallShares {
                     cell,
                     above(
                             limitNs,
-                            Loads.found(run.findings(), cell.name()).stream()
+                            run.findings().loads(cell.name()).stream()
                                 .flatMap(one -> Stream.ofNullable(one.slowest()))
                                 .toList())
                         .withMarks(Share.marks(run, cell)),

@@ -12,7 +12,6 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.SharedClusters;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Measurement;
-import io.rvi.bench.internal.stored.plan.Loads;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +40,7 @@ final class WorkSection {
     List<Line> lines = new ArrayList<>();
     for (Cell cell : run.plan().cells()) {
       List<Work> works = new ArrayList<>();
-      for (LoadFinding load : Loads.found(run.findings(), cell.name())) {
+      for (LoadFinding load : run.findings().loads(cell.name())) {
         Slices.Cpu cpu = load.slices() == null ? null : load.slices().cpu();
         if (cpu != null && cpu.appends() > 0 && load.conditions() != null) {
           works.add(new Work(cpu, load.conditions().measuredNs()));

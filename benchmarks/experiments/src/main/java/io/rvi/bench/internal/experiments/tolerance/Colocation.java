@@ -47,7 +47,7 @@ public final class Colocation {
   public static int theory(Cell cell) {
     return Replication.of(cell) == Replication.IN_SYNC_SET
         ? Math.min(Predictions.tolerance(cell).writesResume(), servers(cell.replicas()) / 2)
-        : Tolerance.NO_THEORY;
+        : Predictions.NO_THEORY;
   }
 
   /** Describes a cell's machines, such as {@code 4 machines, 3 with ZooKeeper}. */

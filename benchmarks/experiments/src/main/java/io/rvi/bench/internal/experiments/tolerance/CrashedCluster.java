@@ -3,8 +3,8 @@ package io.rvi.bench.internal.experiments.tolerance;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.recovery.Recovery;
@@ -137,7 +137,7 @@ final class CrashedCluster {
     // ones.
     long downNs = nowNs();
     int theory = machines.theory(cell);
-    StopTheory stop = StopTheory.predicted(theory != Tolerance.NO_THEORY && down.size() > theory);
+    StopTheory stop = StopTheory.predicted(theory != Predictions.NO_THEORY && down.size() > theory);
     Recovery recovery = watch.await(() -> loaded.loop().committedSince(downNs), stop, Set.of());
     loaded.requireRunning();
     if (recovery == Recovery.UNDECIDED) {

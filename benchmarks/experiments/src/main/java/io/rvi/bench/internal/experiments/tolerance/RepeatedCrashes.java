@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.bench.experiment.CrashFinding;
-import io.rvi.bench.experiment.DecisionTable.Tolerance;
+import io.rvi.bench.internal.stored.plan.Predictions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,6 +105,6 @@ final class RepeatedCrashes {
    * is equal or there is no prediction.
    */
   private int side(CrashFinding trial) {
-    return theory == Tolerance.NO_THEORY ? 0 : Integer.signum(trial.writesResume() - theory);
+    return theory == Predictions.NO_THEORY ? 0 : Integer.signum(trial.writesResume() - theory);
   }
 }

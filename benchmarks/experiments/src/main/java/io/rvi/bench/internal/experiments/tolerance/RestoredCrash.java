@@ -4,7 +4,6 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.CrashVariant;
-import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.stored.plan.Predictions;
@@ -39,7 +38,7 @@ final class RestoredCrash {
   static boolean precedes(CrashVariant variant, Cell cell) {
     int theory = Predictions.tolerance(cell).writesResume();
     return variant == CrashVariant.IN_TURN_LEADER_FIRST
-        && (theory == Tolerance.NO_THEORY ? cell.replicas() >= 3 : theory > 0);
+        && (theory == Predictions.NO_THEORY ? cell.replicas() >= 3 : theory > 0);
   }
 
   /**

@@ -45,9 +45,7 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
     for (Cell cell : plan.cells()) {
       predictions.addAll(Predictions.of(cell));
       int theory = Colocation.theory(cell);
-      if (cell.crashes()
-          && cell.declaration().zooKeeper()
-          && theory != DecisionTable.Tolerance.NO_THEORY) {
+      if (cell.crashes() && cell.declaration().zooKeeper() && theory != Predictions.NO_THEORY) {
         String basis =
             "min(n - m, floor(z/2)), m = " + cell.minInSync() + ", " + Colocation.machines(cell);
         predictions.add(new Prediction(cell.name(), "W_colocated", theory, "crashes", basis));

@@ -89,7 +89,7 @@ final class LocalChild implements Child {
   }
 
   @Override
-  public void signal(Child.Signal signal) {
+  public void signal(Signal signal) {
     if (process.isAlive()) {
       Posix.signal(process.pid(), signal);
     }

@@ -3,7 +3,6 @@ package io.rvi.bench.lab.internal.host;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
-import io.rvi.bench.internal.host.Child.Signal;
 import io.rvi.bench.lab.LabException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.rvi.bench.lab.internal.server;
 
-import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.internal.RunDirectory;
 import io.rvi.bench.lab.internal.Timeouts;
 import io.rvi.bench.lab.internal.host.Posix;
+import io.rvi.bench.lab.internal.host.Signal;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
@@ -290,7 +290,7 @@ public final class ProcessServer implements Server {
 
   @Override
   public synchronized void pause() {
-    Posix.signal(process.pid(), Child.Signal.STOP);
+    Posix.signal(process.pid(), Signal.STOP);
     paused = true;
     long deadline = System.nanoTime() + Timeouts.KILL_WAIT.toNanos();
     while (!Posix.isStopped(process.pid())) {
@@ -303,7 +303,7 @@ public final class ProcessServer implements Server {
 
   @Override
   public synchronized void resume() {
-    Posix.signal(process.pid(), Child.Signal.CONT);
+    Posix.signal(process.pid(), Signal.CONT);
     paused = false;
   }
 
