@@ -15,7 +15,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.report.Metrics;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
@@ -293,7 +293,9 @@ final class ArchitectureTest {
                     .or(resideInAnyPackage("..bench.report", "..bench.result"))
                     .or(resideInAnyPackage("..tools.(review|predict|compare|export).."))
                     .or(resideInAnyPackage("..internal.claims.."))
-                    .or(assignableTo(ExperimentAnalysis.class)))
+                    .or(
+                        assignableTo(Analysis.class)
+                            .and(DescribedPredicate.not(assignableTo(Experiment.class)))))
             .stream()
             .collect(Collectors.toCollection(ArrayDeque::new));
     Set<JavaClass> reached = new HashSet<>();

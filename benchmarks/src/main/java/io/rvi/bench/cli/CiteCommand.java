@@ -3,7 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.report.FirstScreen;
@@ -113,8 +113,7 @@ final class CiteCommand implements Callable<Integer> {
               .map(key -> "**These figures are superseded by " + key + ".**\n\n")
               .orElse("");
       return superseded
-          + new FirstScreen(RunReport.reports(), StoredReport.summary(bundle))
-              .quotation(source + ".")
+          + new FirstScreen(Analyses.all(), StoredReport.summary(bundle)).quotation(source + ".")
           + "\n";
     }
     return figure == null

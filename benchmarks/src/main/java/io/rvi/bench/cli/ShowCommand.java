@@ -3,7 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
@@ -245,7 +245,7 @@ final class ShowCommand implements Callable<Integer> {
   private List<Block> blocks(ReportData data) {
     Summary summary = Summary.of(data);
     FirstScreen first =
-        new FirstScreen(RunReport.reports(), data, all ? summary.ofEverything() : summary);
+        new FirstScreen(Analyses.all(), data, all ? summary.ofEverything() : summary);
     List<Block> blocks = new ArrayList<>(List.of(new Paragraph("")));
     blocks.addAll(first.terminal());
     blocks.addAll(first.status());

@@ -8,7 +8,7 @@ import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
+import io.rvi.bench.internal.experiments.jmh.JmhReporter;
 import io.rvi.bench.internal.experiments.jmh.JmhResults;
 import io.rvi.bench.internal.experiments.jmh.Losses;
 import io.rvi.bench.internal.figures.description.Figures;
@@ -262,7 +262,7 @@ final class JmhSession {
     RunVerdict verdict;
     if (bundle == null) {
       verdict = new RunVerdict();
-      JmhAnalysis.judge(parse(results), losses, verdict);
+      JmhReporter.judge(parse(results), losses, verdict);
       show(summary(results, verdict.failure().isEmpty()));
     } else {
       warnings.removeAll(bundle.tableWarnings());

@@ -7,7 +7,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.experiments.outage.OutageAnalysis;
+import io.rvi.bench.internal.experiments.outage.OutageSteps;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
@@ -72,7 +72,7 @@ record Skip(String subject, String work, String reason) {
 
   private static Optional<Skip> ofEvent(Map<String, String> params, Cell cell, String topology) {
     String event = params.get("event");
-    if (event == null || OutageAnalysis.appliesTo(OutageEvent.valueOf(event), cell)) {
+    if (event == null || OutageSteps.appliesTo(OutageEvent.valueOf(event), cell)) {
       return Optional.empty();
     }
     String reason =

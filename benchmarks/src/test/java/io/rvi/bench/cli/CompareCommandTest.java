@@ -11,7 +11,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
+import io.rvi.bench.internal.experiments.jmh.JmhExperiment;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -318,8 +318,8 @@ final class CompareCommandTest {
     Findings none = new Findings(List.of(), List.of(), List.of(), true);
     writer.add(Section.RAW, "findings.json", RunFiles.write(none));
     FigureFiles.write(
-        new JmhAnalysis()
-            .report().headlineFigures(new RunData(PLAN, none, writer.directory())).stream()
+        new JmhExperiment()
+            .headlineFigures(new RunData(PLAN, none, writer.directory())).stream()
                 .map(DescribedFigure::figure)
                 .toList(),
         writer);

@@ -6,7 +6,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.report.FirstScreen;
@@ -96,7 +96,7 @@ final class OneMeaningTest {
   }
 
   private static String table(ReportData data) {
-    return new FirstScreen(RunReport.reports(), data).quotation("");
+    return new FirstScreen(Analyses.all(), data).quotation("");
   }
 
   @Test

@@ -11,7 +11,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.experiments.rate.RateAnalysis;
+import io.rvi.bench.internal.experiments.rate.RateExperiment;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.report.Export;
@@ -163,7 +163,7 @@ final class RateRunTest {
     Findings found =
         new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), sweeps, true);
     RunVerdict verdict = new RunVerdict();
-    new RateAnalysis().judge(new RunData(plan, found, null), verdict);
+    new RateExperiment().judge(new RunData(plan, found, null), verdict);
     return verdict;
   }
 }

@@ -8,7 +8,7 @@ import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.ClaimJudge;
+import io.rvi.bench.internal.claims.FrozenClaims;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
@@ -120,7 +120,7 @@ final class ReferencePagesTest {
     BundleShelf shelf = new BundleShelf(Page.ROOT.resolve("results"));
     Plan plan = RunFiles.plan(shelf.find("rvi:b68fe605ce79").read(RunFiles.PLAN));
     Claims claims =
-        ClaimJudge.of(
+        FrozenClaims.of(
             new RunData(plan, new Findings(List.of(), List.of(), List.of(), false), null));
 
     String rows =

@@ -3,7 +3,7 @@ package io.rvi.bench.extension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.extension.firstappend.FirstAppendExperiment;
-import io.rvi.bench.internal.analysis.Registration;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.testing.Reports;
@@ -31,7 +31,7 @@ final class NewExperimentTest {
 
   @Test
   void shouldAppearInPlanReportVerifyAndCite() throws Exception {
-    Path jar = Rvi.jar(temp.resolve("new.jar"), Registration.class, FirstAppendExperiment.class);
+    Path jar = Rvi.jar(temp.resolve("new.jar"), Analysis.class, FirstAppendExperiment.class);
     Rvi rvi = new Rvi(temp, List.of(jar));
 
     assertThat(rvi.run(0, "plan --verbose" + OPTIONS))

@@ -15,9 +15,8 @@ import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.experiments.distance.Design;
 import io.rvi.bench.internal.experiments.distance.Distance;
-import io.rvi.bench.internal.experiments.distance.DistanceAnalysis;
+import io.rvi.bench.internal.experiments.distance.DistanceExperiment;
 import io.rvi.bench.internal.experiments.distance.DistanceFinding;
-import io.rvi.bench.internal.experiments.distance.DistanceReporter;
 import io.rvi.bench.internal.experiments.distance.Windows;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
@@ -150,12 +149,12 @@ final class NetworkFindingsTest {
 
   private static RunVerdict verdict(RunData run) {
     RunVerdict verdict = new RunVerdict();
-    new DistanceAnalysis().judge(run, verdict);
+    new DistanceExperiment().judge(run, verdict);
     return verdict;
   }
 
   private static ReportData data(RunData run) {
-    List<CitedFigure> figures = DescribedFigure.figures(new DistanceReporter().figures(run));
+    List<CitedFigure> figures = DescribedFigure.figures(new DistanceExperiment().figures(run));
     Cell.Declaration inSync = new Cell.Declaration(ReplicationProtocol.IN_SYNC_SET, false);
     Cell.Declaration majority = new Cell.Declaration(ReplicationProtocol.MAJORITY, false);
     return Samples.declaring(

@@ -2,7 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.report.FirstScreen;
 import io.rvi.bench.internal.stored.Catalog;
@@ -42,7 +42,7 @@ final class TableNotesTest {
     for (Catalog.Entry entry : PublishedReview.entries()) {
       TABLES.put(
           entry.title() + " " + entry.bundle().id(),
-          new FirstScreen(RunReport.reports(), StoredReport.summary(entry.bundle()))
+          new FirstScreen(Analyses.all(), StoredReport.summary(entry.bundle()))
               .quotation("Source: rvi:0123456789ab, 2027-01-01."));
     }
   }
@@ -179,7 +179,7 @@ final class TableNotesTest {
 
   private static String superseded(String id) throws IOException {
     Bundle bundle = Bundle.open(Checkout.bundle(id));
-    return new FirstScreen(RunReport.reports(), StoredReport.summary(bundle)).quotation("");
+    return new FirstScreen(Analyses.all(), StoredReport.summary(bundle)).quotation("");
   }
 
   private static String table(String name) {

@@ -1,6 +1,6 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
@@ -46,7 +46,7 @@ public record Provenance(String derived, List<String> raw) {
   private static List<String> raw(Bundle bundle, CitedFigure figure) throws BundleException {
     FigureId id = figure.id();
     List<String> sources = new ArrayList<>();
-    RunReport.reports().forEach(report -> sources.addAll(report.sources(id)));
+    Analyses.all().forEach(analysis -> sources.addAll(analysis.sources(id)));
     for (String step : List.of(id.cell(), id.experiment() + "-" + id.cell())) {
       sources.add(RawCheck.files(step, Pattern.quote(id.experiment()) + "\\..*"));
     }

@@ -2,8 +2,8 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
 import io.rvi.bench.internal.judgements.StoredValues;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -68,10 +68,9 @@ public final class Rederivation {
     try {
       RunReport report = RunReport.of(bundle);
       complaints.addAll(report.check());
-      // Check the number of JMH forks separately. If a fork had been removed from JMH's results,
-      // its samples would be mistaken for warm-up samples.
-      if (bundle.validity() != Validity.INVALID && JmhAnalysis.lacksForks(report.run())) {
-        complaints.add("raw/jmh.json: lacks a planned fork, although the bundle is not INVALID");
+      if (bundle.validity() != Validity.INVALID) {
+        Analyses.collect(analysis -> analysis.omissions(report.run()))
+            .forEach(what -> complaints.add(what + ", although the bundle is not INVALID"));
       }
       if (complaints.isEmpty()) {
         complaints.addAll(compare(report.derive()));

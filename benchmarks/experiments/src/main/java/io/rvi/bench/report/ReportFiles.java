@@ -1,6 +1,6 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.report.ReportDocument;
@@ -43,6 +43,6 @@ public final class ReportFiles {
   }
 
   static Map<String, String> of(ReportData data) {
-    return new ReportDocument(RunReport.reports(), data).files();
+    return new ReportDocument(Analyses.all(), data).files();
   }
 }

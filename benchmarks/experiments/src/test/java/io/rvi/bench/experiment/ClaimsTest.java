@@ -6,7 +6,7 @@ import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
-import io.rvi.bench.internal.analysis.ClaimJudge;
+import io.rvi.bench.internal.claims.FrozenClaims;
 import io.rvi.bench.internal.experiments.outage.OutageTables;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.lab.Topology;
@@ -191,7 +191,7 @@ class ClaimsTest {
 
   @Test
   void shouldHaveEveryClaimWithItsTextAndSayWhyItWasNotRun() {
-    Claims claims = ClaimJudge.of(new RunData(plan(cell("in-sync")), found(Stream.of()), null));
+    Claims claims = FrozenClaims.of(new RunData(plan(cell("in-sync")), found(Stream.of()), null));
 
     assertThat(claims.claims())
         .extracting(Claim::id)
@@ -213,7 +213,7 @@ class ClaimsTest {
     Stream<CellFinding> ofMajority = repeated(30, majority, crashes(1, CLEAN), losses(2, 3));
 
     Claims claims =
-        ClaimJudge.of(
+        FrozenClaims.of(
             new RunData(plan(set, majority), found(Stream.concat(ofSet, ofMajority)), null));
 
     assertThat(status(claims, "C01")).isEqualTo(Status.CONFIRMED);
@@ -230,7 +230,7 @@ class ClaimsTest {
     Cell set = cell("in-sync");
 
     Claims claims =
-        ClaimJudge.of(
+        FrozenClaims.of(
             new RunData(
                 plan(set), found(repeated(30, set, crashes(2, CLEAN), losses(1, 3))), null));
 
@@ -249,7 +249,7 @@ class ClaimsTest {
 
     Claim claim =
         claim(
-            ClaimJudge.of(
+            FrozenClaims.of(
                 new RunData(
                     plan(cell, alone),
                     found(Stream.of(whole, early, single).flatMap(some -> some)),
@@ -268,7 +268,8 @@ class ClaimsTest {
     Cell cell = cell("in-sync");
 
     Claims claims =
-        ClaimJudge.of(new RunData(plan(cell), found(cell, crashes(2, LOSING), losses(1, 3)), null));
+        FrozenClaims.of(
+            new RunData(plan(cell), found(cell, crashes(2, LOSING), losses(1, 3)), null));
 
     assertThat(status(claims, "C01")).isEqualTo(Status.INCONCLUSIVE);
   }
@@ -292,10 +293,10 @@ class ClaimsTest {
                 repeated(1, set, crashes(2, CLEAN), losses(2, 3)),
                 repeated(1, majority, crashes(1, CLEAN), losses(2, 3))));
 
-    assertThat(claim(ClaimJudge.of(new RunData(plan, found(equal.stream()), null)), "C05").seen())
+    assertThat(claim(FrozenClaims.of(new RunData(plan, found(equal.stream()), null)), "C05").seen())
         .startsWith("not contradicted in 2 trials")
         .endsWith("n=3: W 1 and L 1 beside W 1 and L 1");
-    assertThat(status(ClaimJudge.of(new RunData(plan, found(unequal), null)), "C05"))
+    assertThat(status(FrozenClaims.of(new RunData(plan, found(unequal), null)), "C05"))
         .isEqualTo(Status.REFUTED);
   }
 
@@ -304,7 +305,8 @@ class ClaimsTest {
     Cell cell = cell("in-sync");
 
     Claims claims =
-        ClaimJudge.of(new RunData(plan(cell), found(cell, crashes(1, CLEAN), losses(1, 2)), null));
+        FrozenClaims.of(
+            new RunData(plan(cell), found(cell, crashes(1, CLEAN), losses(1, 2)), null));
 
     assertThat(status(claims, "C01")).isEqualTo(Status.REFUTED);
     assertThat(status(claims, "C06")).isEqualTo(Status.REFUTED);
@@ -315,7 +317,8 @@ class ClaimsTest {
     Cell cell = cell("majority");
 
     Claims claims =
-        ClaimJudge.of(new RunData(plan(cell), found(cell, crashes(2, CLEAN), losses(2, 3)), null));
+        FrozenClaims.of(
+            new RunData(plan(cell), found(cell, crashes(2, CLEAN), losses(2, 3)), null));
 
     assertThat(status(claims, "C04")).isEqualTo(Status.REFUTED);
   }
@@ -337,7 +340,7 @@ class ClaimsTest {
             true);
 
     // when
-    Claims claims = ClaimJudge.of(new RunData(plan, findings, null));
+    Claims claims = FrozenClaims.of(new RunData(plan, findings, null));
 
     // then
     assertThat(status(claims, "C33")).isEqualTo(Status.CONFIRMED);
@@ -353,8 +356,8 @@ class ClaimsTest {
     OutageFinding cutOff = outages(cell, OutageEvent.LEADER_CUT_OFF, 650, LOSING);
     OutageFinding restarts = outages(cell, OutageEvent.ROLLING_RESTART, 650, LOSING);
 
-    Claims alone = ClaimJudge.of(new RunData(plan(cell), found(cutOff), null));
-    Claims among = ClaimJudge.of(new RunData(plan(cell), found(with(cutOff, restarts)), null));
+    Claims alone = FrozenClaims.of(new RunData(plan(cell), found(cutOff), null));
+    Claims among = FrozenClaims.of(new RunData(plan(cell), found(with(cutOff, restarts)), null));
 
     assertThat(status(alone, "C14")).isEqualTo(Status.REFUTED);
     assertThat(status(among, "C14")).isEqualTo(Status.INCONCLUSIVE);
@@ -369,9 +372,9 @@ class ClaimsTest {
     OutageFinding ofMajority = outages(majority, OutageEvent.LEADER_CUT_OFF, 650, CLEAN);
     Plan plan = plan(set, majority);
 
-    Claims few = ClaimJudge.of(new RunData(plan, found(ofSet, ofSet, ofSet, ofMajority), null));
+    Claims few = FrozenClaims.of(new RunData(plan, found(ofSet, ofSet, ofSet, ofMajority), null));
     Claims many =
-        ClaimJudge.of(
+        FrozenClaims.of(
             new RunData(
                 plan, found(ofSet, ofSet, ofSet, ofMajority, ofMajority, ofMajority), null));
 
@@ -386,12 +389,13 @@ class ClaimsTest {
     OutageFinding stops = unended(outages(set, OutageEvent.QUORUM_AND_FOLLOWER_LOST, 5000, CLEAN));
     OutageFinding resumes = outages(set, OutageEvent.QUORUM_AND_FOLLOWER_LOST, 700, CLEAN);
 
-    assertThat(status(ClaimJudge.of(new RunData(plan(set), found(goesOn), null)), "C38"))
+    assertThat(status(FrozenClaims.of(new RunData(plan(set), found(goesOn), null)), "C38"))
         .isEqualTo(Status.NOT_RUN);
     assertThat(
-            claim(ClaimJudge.of(new RunData(plan(set), found(goesOn, stops), null)), "C38").seen())
+            claim(FrozenClaims.of(new RunData(plan(set), found(goesOn, stops), null)), "C38")
+                .seen())
         .startsWith("goes on: not contradicted in 10 trials");
-    assertThat(status(ClaimJudge.of(new RunData(plan(set), found(goesOn, resumes), null)), "C38"))
+    assertThat(status(FrozenClaims.of(new RunData(plan(set), found(goesOn, resumes), null)), "C38"))
         .isEqualTo(Status.REFUTED);
   }
 
@@ -402,7 +406,7 @@ class ClaimsTest {
 
     Claim claim =
         claim(
-            ClaimJudge.of(new RunData(plan(cell), found(paused, paused, paused, paused), null)),
+            FrozenClaims.of(new RunData(plan(cell), found(paused, paused, paused, paused), null)),
             "C13");
 
     assertThat(claim.status()).isEqualTo(Status.INCONCLUSIVE);
@@ -422,7 +426,7 @@ class ClaimsTest {
                 outages(majority, OutageEvent.LEADER_KILL, 650, CLEAN)),
             true);
 
-    Claims claims = ClaimJudge.of(new RunData(plan(set, majority), findings, null));
+    Claims claims = FrozenClaims.of(new RunData(plan(set, majority), findings, null));
 
     assertThat(status(claims, "C33")).isEqualTo(Status.REFUTED);
     assertThat(status(claims, "C34")).isEqualTo(Status.REFUTED);
@@ -473,11 +477,11 @@ class ClaimsTest {
                     repeated(1, unknown, crashes(2, CLEAN), losses(1, 3)))
                 .flatMap(cells -> cells));
 
-    assertThat(ClaimJudge.of(new RunData(plan, findings, null)).claims())
+    assertThat(FrozenClaims.of(new RunData(plan, findings, null)).claims())
         .extracting(claim -> claim.id() + " " + claim.status() + " " + claim.trials())
         .contains("C04 CONFIRMED 30", "C04@bad REFUTED 1", "C01 INCONCLUSIVE 1")
         .noneMatch(line -> line.startsWith("C01@") || line.contains("unknown"));
-    assertThat(ClaimJudge.of(new RunData(Plans.withRules(plan, 2), findings, null)).claims())
+    assertThat(FrozenClaims.of(new RunData(Plans.withRules(plan, 2), findings, null)).claims())
         .as("older bundles keep their pooled verdicts")
         .extracting(claim -> claim.id() + " " + claim.status())
         .hasSize(40)
@@ -496,7 +500,7 @@ class ClaimsTest {
             null);
 
     assertThat(
-            ClaimJudge.of(
+            FrozenClaims.of(
                     new RunData(empty, new Findings(List.of(), List.of(), List.of(), true), null))
                 .claims())
         .extracting(Claims.Claim::id)
@@ -534,7 +538,7 @@ class ClaimsTest {
             outages(majority, event, majorityMs, CLEAN),
             outages(majority, OutageEvent.NONE, 10, CLEAN));
 
-    assertThat(claim(ClaimJudge.of(new RunData(plan(set, majority), findings, null)), id))
+    assertThat(claim(FrozenClaims.of(new RunData(plan(set, majority), findings, null)), id))
         .returns(status, Claim::status)
         .returns(verdict, Claim::verdict);
   }

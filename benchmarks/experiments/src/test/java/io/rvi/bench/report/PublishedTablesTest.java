@@ -2,7 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.documents.report.FirstScreen;
@@ -35,7 +35,7 @@ final class PublishedTablesTest {
   @Test
   void shouldOpenARunThatCountsBytesWithThem() throws IOException {
     assertThat(
-            new FirstScreen(RunReport.reports(), StoredReport.summary(SharedRuns.committed(BYTES)))
+            new FirstScreen(Analyses.all(), StoredReport.summary(SharedRuns.committed(BYTES)))
                 .quotation(""))
         .contains(":-- |\n| Bytes sent between nodes");
   }

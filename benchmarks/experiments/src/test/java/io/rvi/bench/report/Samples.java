@@ -8,7 +8,7 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.TextRenderer;
@@ -119,7 +119,7 @@ final class Samples {
 
   /** The lines that a run prints at its end. */
   static List<String> terminal(DecisionTable table, int width) {
-    return TextRenderer.render(new FirstScreen(RunReport.reports(), data(table)).terminal(), width);
+    return TextRenderer.render(new FirstScreen(Analyses.all(), data(table)).terminal(), width);
   }
 
   static ReportData declaring(ReportData data, Map<String, Cell.Declaration> declarations) {

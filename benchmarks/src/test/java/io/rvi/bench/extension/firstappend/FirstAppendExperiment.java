@@ -7,8 +7,6 @@ import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
-import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.render.Table;
 import io.rvi.bench.internal.engine.Experiment;
@@ -32,18 +30,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Measures how many records a fresh topic holds after its first appends. */
-public final class FirstAppendExperiment
-    implements Experiment, ExperimentAnalysis, ExperimentReport {
+public final class FirstAppendExperiment implements Experiment {
   private static final Setting<Integer> APPENDS =
       KeyChecks.range("firstAppends", 1, 1, 100, "Appends to a fresh topic.");
 
   /** What one trial stores. */
   public record Finding(String cell, long records, @Nullable String failure) {}
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return this;
-  }
 
   @Override
   public String name() {
@@ -115,11 +107,6 @@ public final class FirstAppendExperiment
     for (Finding found : run.stored(name(), Finding.class)) {
       verdict.cell(name(), found.cell(), found.cell()).addTrial(found.failure(), null);
     }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return this;
   }
 
   @Override

@@ -2,9 +2,9 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.StoredReport;
-import io.rvi.bench.internal.experiments.latency.LatencyAnalysis;
+import io.rvi.bench.internal.experiments.latency.LatencyReporter;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.description.ExportedLoad;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -160,7 +160,7 @@ public final class Export {
   }
 
   private static ExportedLoad load(Plan plan, String file) {
-    return RunReport.reports().stream()
+    return Analyses.all().stream()
         .flatMap(report -> report.exportedLoad(plan, file).stream())
         .findFirst()
         .orElse(ExportedLoad.WHOLE);
@@ -174,7 +174,7 @@ public final class Export {
   private static void addLongLoads(
       Bundle bundle, Plan plan, Format format, Map<String, String> texts) throws BundleException {
     for (LoadLevel level : LoadLevel.of(plan).stream().filter(one -> one.isLong(plan)).toList()) {
-      String file = LatencyAnalysis.file(level);
+      String file = LatencyReporter.file(level);
       ExportedLoad load = load(plan, file);
       for (String path : bundle.files("raw/")) {
         String[] parts = path.split("/", -1);

@@ -3,6 +3,8 @@ package io.rvi.bench.internal.analysis;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.internal.documents.Analysis;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
@@ -12,34 +14,23 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 
-/**
- * The registered analyses. Their order determines the seeds of the steps, so register new analyses
- * last.
- */
+/** The analyses and experiments that {@code META-INF/services} lists. */
 public final class Analyses {
-  private static final List<Registration> REGISTERED =
-      ServiceLoader.load(Registration.class, Registration.class.getClassLoader()).stream()
+  private static final List<Analysis> ALL =
+      ServiceLoader.load(Analysis.class, Analysis.class.getClassLoader()).stream()
           .map(ServiceLoader.Provider::get)
           .toList();
-
-  private static final List<ExperimentAnalysis> ALL =
-      REGISTERED.stream().map(Registration::analysis).toList();
 
   private Analyses() {}
 
   /** All analyses, in registration order. */
-  public static List<ExperimentAnalysis> all() {
+  public static List<Analysis> all() {
     return ALL;
   }
 
   /** Concatenates the lists that {@code part} returns for each analysis, in registration order. */
-  public static <T> List<T> collect(Function<ExperimentAnalysis, List<T>> part) {
+  public static <T> List<T> collect(Function<Analysis, List<T>> part) {
     return ALL.stream().map(part).flatMap(List::stream).toList();
-  }
-
-  /** The registrations of one type, in order. */
-  public static <T extends Registration> List<T> registered(Class<T> type) {
-    return REGISTERED.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   /** The name of the experiment that measures each subject of a design review. */

@@ -64,7 +64,7 @@ public final class PublishedReports {
     }
     Map<String, String> files =
         new TreeMap<>(
-            new ReportDocument(RunReport.reports(), StoredReport.data(bundle.checkingReads()))
+            new ReportDocument(Analyses.all(), StoredReport.data(bundle.checkingReads()))
                 .markdown("../../" + prefix + encoded(bundle.id())));
     String notice =
         bundle

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.analysis;
 
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.stored.plan.Layouts;
@@ -48,7 +49,7 @@ public final class RunConditions {
 
   private static boolean hasWorkloadExtras(Plan plan) {
     return Analyses.all().stream()
-        .filter(ExperimentAnalysis::usesWorkloadKeys)
+        .filter(Analysis::usesWorkloadKeys)
         .anyMatch(
             one -> plan.extras().stream().anyMatch(trial -> trial.experiment().equals(one.name())));
   }

@@ -3,8 +3,9 @@ package io.rvi.bench.internal.analysis;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.internal.marks.Warning;
-import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.render.TextRenderer;
@@ -32,7 +33,6 @@ import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.internal.stored.samples.Timeline;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
-import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -58,9 +58,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Everything that the registered experiments derive from a run. */
+/** Everything that the registered analyses derive from a run. */
 public final class RunReport {
-  private final List<ExperimentReport> reports = reports();
+  private final List<Analysis> analyses = Analyses.all();
   private final RunData run;
   private @Nullable List<DescribedFigure> headline;
   private @Nullable List<DescribedFigure> others;
@@ -89,18 +89,13 @@ public final class RunReport {
     }
   }
 
-  /** The report of every registered experiment, in registration order. */
-  public static List<ExperimentReport> reports() {
-    return Analyses.all().stream().map(ExperimentAnalysis::report).toList();
-  }
-
   /**
    * Returns a message for each finding that the raw files do not support. Each message names its
    * file.
    */
   public List<String> check() {
     RawCheck check = new RawCheck(run);
-    reports.forEach(report -> report.check(run, check));
+    analyses.forEach(analysis -> analysis.check(run, check));
     VoidAttempts.of(run).check(check);
     return check.complaints();
   }
@@ -176,16 +171,15 @@ public final class RunReport {
    */
   Optional<DescribedFigure> find(FigureId id) throws IOException {
     Predicate<DescribedFigure> isWanted = one -> one.figure().id().equals(id);
-    List<ExperimentAnalysis> likeliestFirst =
+    List<Analysis> likeliestFirst =
         Analyses.all().stream()
             .sorted(Comparator.comparing(one -> !one.name().equals(id.experiment())))
             .toList();
-    for (ExperimentAnalysis analysis : likeliestFirst) {
-      ExperimentReport report = analysis.report();
+    for (Analysis analysis : likeliestFirst) {
       Optional<DescribedFigure> found =
-          report.headlineFigures(run).stream().filter(isWanted).findFirst();
+          analysis.headlineFigures(run).stream().filter(isWanted).findFirst();
       if (found.isEmpty()) {
-        found = report.figures(run).stream().filter(isWanted).findFirst();
+        found = analysis.figures(run).stream().filter(isWanted).findFirst();
       }
       if (found.isPresent()) {
         return found;
@@ -233,7 +227,8 @@ public final class RunReport {
 
   private List<DescribedFigure> headline() {
     if (headline == null) {
-      headline = reports.stream().flatMap(report -> report.headlineFigures(run).stream()).toList();
+      headline =
+          analyses.stream().flatMap(analysis -> analysis.headlineFigures(run).stream()).toList();
     }
     return headline;
   }
@@ -241,8 +236,8 @@ public final class RunReport {
   private List<DescribedFigure> others() throws IOException {
     if (others == null) {
       List<DescribedFigure> all = new ArrayList<>();
-      for (ExperimentReport report : reports) {
-        all.addAll(report.figures(run));
+      for (Analysis analysis : analyses) {
+        all.addAll(analysis.figures(run));
       }
       others = all;
     }
@@ -252,23 +247,23 @@ public final class RunReport {
   /** The derived tables and the verdicts on claims, by file name. */
   public Map<String, String> files() {
     Map<String, String> files = new TreeMap<>();
-    reports.forEach(report -> files.putAll(report.files(run)));
-    files.put(DerivedTables.CLAIMS, RunFiles.write(ClaimJudge.of(run)));
+    analyses.forEach(analysis -> files.putAll(analysis.files(run)));
+
     return files;
   }
 
   /** Returns the report sections that the experiments contribute. */
   public List<Section> tables() {
     return Stream.concat(
-            reports.stream().flatMap(report -> report.tables(run).stream()),
+            analyses.stream().flatMap(analysis -> analysis.tables(run).stream()),
             ReplacedTrials.section(run).stream())
         .toList();
   }
 
-  /** Merges the {@link ExperimentReport#variants} of all experiments. */
+  /** Merges the {@link Analysis#variants} of all experiments. */
   Map<FigureId, String> variants() {
     Map<FigureId, String> variants = new HashMap<>();
-    reports.forEach(report -> variants.putAll(report.variants(run)));
+    analyses.forEach(analysis -> variants.putAll(analysis.variants(run)));
     return variants;
   }
 
@@ -298,7 +293,7 @@ public final class RunReport {
       data = data.withDeviations(read(Deviations.PATH));
     }
     rendered = data;
-    return new ReportDocument(reports, data).files();
+    return new ReportDocument(analyses, data).files();
   }
 
   /** Reads the timeline of each load's first repetition that has one. */
@@ -355,13 +350,13 @@ public final class RunReport {
   /** The lines that a run prints after {@link #write}. */
   public List<String> summary(int width) {
     return TextRenderer.render(
-        new FirstScreen(reports, Objects.requireNonNull(rendered)).terminal(), width);
+        new FirstScreen(analyses, Objects.requireNonNull(rendered)).terminal(), width);
   }
 
   /** What {@code run --json} prints after {@link #write}. */
   public String json() {
     ObjectNode root = (ObjectNode) Json.parse(RunFiles.write(run.table()));
-    reports.forEach(report -> report.addJson(run, root));
+    analyses.forEach(analysis -> analysis.addJson(run, root));
     return Json.text(root);
   }
 }

@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.figures.SharedClusters;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Repetitions;
@@ -52,7 +53,7 @@ public final class StepOrder {
     if (BaselineSpecs.whyNone(plan).isPresent()) {
       steps.removeIf(Step.FloorStep.class::isInstance);
     }
-    steps.addAll(Analyses.collect(experiment -> experiment.steps(plan, order)));
+    steps.addAll(Experiments.collect(experiment -> experiment.steps(plan, order)));
     steps.sort(Comparator.comparing(step -> !isEarly(plan, step)));
     return steps;
   }
@@ -62,7 +63,7 @@ public final class StepOrder {
    * before the loads.
    */
   private static boolean isEarly(Plan plan, Step step) {
-    return Analyses.all().stream().anyMatch(experiment -> experiment.isEarly(plan, step));
+    return Experiments.all().stream().anyMatch(experiment -> experiment.isEarly(plan, step));
   }
 
   /**

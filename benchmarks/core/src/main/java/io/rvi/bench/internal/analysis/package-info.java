@@ -1,7 +1,6 @@
 /**
- * Calls every experiment's analysis to order a plan, judge a run and derive its report, without
- * depending on any specific experiment. Start with {@code ExperimentAnalysis}, and then read {@code
- * RunReport}.
+ * Calls every {@code Analysis} to judge a run and derive its report, without depending on any
+ * specific experiment. Start with {@code RunReport}.
  */
 @NullMarked
 package io.rvi.bench.internal.analysis;

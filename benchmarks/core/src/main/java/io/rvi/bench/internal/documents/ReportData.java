@@ -189,7 +189,7 @@ public record ReportData(
     return with(book, conditions, lines, deviations.ofTable());
   }
 
-  /** Returns a copy with the descriptions from {@link ExperimentReport#variants}. */
+  /** Returns a copy with the descriptions from {@link Analysis#variants}. */
   public ReportData withVariants(Map<FigureId, String> words) {
     return with(book.withVariants(words), conditions, notes, warnings);
   }

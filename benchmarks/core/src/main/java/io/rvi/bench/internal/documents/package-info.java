@@ -1,6 +1,6 @@
 /**
  * Defines the data, tables and conditions that reports and design reviews share. Start with {@code
- * ExperimentReport}, the interface through which an experiment contributes to a report.
+ * Analysis}, the interface through which an experiment contributes to a report.
  */
 @NullMarked
 package io.rvi.bench.internal.documents;

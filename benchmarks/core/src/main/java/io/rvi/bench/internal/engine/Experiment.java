@@ -5,7 +5,8 @@ import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.Registration;
+import io.rvi.bench.internal.analysis.StepOrder;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.trial.FollowUp;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.ClusterSpec;
@@ -17,20 +18,15 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * One kind of measurement. An experiment defines its configuration keys and its trials, and its
- * {@link #analysis} reads what the trials store. Implementations are stateless, and each is listed
- * once, as a {@link Registration}.
+ * One kind of measurement: an {@link Analysis} that also defines configuration keys and plans the
+ * trials whose data it reads. A small experiment is one class. A larger one keeps the methods of
+ * its analysis in an abstract superclass, so that the code that reads bundles knows no trial.
  *
  * <p>Only {@link #plan} is skipped if a selectable experiment was not selected. Any other method
  * may be called for any run. A method that takes a {@code Plan} returns nothing if the experiment
  * is not part of that plan.
  */
-public interface Experiment extends Registration {
-  /** The experiment's name, as it is written in the configuration key {@code experiment}. */
-  default String name() {
-    return analysis().name();
-  }
-
+public interface Experiment extends Analysis {
   /**
    * Returns a few words on what the experiment measures. They appear in the description of the key
    * {@code experiment}.
@@ -153,6 +149,22 @@ public interface Experiment extends Registration {
    * PlanDraft#trial}.
    */
   void plan(PlanDraft draft);
+
+  /**
+   * Returns the experiment's steps in order. Only experiments with their own field in {@link Plan}
+   * have steps.
+   */
+  default List<Step> steps(Plan plan, StepOrder order) {
+    return List.of();
+  }
+
+  /**
+   * Whether a step belongs to this experiment and needs no warm-up. Such a step runs before the
+   * loads.
+   */
+  default boolean isEarly(Plan plan, Step step) {
+    return false;
+  }
 
   /** Returns this experiment's task in a step, or empty if it has none. */
   default Optional<Task> task(Plan plan, Step step) {

@@ -8,9 +8,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The registered experiments. */
+/** The registered analyses that are experiments. Their order determines the seeds of the steps. */
 public final class Experiments {
-  private static final List<Experiment> ALL = Analyses.registered(Experiment.class);
+  private static final List<Experiment> ALL =
+      Analyses.all().stream()
+          .filter(Experiment.class::isInstance)
+          .map(Experiment.class::cast)
+          .toList();
 
   /**
    * The configuration key that selects experiments. Its default is the first two selectable

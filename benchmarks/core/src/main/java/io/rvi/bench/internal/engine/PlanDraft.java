@@ -81,8 +81,7 @@ public final class PlanDraft {
         draft.experiment = one.name();
         int before = draft.extras.size();
         one.plan(draft);
-        if (!one.analysis().usesWorkloadKeys()
-            && (one.isSelectable() || draft.extras.size() > before)) {
+        if (!one.usesWorkloadKeys() && (one.isSelectable() || draft.extras.size() > before)) {
           single.add(one.name());
         }
       }

@@ -44,7 +44,7 @@ public record Trial(
     List<Trial> trials = new ArrayList<>();
     for (Experiment one : Experiments.all()) {
       one.task(plan, step)
-          .map(task -> one.analysis().isEarly(plan, step) ? task.early() : task)
+          .map(task -> one.isEarly(plan, step) ? task.early() : task)
           .ifPresent(
               task ->
                   trials.add(

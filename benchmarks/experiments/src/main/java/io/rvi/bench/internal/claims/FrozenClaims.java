@@ -6,13 +6,15 @@ import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
-import io.rvi.bench.internal.analysis.ClaimJudge;
-import io.rvi.bench.internal.experiments.outage.sweep.DetectionAnalysis;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding;
+import io.rvi.bench.internal.experiments.outage.sweep.SweepReporter;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.report.DerivedTables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,13 +31,23 @@ import java.util.Set;
  * additional backend in place of the first one. Claims that are affected by that backend's data get
  * ids like {@code C01@kafka}.
  */
-public final class FrozenClaims implements ClaimJudge {
+public final class FrozenClaims implements Analysis {
   @Override
-  public List<Claim> judge(RunData run) {
+  public String name() {
+    return "claims";
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    return Map.of(DerivedTables.CLAIMS, RunFiles.write(of(run)));
+  }
+
+  /** Returns the verdicts on a run, sorted by claim id. */
+  public static Claims of(RunData run) {
     List<Claim> claims = new ArrayList<>(UnjudgedClaims.of(run.plan()));
     claims.addAll(Rules.of(run.plan()).judgesClaimsPerBackend() ? perBackend(run) : pooled(run));
     claims.sort(Comparator.comparing(Claim::id));
-    return claims;
+    return new Claims(claims);
   }
 
   private static List<Claim> perBackend(RunData run) {
@@ -44,15 +56,15 @@ public final class FrozenClaims implements ClaimJudge {
     cells.stream()
         .sorted(Comparator.comparing(cell -> cell.has(Cell.Trait.EXTERNAL)))
         .forEach(cell -> first.putIfAbsent(Replication.of(cell), cell.backend()));
-    List<Claim> claims = new ArrayList<>(judge(run, first));
+    List<Claim> claims = new ArrayList<>(ofBackends(run, first));
     Set<String> judged = new HashSet<>(first.values());
     for (Cell cell : cells) {
       if (judged.add(cell.backend())) {
         Map<Replication, String> pair = new HashMap<>(first);
         pair.remove(Replication.of(cell));
-        List<Claim> without = judge(run, pair);
+        List<Claim> without = ofBackends(run, pair);
         pair.put(Replication.of(cell), cell.backend());
-        judge(run, pair).stream()
+        ofBackends(run, pair).stream()
             .filter(claim -> claim.status() != Claims.Status.NOT_RUN && !without.contains(claim))
             .forEach(claim -> claims.add(renamed(claim, claim.id() + "@" + cell.backend())));
       }
@@ -60,7 +72,7 @@ public final class FrozenClaims implements ClaimJudge {
     return claims;
   }
 
-  private static List<Claim> judge(RunData run, Map<Replication, String> backends) {
+  private static List<Claim> ofBackends(RunData run, Map<Replication, String> backends) {
     Plan plan = CellFilter.plan(run.plan(), cell -> backends.containsValue(cell.backend()));
     return pooled(run.part(plan, CellFilter.findings(run.findings(), plan)));
   }
@@ -79,7 +91,7 @@ public final class FrozenClaims implements ClaimJudge {
     claims.addAll(new OldLeaderClaims(plan, found).judge());
     claims.addAll(new SlowClaims(plan, found).judge());
     claims.addAll(new DurabilityClaims(plan, found).judge());
-    claims.add(LagLimitClaim.judge(plan, run.stored(DetectionAnalysis.NAME, SweepFinding.class)));
+    claims.add(LagLimitClaim.judge(plan, run.stored(SweepReporter.NAME, SweepFinding.class)));
     return claims;
   }
 

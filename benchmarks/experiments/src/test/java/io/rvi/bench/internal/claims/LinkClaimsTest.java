@@ -15,7 +15,6 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.ClaimJudge;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
@@ -115,7 +114,7 @@ final class LinkClaimsTest {
 
   private static Claim claim(String id, Plan plan, List<CellFinding> cells) {
     Findings findings = new Findings(cells, List.of(), List.of(), true);
-    return ClaimJudge.of(new RunData(plan, findings, null)).claims().stream()
+    return FrozenClaims.of(new RunData(plan, findings, null)).claims().stream()
         .filter(some -> some.id().equals(id))
         .findFirst()
         .orElseThrow();

@@ -21,7 +21,6 @@ import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
-import io.rvi.bench.internal.analysis.ClaimJudge;
 import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -45,7 +44,7 @@ final class SlowClaimsTest {
   @SafeVarargs
   @SuppressWarnings("varargs") // The array is only passed to a method that reads it.
   private static Claim claim(String id, List<SlowFinding>... found) {
-    return ClaimJudge.of(new RunData(plan(LEVELS), findings(found), null)).claims().stream()
+    return FrozenClaims.of(new RunData(plan(LEVELS), findings(found), null)).claims().stream()
         .filter(claim -> claim.id().equals(id))
         .findFirst()
         .orElseThrow();
@@ -202,7 +201,7 @@ final class SlowClaimsTest {
 
     String stored =
         RunFiles.write(
-            ClaimJudge.of(new RunData(Plans.withRules(plan(LEVELS), rules), found, null)));
+            FrozenClaims.of(new RunData(Plans.withRules(plan(LEVELS), rules), found, null)));
 
     assertThat(RunFiles.read(stored, Claims.class).claims())
         .filteredOn(claim -> claim.id().equals("C19"))
@@ -228,7 +227,7 @@ final class SlowClaimsTest {
         Planner.plan(Plan.builder("test").repetitions(3).shape(plan(LEVELS).shape()).slow(slow));
     Findings evicted = findings(three(strict, delay(100, 1), 0, new Roles(1, 1, 0, 0, 100, 1), 10));
 
-    assertThat(ClaimJudge.of(new RunData(Plans.withRules(plan, rules), evicted, null)).claims())
+    assertThat(FrozenClaims.of(new RunData(Plans.withRules(plan, rules), evicted, null)).claims())
         .filteredOn(claim -> claim.id().equals("C20"))
         .singleElement()
         .returns(status, Claim::status);

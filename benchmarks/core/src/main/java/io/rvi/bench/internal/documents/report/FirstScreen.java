@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.documents.report;
 
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.Caveats;
-import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Block.Items;
@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Arranges a bundle's summary, status and conditions for a page, a terminal or a quotation. */
-public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summary summary) {
+public record FirstScreen(List<Analysis> analyses, ReportData data, Summary summary) {
   /**
    * Creates a first screen with the default summary, which shows most metrics for only two replica
    * counts.
    */
-  public FirstScreen(List<ExperimentReport> reports, ReportData data) {
-    this(reports, data, Summary.of(data));
+  public FirstScreen(List<Analysis> analyses, ReportData data) {
+    this(analyses, data, Summary.of(data));
   }
 
   /**
@@ -127,7 +127,7 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
 
   private Stream<Block> extras() {
     return Stream.concat(
-        reports.stream().flatMap(one -> one.summary(data).stream()),
+        analyses.stream().flatMap(one -> one.summary(data).stream()),
         data.tables().stream().flatMap(section -> section.firstScreen().stream()));
   }
 

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.documents.report;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Block.Group;
@@ -38,9 +38,9 @@ public final class ReportDocument {
    * Creates the report on a run's data. Each of the {@code reports} may add blocks to the first
    * screen, which is the opening summary. Those blocks appear in the order of the list.
    */
-  public ReportDocument(List<ExperimentReport> reports, ReportData data) {
+  public ReportDocument(List<Analysis> analyses, ReportData data) {
     this.data = data;
-    this.first = new FirstScreen(reports, data);
+    this.first = new FirstScreen(analyses, data);
     this.charts = Charts.of(data);
   }
 

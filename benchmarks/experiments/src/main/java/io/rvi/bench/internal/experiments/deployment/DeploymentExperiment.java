@@ -13,7 +13,6 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -48,7 +47,7 @@ import java.util.function.Function;
  * Measures latency, traffic, pauses and failures for a topic whose leaders are spread over three
  * zones.
  */
-public final class DeploymentExperiment implements Experiment {
+public final class DeploymentExperiment extends DeploymentReporter implements Experiment {
   private static final Setting<Duration> PAUSE =
       new Setting<>(
           "deploymentPause",
@@ -89,11 +88,6 @@ public final class DeploymentExperiment implements Experiment {
    * back.
    */
   private static final double PARTITION_S = 0.75;
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return new DeploymentAnalysis();
-  }
 
   @Override
   public boolean hasOwnLoads() {

@@ -6,10 +6,11 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.documents.EndToEnd;
-import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.documents.RatioTable;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.report.Metrics;
 import io.rvi.bench.internal.documents.report.MissedLoads;
@@ -22,7 +23,9 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.ExportedLoad;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.result.FigureId;
@@ -35,9 +38,45 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Reports latency, cross-zone traffic and stalls for each deployed configuration. */
-public final class DeploymentReporter implements ExperimentReport {
+/** Judges and reports latency, cross-zone traffic and stalls for each deployed configuration. */
+public abstract class DeploymentReporter implements Analysis {
   private static final String NAME = DeploymentPlan.NAME;
+
+  @Override
+  public String name() {
+    return DeploymentPlan.NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.ZONES);
+  }
+
+  @Override
+  public boolean usesWorkloadKeys() {
+    return true;
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    for (DeploymentFinding found : run.stored(name(), DeploymentFinding.class)) {
+      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
+      cell.addTrial(found.failure(), null);
+      cell.addConsumers(found.load());
+      cell.addAudits(Stream.ofNullable(found.load()).toList(), "loads");
+      found.allAudits().forEach(audit -> cell.addTrial(null, audit));
+    }
+    for (DeploymentFigures row : DeploymentFigures.of(run)) {
+      verdict.addIfPreview(name(), run.plan());
+      String cell = row.cell().name();
+      verdict
+          .cell(name(), cell, name() + ", " + cell)
+          .addMarks(row.latency(LoadFinding::p50).marks());
+      verdict
+          .cell(name(), cell, name() + ", " + cell)
+          .addIfApart(DeploymentFigures.of(run).stream().anyMatch(row::wasApartFrom));
+    }
+  }
 
   private static Columns<DeploymentFigures> steady() {
     Columns<DeploymentFigures> c = new Columns<>(row -> prefix(row));

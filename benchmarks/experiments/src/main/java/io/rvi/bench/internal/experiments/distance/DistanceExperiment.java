@@ -8,7 +8,6 @@ import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -43,7 +42,7 @@ import java.util.stream.Collectors;
  * Measures how append latency changes as the round-trip time between nodes grows. It covers the
  * backends, and the baseline under both acknowledgement rules (all followers and a majority).
  */
-public final class DistanceExperiment implements Experiment {
+public final class DistanceExperiment extends DistanceReporter implements Experiment {
   /** The setting that lists the round-trip times to add between all nodes. */
   public static final Setting<List<Duration>> ROUND_TRIPS =
       new Setting<>(
@@ -87,11 +86,6 @@ public final class DistanceExperiment implements Experiment {
    * time, and each takes up to two round trips.
    */
   private static final int TRIPS_TO_FILL_WINDOW = 10;
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return new DistanceAnalysis();
-  }
 
   @Override
   public boolean hasOwnLoads() {

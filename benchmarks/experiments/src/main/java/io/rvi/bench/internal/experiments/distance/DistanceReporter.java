@@ -4,10 +4,11 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.documents.ConditionsText;
-import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.documents.RatioTable;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.report.MissedLoads;
 import io.rvi.bench.internal.figures.Groups;
@@ -19,8 +20,11 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.ExportedLoad;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.CitedFigure;
@@ -34,11 +38,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reports latency at each distance (a round-trip time that is added between nodes). It also reports
- * the ratios between designs, and between baselines that wait for all followers or for a majority.
- * A design is a cell together with its limits on the requests in flight.
+ * Judges and reports latency at each distance (a round-trip time that is added between nodes). It
+ * also reports the ratios between designs, and between baselines that wait for all followers or for
+ * a majority. A design is a cell together with its limits on the requests in flight.
  */
-public final class DistanceReporter implements ExperimentReport {
+public abstract class DistanceReporter implements Analysis {
   static final String AGAINST_MAJORITY = ".p50.against-majority";
 
   static final String JITTER = BaselineSpecs.CHOSEN_JITTER + " (sigma " + Distance.SIGMA + ")";
@@ -55,6 +59,57 @@ public final class DistanceReporter implements ExperimentReport {
   private static final String RAISED = "raised limits on requests in flight";
   private static final String SHARE_LEGEND =
       "A lead is the difference between two medians within a round. It is listed only if it was at least 10 % overall and in every repetition. Above 100 %, the design with matched windows is the faster one.";
+
+  @Override
+  public String name() {
+    return Distance.NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.ROUND_TRIPS);
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    for (DistanceFinding found : DistanceFinding.of(run)) {
+      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.name());
+      cell.addTrial(found.failure(), null);
+      cell.addAudits(found.loads().stream().map(DistanceFinding.Load::found).toList(), "loads");
+    }
+    List<DistanceFigures> rows = DistanceFigures.of(run);
+    for (DistanceFigures row : rows) {
+      verdict.addIfPreview(name(), run.plan());
+      String where = name() + ", " + row.design().name() + ", " + row.distance().label();
+      CellVerdict cell =
+          verdict.cell(name(), row.cell().name(), where).part(row.design().part(row.distance()));
+      cell.addMarks(row.p50().marks());
+      cell.addIfApart(
+          rows.stream()
+              .anyMatch(other -> row.wasApartFrom(other) && needsPairing(row, other, rows)));
+      BaselineSpecs.rules(row.cell()).stream()
+          .flatMap(rule -> row.baseline(rule).stream())
+          .forEach(
+              found ->
+                  cell.addIf(
+                      found.failure() != null, Severity.DEGRADED, "no baseline", found.failure()));
+    }
+  }
+
+  /**
+   * Whether two rows should have been measured together. This is always true for rows with the same
+   * flush setting. For rows with different flush settings, it is true only if the backend of {@code
+   * other} was not run with the flush setting of {@code row}.
+   */
+  private static boolean needsPairing(
+      DistanceFigures row, DistanceFigures other, List<DistanceFigures> rows) {
+    return other.cell().flush() == row.cell().flush()
+        || rows.stream()
+            .noneMatch(
+                one ->
+                    one.cell().backend().equals(other.cell().backend())
+                        && one.cell().flush() == row.cell().flush());
+  }
 
   /**
    * A baseline under one acknowledgement rule. {@code beside} is the row of a backend that was

@@ -16,7 +16,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
+import io.rvi.bench.internal.analysis.StepOrder;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.engine.Experiment;
@@ -41,7 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Cuts power or applies an unsafe setting, and counts the acknowledged records lost. */
-public final class DurabilityExperiment implements Experiment {
+public final class DurabilityExperiment extends DurabilityReporter implements Experiment {
   public static final Setting<Integer> TRIALS =
       KeyChecks.range(
           "durabilityTrials",
@@ -103,11 +103,6 @@ public final class DurabilityExperiment implements Experiment {
 
   /** The estimated time to create and mount a volume. */
   private static final double VOLUME_S = 0.3;
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return new DurabilityAnalysis();
-  }
 
   @Override
   public String summary() {
@@ -248,6 +243,24 @@ public final class DurabilityExperiment implements Experiment {
               + " s; writeBack=30s simulates a default kernel");
     }
     return new WriteBack(period, given.isPresent() || kernel.isEmpty());
+  }
+
+  @Override
+  public List<Step> steps(Plan plan, StepOrder order) {
+    DurabilityPlan own = plan.durability();
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; own != null && fork < own.trials(); fork++) {
+      List<Step> round = new ArrayList<>();
+      for (Cell cell : own.cells()) {
+        for (DurabilityEvent event : own.events()) {
+          if (event.appliesTo(cell)) {
+            round.add(new Step.DurabilityStep(cell, event, fork));
+          }
+        }
+      }
+      steps.addAll(order.shuffled(round));
+    }
+    return steps;
   }
 
   @Override

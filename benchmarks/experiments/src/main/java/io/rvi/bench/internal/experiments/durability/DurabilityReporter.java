@@ -7,8 +7,10 @@ import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Replication;
-import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.CellFilter;
@@ -17,20 +19,30 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.internal.stored.plan.Scenarios;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reports the acknowledged records that were lost to power losses and unsafe settings. */
-public final class DurabilityReporter implements ExperimentReport {
+/**
+ * Judges and reports the acknowledged records that were lost to power losses and unsafe settings.
+ */
+public abstract class DurabilityReporter implements Analysis {
+  /** The experiment's name in the configuration key {@code experiment}. */
+  public static final String NAME = "durability";
+
   private static final List<String> LEGEND =
       List.of(
           "Each trial uses a fresh cluster. A power loss discards unflushed data and"
@@ -41,6 +53,43 @@ public final class DurabilityReporter implements ExperimentReport {
               + " payload: an independent count. by nodes: what replicas reported truncating,"
               + " from committed records to all records. unavailable: on a disk but not"
               + " served. served: trials in which the whole log was readable afterwards.");
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.POWER_LOSSES);
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    for (DurabilityFinding found : run.findings().durability()) {
+      verdict
+          .cell(name(), found.cell(), found.directory())
+          .part(found.event().label())
+          .addIf(found.failure() != null, Severity.DEGRADED, "void trial", found.failure());
+    }
+    for (DurabilityTable.Row row : DurabilityTables.of(run.plan(), run.findings()).rows()) {
+      String event = row.event().label();
+      CellVerdict cell = verdict.cell(name(), row.cell(), row.cell() + ": " + event).part(event);
+      cell.addIf(
+          row.trials() == 0,
+          Severity.INVALID,
+          new Warning(Mark.FAILED, "no trial was carried through"));
+      if (row.broken() > 0) {
+        String label = Mark.PROMISE_BROKEN.label();
+        cell.add(
+            Severity.UNSAFE,
+            Mark.PROMISE_BROKEN,
+            label,
+            label + " in " + row.broken() + " of " + row.trials() + " trials");
+      }
+      cell.addIf(!row.countsAgree(), Severity.DEGRADED, "the two counts of lost records differ");
+    }
+  }
 
   private static List<DurabilityTable.Row> rows(RunData run) {
     return run.derived(DurabilityTable.class, DurabilityTables::of).rows();

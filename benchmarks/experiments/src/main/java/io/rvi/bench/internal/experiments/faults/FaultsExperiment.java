@@ -12,7 +12,6 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
@@ -35,7 +34,7 @@ import java.util.List;
  * Runs each cell of the latency and tolerance experiments one extra time per repetition, and
  * injects the fault schedule from the {@code faults} setting.
  */
-public final class FaultsExperiment implements Experiment {
+public final class FaultsExperiment extends FaultsReporter implements Experiment {
   public static final Setting<String> FAULTS =
       Setting.of(
           "faults",
@@ -43,11 +42,6 @@ public final class FaultsExperiment implements Experiment {
           "[]",
           "Faults to inject under load, as a YAML list: [{fault: kill, at: 2s, for: 3s,"
               + " aim: leader}].");
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return new FaultsAnalysis();
-  }
 
   @Override
   public String summary() {
@@ -148,7 +142,7 @@ public final class FaultsExperiment implements Experiment {
     Path history = trial.file(extra, FaultRun.HISTORY);
     Step place = new Step.CellStep(extra.cell(), extra.fork());
     Replacements replacements =
-        new Replacements(trial, place, FaultsAnalysis.NAME, extra.cell(), "");
+        new Replacements(trial, place, FaultsReporter.NAME, extra.cell(), "");
     FaultFinding found =
         new FaultRun(trial.lab()).run(step, history, why -> replacements.replace(why, history));
     trial.store(extra, found.trial());

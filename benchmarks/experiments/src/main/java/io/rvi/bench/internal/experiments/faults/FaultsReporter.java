@@ -1,15 +1,19 @@
 package io.rvi.bench.internal.experiments.faults;
 
 import io.rvi.bench.campaign.FaultFinding;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.Columns;
-import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.csv.Csv;
+import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.lab.fault.FaultOutcome;
 import io.rvi.bench.report.FaultFiles;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reports each injected fault and each trial's verdict. */
-public final class FaultsReporter implements ExperimentReport {
+/** Judges the histories that were recorded under a fault schedule, and reports each fault. */
+public abstract class FaultsReporter implements Analysis {
+  /** The experiment's name in the configuration key {@code experiment}. */
+  public static final String NAME = "faults";
+
   private static final String TITLE = "Faults under load";
   private static final String LEGEND =
       "Each trial uses a fresh cluster and records every operation. Times count"
@@ -29,6 +36,25 @@ public final class FaultsReporter implements ExperimentReport {
 
   /** The contents of {@code derived/faults.json}. */
   public record Judged(List<FaultFinding> trials) {}
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    for (FaultFinding found : FaultTrials.judged(run)) {
+      String name = found.trial().cell();
+      CellVerdict cell = verdict.cell(name(), name, name + ": faults");
+      if (found.violated()) {
+        cell.add(Severity.UNSAFE, Mark.PROMISE_BROKEN, "VIOLATED", found.lines().get(0));
+      }
+      if (!found.conclusive()) {
+        cell.add(Severity.INVALID, Mark.FAILED, found.word(), found.lines().get(0));
+      }
+    }
+  }
 
   /**
    * A table row for one fault. A trial without faults gets one row with a null event, to show its

@@ -1,21 +1,14 @@
 package io.rvi.bench.internal.experiments.jmh;
 
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.spi.Setting;
 import java.util.List;
 
 /**
- * Judges and reports the bundles of {@code rvi jmh}. JMH runs the trials, so this experiment plans
- * none.
+ * The experiment that the bundles of {@code rvi jmh} name. JMH runs the trials, so it plans none.
  */
-public final class JmhExperiment implements Experiment {
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return new JmhAnalysis();
-  }
+public final class JmhExperiment extends JmhReporter implements Experiment {
 
   @Override
   public String summary() {

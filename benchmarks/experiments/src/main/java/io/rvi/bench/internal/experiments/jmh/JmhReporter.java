@@ -1,23 +1,196 @@
 package io.rvi.bench.internal.experiments.jmh;
 
-import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.documents.Analysis;
+import io.rvi.bench.internal.documents.EndToEnd;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.stored.plan.Predictions;
+import io.rvi.bench.model.Tolerance;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The figures, tables and score files of a JMH bundle. */
-final class JmhReporter implements ExperimentReport {
+/** Judges and reports the scores of JMH benchmarks. */
+public abstract class JmhReporter implements Analysis {
+  /**
+   * The experiment's name. It cannot be {@code jmh}, which is already a command and a configuration
+   * key.
+   */
+  public static final String NAME = "jmh-results";
+
   private static final String TITLE = "JMH benchmarks";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    judge(
+        JmhResults.of(run),
+        run.read("raw/" + Losses.FILE, Losses.class).orElse(Losses.NONE),
+        verdict);
+  }
+
+  /**
+   * Counts the forks. If a fork had been removed from JMH's results, {@link #check} would mistake
+   * its samples for warm-up samples.
+   */
+  @Override
+  public List<String> omissions(RunData run) {
+    JmhResults results = JmhResults.of(run);
+    return results.planned().stream().anyMatch(one -> failedForks(results, one) > 0)
+        ? List.of("raw/jmh.json: lacks a planned fork")
+        : List.of();
+  }
+
+  private static int failedForks(JmhResults results, Combination one) {
+    return one.forks()
+        - results.entriesOf(one).stream().mapToInt(JmhEntry::completeForks).min().orElse(0);
+  }
+
+  /**
+   * Adds the problems in a JMH command's results to a verdict. This also works for a command that
+   * wrote no bundle.
+   */
+  public static void judge(JmhResults results, Losses losses, RunVerdict verdict) {
+    Set<String> unplanned = new HashSet<>(losses.cells());
+    for (Combination one : results.planned()) {
+      List<JmhEntry> entries = results.entriesOf(one);
+      int failed = failedForks(results, one);
+      for (Cell cell : one.cells()) {
+        CellVerdict judged =
+            of(verdict, cell, results.title(one), one.name() + results.variant(one));
+        judged.addIf(
+            failed > 0,
+            Severity.INVALID,
+            new Warning(
+                Mark.FAILED, failed + " of " + Figures.count(one.forks(), "fork", "forks")));
+        String name =
+            Losses.name(Combination.directory(one.benchmark(), one.params()), cell.name());
+        unplanned.remove(name);
+        // Skip a loss that the disk-loss trial reported, because that loss has its own, more
+        // specific mark.
+        judged.addIf(
+            losses.cells().contains(name)
+                && entries.stream().noneMatch(entry -> entry.isSet(Labels.UNEXPLAINED_LOSS)),
+            Severity.UNSAFE,
+            new Warning(Mark.PROMISE_BROKEN));
+      }
+    }
+    verdict.addIf(
+        !unplanned.isEmpty(), Severity.UNSAFE, "a warm-up benchmark lost acknowledged records");
+    results.entries().forEach(entry -> judge(results, entry, verdict));
+    results.scores().forEach(score -> judge(results, score, verdict));
+  }
+
+  private static void judge(JmhResults results, JmhEntry entry, RunVerdict verdict) {
+    for (Cell measured : entry.combination().cells()) {
+      CellVerdict cell = of(verdict, measured, results.title(entry.combination()), entry.name());
+      cell.addIf(entry.isSet(Labels.VIOLATIONS), Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
+      cell.addIf(
+          entry.isSet(Labels.UNEXPLAINED_LOSS),
+          Severity.UNSAFE,
+          new Warning(Mark.PROMISE_BROKEN_BY_LOSSES));
+      cell.addIf(
+          entry.isSet(Labels.UNAVAILABLE),
+          Severity.INVALID,
+          new Warning(Mark.FAILED, "acknowledged records could not be read back"));
+      cell.addIf(
+          entry.isSet(EndToEnd.UNRECEIVED), Severity.DEGRADED, "some records reached no consumer");
+      cell.addIfApart(
+          entry.isSet(Labels.of(measured, entry.combination().cells(), Labels.UNPAIRED)));
+    }
+  }
+
+  private static boolean contradictsTheory(Score score) {
+    Tolerance theory = Predictions.tolerance(score.cell());
+    int expected =
+        Map.of(
+                MainFigure.CRASHES, theory.writesResume(),
+                MainFigure.DISK_LOSSES, theory.permanentLoss(),
+                MainFigure.DISK_LOSSES_IN_SYNC, theory.permanentLossFull())
+            .getOrDefault(score.main(), Predictions.NO_THEORY);
+    Double measured = score.figure().value();
+    return expected != Predictions.NO_THEORY && measured != null && measured != expected;
+  }
+
+  private static void judge(JmhResults results, Score score, RunVerdict verdict) {
+    JmhEntry entry = score.entry();
+    CellVerdict cell = of(verdict, score.cell(), results.title(entry.combination()), entry.name());
+    MainFigure.Kind kind = score.main().kind();
+    if (kind != MainFigure.Kind.TAIL) {
+      addMarks(results, score, verdict);
+    }
+    cell.addIf(
+        contradictsTheory(score),
+        Severity.CONTRADICTED,
+        "the failures survived contradict the declared protocol");
+    cell.addIf(score.entry().isUndecided(), Severity.DEGRADED, "crashes undecided");
+    cell.addIf(
+        score.main().equals(MainFigure.LOST) && Figures.value(score.cited()) > 0,
+        Severity.UNSAFE,
+        new Warning(Mark.PROMISE_BROKEN));
+    if (kind.isUnderLoad() && score.entry().forks() < CitingRule.MEASUREMENTS_MIN) {
+      String text =
+          DecisionTable.PREVIEW + ", fewer than " + CitingRule.MEASUREMENTS_MIN + " forks";
+      verdict.add(new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, text, text));
+    }
+  }
+
+  private static void addMarks(JmhResults results, Score score, RunVerdict verdict) {
+    JmhEntry entry = score.entry();
+    String title = results.title(entry.combination());
+    List<Mark> marks = new ArrayList<>(score.figure().marks());
+    if (!entry.rules().countsMarkedForks()) {
+      of(verdict, score.cell(), title, entry.name()).addMarks(marks);
+      return;
+    }
+    // A ratio has the marks of both its medians, each of which answers for its own. The other marks
+    // belong to the pair.
+    for (Cell other : Labels.denominators(score.cell(), entry.combination().cells())) {
+      if (score.main().equals(MainFigure.against(score.cell(), other))) {
+        entry.scores().stream()
+            .filter(one -> one.main().equals(MainFigure.P50))
+            .filter(one -> one.cell().equals(score.cell()) || one.cell().equals(other))
+            .forEach(median -> marks.removeAll(median.figure().marks()));
+        title += ", relative to " + other.name();
+      }
+    }
+    ForkMarks forks = entry.marks(score.cell(), score.main());
+    CellVerdict cell = of(verdict, score.cell(), title, entry.name());
+    marks.forEach(
+        mark -> cell.addIf(true, Severity.DEGRADED, new Warning(mark, forks.share(mark))));
+  }
+
+  /**
+   * Returns the verdict for one cell. {@code title} names the benchmark and its variant for
+   * display, and {@code part} names them in figure ids.
+   */
+  private static CellVerdict of(RunVerdict verdict, Cell cell, String title, String part) {
+    return verdict.cell(NAME, cell.name(), cell.name() + " under " + title).part(part);
+  }
 
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {
@@ -34,7 +207,7 @@ final class JmhReporter implements ExperimentReport {
 
     Measurement how =
         Measurement.ofTrials(
-                JmhAnalysis.NAME, score.cell().name(), Math.max(1, score.figure().forks()))
+                JmhReporter.NAME, score.cell().name(), Math.max(1, score.figure().forks()))
             .onClusters(Math.min(score.entry().forks(), Math.max(1, score.figure().forks())))
             .pooledOver(pooledOperations)
             .on(score.cell())

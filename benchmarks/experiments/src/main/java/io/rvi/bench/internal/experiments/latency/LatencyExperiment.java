@@ -17,7 +17,6 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.analysis.StepOrder;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
@@ -49,7 +48,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Measures each cell's open-loop latency and burst throughput, interleaved with the baseline. */
-public final class LatencyExperiment implements Experiment {
+public final class LatencyExperiment extends LatencyReporter implements Experiment {
   /** The value that selects every replica count of the run. */
   public static final String EVERY = "every";
 
@@ -94,11 +93,6 @@ public final class LatencyExperiment implements Experiment {
    * {@code linkDelay} adds.
    */
   private static final int TRIPS_A_DETECTION = 4;
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return new LatencyAnalysis();
-  }
 
   @Override
   public String summary() {

@@ -84,7 +84,7 @@ final class PercentileFigures {
     List<LoadTimes> forks = new ArrayList<>();
     for (CellFinding finding : run.findings().cells()) {
       if (finding.cell().equals(cell) && finding.load(level) != null) {
-        String name = RawCheck.directory(cell, finding.fork()) + LatencyAnalysis.file(level);
+        String name = RawCheck.directory(cell, finding.fork()) + LatencyReporter.file(level);
         forks.add(
             level.isLong(run.plan())
                 ? IntervalTimes.appends(run.path(name + IntervalTimes.EXTENSION))

@@ -14,7 +14,7 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
+import io.rvi.bench.internal.analysis.StepOrder;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Injects one failure after another under load, and times the stall after each. */
-public final class OutageExperiment implements Experiment {
+public final class OutageExperiment extends OutageReporter implements Experiment {
   public static final Setting<Integer> TRIALS =
       KeyChecks.range(
           "outageTrials",
@@ -138,11 +138,6 @@ public final class OutageExperiment implements Experiment {
   private static final double MAJORITY_ORDERLY_STOP_S = 1.2;
 
   @Override
-  public ExperimentAnalysis analysis() {
-    return new OutageAnalysis();
-  }
-
-  @Override
   public String summary() {
     return "write stalls";
   }
@@ -227,7 +222,7 @@ public final class OutageExperiment implements Experiment {
    */
   private static boolean hasAny(PlanDraft draft, Cell cell, List<OutageEvent> events) {
     SkippedEvents.note(draft, cell, events);
-    return events.stream().anyMatch(event -> OutageAnalysis.appliesTo(event, cell));
+    return events.stream().anyMatch(event -> OutageSteps.appliesTo(event, cell));
   }
 
   private static OutagePlan.Scope scope(Cell cell, int trials, @Nullable List<OutageEvent> events) {
@@ -247,6 +242,16 @@ public final class OutageExperiment implements Experiment {
 
   private static List<OutageEvent> outageEvents(String key, List<String> names) {
     return KeyChecks.named(key, names, List.of(OutageEvent.values()), OutageEvent::label);
+  }
+
+  @Override
+  public List<Step> steps(Plan plan, StepOrder order) {
+    return OutageSteps.of(plan, order);
+  }
+
+  @Override
+  public boolean isEarly(Plan plan, Step step) {
+    return step instanceof Step.OutageStep;
   }
 
   @Override

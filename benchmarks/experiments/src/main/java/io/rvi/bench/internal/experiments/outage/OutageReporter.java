@@ -1,26 +1,36 @@
 package io.rvi.bench.internal.experiments.outage;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.Columns;
-import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.figures.description.TrialRow;
+import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.internal.stored.plan.Scenarios;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -29,9 +39,13 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
-/** Reports how long writes stopped after each type of event. */
-public final class OutageReporter implements ExperimentReport {
+/** Predicts, judges and reports how long writes stop after each type of event. */
+public abstract class OutageReporter implements Analysis {
+  /** The experiment's name in the {@code experiment} setting. */
+  public static final String NAME = "outage";
+
   private static final List<String> LEGEND =
       List.of(
           "An outage is the longest gap between acknowledgements during an event. The"
@@ -52,6 +66,58 @@ public final class OutageReporter implements ExperimentReport {
               + " settings in effect. overhead: the mean outage minus the timer. It includes the"
               + " gap that the event none shows. A leader's detector fires after a random time,"
               + " so a few trials can give a negative overhead.");
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.STALLS);
+  }
+
+  @Override
+  public List<Prediction> predictions(Plan plan) {
+    OutagePlan own = plan.outages();
+    return own == null
+        ? List.of()
+        : own.cells().stream()
+            .filter(scope -> OutageSteps.has(own, scope, OutageEvent.LEADER_KILL))
+            .map(OutagePlan.Scope::cell)
+            .filter(cell -> Predictions.tolerance(cell).writesResume() > 0)
+            .filter(cell -> !cell.has(Cell.Trait.NOTICES_KILLS))
+            .map(OutageReporter::failover)
+            .toList();
+  }
+
+  private static Prediction failover(Cell cell) {
+    return new Prediction(
+        cell.name(),
+        OutageEvent.LEADER_KILL.label() + ".p50",
+        CellSettings.failureDetection(cell).toMillis(),
+        "ms",
+        "mean failure detection, as set; an election and the client's search come on top");
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    for (OutageFinding found : run.findings().outages()) {
+      String where = "outages of " + found.cell() + ", cluster " + (found.fork() + 1);
+      verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());
+    }
+    for (OutageTable.Row row : OutageTables.of(run.plan(), run.findings()).rows()) {
+      String event = row.event().label();
+      CellVerdict cell =
+          verdict.cell(name(), row.cell(), "outages of " + row.cell() + ": " + event).part(event);
+      cell.addIf(
+          row.trials() == 0, Severity.INVALID, new Warning(Mark.FAILED, "every trial is void"));
+      cell.addIf(
+          row.trials() > 0 && row.voids() > 0,
+          Severity.DEGRADED,
+          row.voids() + " of " + (row.trials() + row.voids()) + " trials are void");
+    }
+  }
 
   private static List<Overheads.Row> overheads(RunData run) {
     return run.derived(Overheads.class, Overheads::of).rows();

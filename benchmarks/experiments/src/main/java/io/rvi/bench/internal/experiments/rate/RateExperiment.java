@@ -15,7 +15,7 @@ import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.rate.RateClimb;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
+import io.rvi.bench.internal.analysis.StepOrder;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -40,7 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Raises the offered rate until the cluster no longer sustains it. */
-public final class RateExperiment implements Experiment {
+public final class RateExperiment extends RateReporter implements Experiment {
   /**
    * The limits of an offered rate. Lower rates give too few samples for a percentile, and higher
    * ones exceed what a single sender can offer.
@@ -88,11 +88,6 @@ public final class RateExperiment implements Experiment {
 
   public static final Setting<List<Integer>> REPLICAS =
       KeyChecks.counts("rateReplicas", "3", "Replica counts for the rate sweep.");
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return new RateAnalysis();
-  }
 
   @Override
   public String summary() {
@@ -207,6 +202,15 @@ public final class RateExperiment implements Experiment {
 
   private static PlannedLoad.Phase phase(Plan plan, int rate, double seconds) {
     return new PlannedLoad.Phase(rate, RateGroups.size(plan, rate), seconds);
+  }
+
+  @Override
+  public List<Step> steps(Plan plan, StepOrder order) {
+    RatePlan own = plan.rate();
+    return own == null
+        ? List.of()
+        : order.repeated(
+            own.clusters(), own.cells(), (cell, fork) -> List.of(new Step.RateStep(cell, fork)));
   }
 
   @Override

@@ -3,14 +3,17 @@ package io.rvi.bench.internal.experiments.rate;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
+import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.EndToEnd;
-import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.SharedClusters;
@@ -18,7 +21,9 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.ExportedLoad;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.plan.Layouts;
@@ -32,11 +37,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports latency against offered rate, and the highest rate sustained. */
-public final class RateReporter implements ExperimentReport {
+/** Judges and reports latency against offered rate, and the highest rate sustained. */
+public abstract class RateReporter implements Analysis {
+  /** The experiment's name in the {@code experiment} setting. */
+  public static final String NAME = "rate";
+
   /** The metric name of the highest sustained rate. */
   static final String SUSTAINED = "sustained";
 
@@ -72,6 +81,46 @@ public final class RateReporter implements ExperimentReport {
           + " s, so a single pause can decide whether it held. Raise rateTime to measure a capacity.";
   private static final String GROUPS =
       "Above 10,000/s, appends are sent in groups, about one per millisecond. A group's appends count with the time and outcome of the whole group.";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.RATES);
+  }
+
+  @Override
+  public boolean usesWorkloadKeys() {
+    return true;
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    for (RateFinding found : run.findings().rate()) {
+      CellVerdict cell =
+          verdict.cell(
+              name(), found.cell(), "rate, " + found.cell() + ", cluster " + (found.fork() + 1));
+      cell.addTrial(found.failure(), null);
+      RatePlan plan = run.plan().rate();
+      Predicate<LoadFinding> isOverload =
+          load ->
+              plan != null
+                  && Rules.of(run.plan()).groupsHighRates()
+                  && RungVerdict.of(load, plan) != RungVerdict.HELD;
+      List<LoadFinding> loads = found.rungs().stream().map(RateFinding.Rung::load).toList();
+      cell.addAudits(loads.stream().filter(isOverload.negate()).toList(), "loads");
+      cell.addAuditsOfOverloads(loads.stream().filter(isOverload).toList());
+    }
+    for (RateTable.Sustained one : RateTables.of(run.plan(), run.findings()).sustained()) {
+      verdict.cell(name(), one.cell(), "rate, " + one.cell()).addMarks(one.rate().marks());
+    }
+    SustainedRate.medians(run.plan(), run.findings())
+        .forEach(
+            (cell, median) -> verdict.cell(name(), cell, "rate, " + cell).addMarks(median.marks()));
+  }
 
   @Override
   public List<DescribedFigure> figures(RunData run) {

@@ -11,7 +11,7 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.SlowLevels;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
+import io.rvi.bench.internal.analysis.StepOrder;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -43,7 +43,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Delays, pauses or partitions followers under load while no node dies. */
-public final class SlowExperiment implements Experiment {
+public final class SlowExperiment extends SlowReporter implements Experiment {
   public static final Setting<List<Duration>> DELAYS =
       new Setting<>(
           "slowDelays",
@@ -96,11 +96,6 @@ public final class SlowExperiment implements Experiment {
           "Whether the slow experiment repeats its delays with matched windows, which let all"
               + " backends keep equally many messages in flight. This adds one cluster per cell"
               + " and repetition.");
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return new SlowAnalysis();
-  }
 
   @Override
   public String summary() {
@@ -267,6 +262,12 @@ public final class SlowExperiment implements Experiment {
             : trial.cells();
     return List.of(
         cells.stream().map(cell -> MemoryBudget.Need.of(specs.apply(cell), cell)).toList());
+  }
+
+  @Override
+  public List<Step> steps(Plan plan, StepOrder order) {
+    SlowPlan own = plan.slow();
+    return own == null ? List.of() : SlowSteps.paired(own, order);
   }
 
   /**

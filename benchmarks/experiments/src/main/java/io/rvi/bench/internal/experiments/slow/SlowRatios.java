@@ -71,7 +71,7 @@ public final class SlowRatios {
   private static void add(RatioTable table, RunData run, Cell cell, Cell other, SlowLevel level) {
     table.add(
         new RatioTable.Terms(
-            SlowReporter.SLOW
+            SlowReporter.NAME
                 + "/"
                 + cell.name()
                 + "/"
@@ -85,7 +85,7 @@ public final class SlowRatios {
         series(run, cell, level),
         series(run, other, level),
         forks ->
-            Measurement.ofTrials(SlowReporter.SLOW, cell.name(), forks)
+            Measurement.ofTrials(SlowReporter.NAME, cell.name(), forks)
                 .comparing(List.of(other.name()))
                 .part(level.label())
                 .atRate(run.plan().slow(), SlowPlan::ratePerSecond)

@@ -1,20 +1,25 @@
 package io.rvi.bench.internal.experiments.slow;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.SlowTable;
-import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.SlowTables;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.stored.samples.OperationLines;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
 import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,9 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reports the effects of slow followers, pauses and a cut link. */
-public final class SlowReporter implements ExperimentReport {
-  static final String SLOW = "slow";
+/**
+ * Judges and reports the effects of slow followers, pauses and a cut link. The code calls each such
+ * slowdown a level.
+ */
+public abstract class SlowReporter implements Analysis {
+  /** The experiment's name in the {@code experiment} setting. */
+  public static final String NAME = "slow";
 
   /**
    * The suffix that figure ids add to a slowdown's label if it was measured with matched windows,
@@ -42,6 +51,49 @@ public final class SlowReporter implements ExperimentReport {
               + " kept: the acknowledgement rate relative to before. evictions: removals from"
               + " the in-sync set.");
 
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    for (SlowFinding found : run.findings().slow()) {
+      CellVerdict cell =
+          verdict.cell(
+              name(), found.cell(), "slow, " + found.cell() + ", cluster " + (found.fork() + 1));
+      cell.addTrial(found.failure(), found.audit());
+      List<List<Mark>> marks =
+          run.findings().slow().stream()
+              .filter(other -> other.cell().equals(found.cell()))
+              .map(SlowFinding::marks)
+              .toList();
+      cell.addMarks(found.marks().stream().filter(Mark.ofMedian(marks)::contains).toList());
+      for (SlowFinding.Level level : found.levels()) {
+        String label = level.level().label();
+        cell.part(label)
+            .addIf(
+                level.voidBecause() != null,
+                Severity.DEGRADED,
+                label + " void",
+                level.voidBecause());
+      }
+    }
+    SlowPlan plan = run.plan().slow();
+    for (Cell cell : plan == null ? List.<Cell>of() : plan.cells()) {
+      verdict
+          .cell(name(), cell.name(), "slow, " + cell.name())
+          .addIfApart(SlowRatios.wasApart(run, cell));
+    }
+    // The trials with matched windows give all backends the same large in-flight limits, and only
+    // help to explain the main trials. Their warning marks and void results therefore affect only
+    // their figures, and not the run's verdict.
+    for (SlowFinding found : SlowReporter.matched(run)) {
+      String where = "slow, " + found.cell() + ", matched windows, cluster " + (found.fork() + 1);
+      verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());
+    }
+  }
+
   private static List<SlowTable.Row> rows(RunData run) {
     return run.derived(SlowTable.class, SlowTables::of).rows();
   }
@@ -51,7 +103,7 @@ public final class SlowReporter implements ExperimentReport {
    * Plan.rules()} is below 5, have none.
    */
   public static List<SlowFinding> matched(RunData run) {
-    return run.stored(SLOW, SlowFinding.class);
+    return run.stored(NAME, SlowFinding.class);
   }
 
   private static List<SlowTable.Row> matchedRows(RunData run) {
@@ -86,7 +138,7 @@ public final class SlowReporter implements ExperimentReport {
   }
 
   private static Measurement how(RunData run, SlowTable.Row row) {
-    return Measurement.ofTrials(SLOW, row.cell(), row.trials())
+    return Measurement.ofTrials(NAME, row.cell(), row.trials())
         .part(row.level().label())
         .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
         .with(Basis.Trait.SPEED)

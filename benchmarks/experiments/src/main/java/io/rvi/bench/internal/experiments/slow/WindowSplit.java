@@ -54,7 +54,7 @@ record WindowSplit(Cell cell, Row configured, Row matched) {
 
   static Cell matchedCell(Plan plan, Row row) {
     return plan.extras().stream()
-        .filter(trial -> trial.experiment().equals(SlowReporter.SLOW))
+        .filter(trial -> trial.experiment().equals(SlowReporter.NAME))
         .map(Plan.Extra::cell)
         .filter(one -> one.name().equals(row.cell()))
         .findFirst()

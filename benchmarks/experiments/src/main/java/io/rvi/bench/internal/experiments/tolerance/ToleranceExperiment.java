@@ -14,7 +14,6 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
@@ -34,7 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
-public final class ToleranceExperiment implements Experiment {
+public final class ToleranceExperiment extends ToleranceReporter implements Experiment {
 
   public static final Setting<Boolean> CRASHES =
       Setting.of(
@@ -71,11 +70,6 @@ public final class ToleranceExperiment implements Experiment {
    * two kills, and five to confirm that writes have stopped.
    */
   private static final int DETECTIONS_PER_TRIAL = 7;
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return new ToleranceAnalysis();
-  }
 
   @Override
   public String summary() {
@@ -209,6 +203,15 @@ public final class ToleranceExperiment implements Experiment {
                       trial -> TrialLines.of(new ColocatedTrial(trial, shape, extra).run()))
                   .early());
     }
+  }
+
+  @Override
+  public boolean isEarly(Plan plan, Step step) {
+    // An early step runs before the measured loads. If cells do not share clusters, each cell's
+    // step also runs the cell's load, so it cannot be early.
+    return step instanceof Step.CellStep
+        && Repetitions.of(plan).sharesClusters()
+        && !Pairing.haltsNodes(plan);
   }
 
   @Override

@@ -4,26 +4,117 @@ import io.rvi.bench.check.Checker;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.LossFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.ToleranceTable;
-import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.documents.Analysis;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the crashes and disk losses that each cell tolerated, and the cost of that tolerance. */
-public final class ToleranceReporter implements ExperimentReport {
+/**
+ * Predicts, judges and reports the crashes and disk losses that each cell tolerates, and the cost
+ * of that tolerance.
+ */
+public abstract class ToleranceReporter implements Analysis {
+  /** The experiment's name in the {@code experiment} setting. */
+  public static final String NAME = "tolerance";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.FAILURE_COUNTS);
+  }
+
+  @Override
+  public List<Prediction> predictions(Plan plan) {
+    List<Prediction> predictions = new ArrayList<>();
+    for (Cell cell : plan.cells()) {
+      predictions.addAll(Predictions.of(cell));
+      int theory = Colocation.theory(cell);
+      if (cell.crashes() && cell.declaration().zooKeeper() && theory != Predictions.NO_THEORY) {
+        String basis =
+            "min(n - m, floor(z/2)), m = " + cell.minInSync() + ", " + Colocation.machines(cell);
+        predictions.add(new Prediction(cell.name(), "W_colocated", theory, "crashes", basis));
+      }
+    }
+    return predictions;
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    for (ToleranceTable.Row row : ToleranceTables.of(run.plan(), run.findings()).rows()) {
+      CellVerdict cell = verdict.cell(name(), row.cell(), row.cell());
+      cell.addIf(row.lost() > 0, Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
+      cell.addIf(
+          Stream.of(row.writesResume(), row.permanentLoss(), row.permanentLossFull())
+              .anyMatch(DecisionTable.Tolerance::contradicted),
+          Severity.CONTRADICTED,
+          "the failures survived contradict the declared protocol");
+      addUndecided(cell.part(ToleranceFigures.CRASHES), "crashes", row.writesResume());
+    }
+    for (Colocation.Finding found : Colocation.findings(run)) {
+      CellVerdict cell = verdict.cell(name(), found.cell(), found.cell() + ": co-located");
+      cell.addTrial(found.failure(), null);
+      if (found.crash() != null) {
+        found.crash().allTrials().forEach(trial -> cell.addTrial(null, trial.audit()));
+      }
+    }
+    for (Cell planned : run.plan().cells()) {
+      // A majority protocol guarantees nothing once a majority has lost its disks. An in-sync set
+      // protocol, however, must lose no record while one in-sync replica survives.
+      verdict
+          .cell(name(), planned.name(), planned.name() + ": replaced disks")
+          .addIf(
+              Replication.of(planned) == Replication.IN_SYNC_SET
+                  && DiskRecovery.IN_SYNC.trials(run, planned).stream()
+                      .anyMatch(one -> one.lost() > 0),
+              Severity.UNSAFE,
+              new Warning(Mark.PROMISE_BROKEN));
+      DecisionTable.Tolerance seen = Colocation.tolerance(run, planned);
+      CellVerdict cell =
+          verdict.cell(name(), planned.name(), planned.name()).part(ToleranceFigures.MACHINES);
+      cell.addIf(
+          seen.contradicted(),
+          Severity.CONTRADICTED,
+          "the machine failures survived contradict theory");
+      addUndecided(cell, "machine failures", seen);
+    }
+  }
+
+  private static void addUndecided(CellVerdict cell, String what, DecisionTable.Tolerance seen) {
+    if (seen.undecided()) {
+      cell.add(Severity.DEGRADED, null, what + " undecided", what + " survived: " + seen.remark());
+    }
+  }
+
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {
     List<DescribedFigure> figures = new ArrayList<>();

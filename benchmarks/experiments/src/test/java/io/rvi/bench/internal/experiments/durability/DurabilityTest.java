@@ -20,8 +20,8 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.ClaimJudge;
 import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.internal.claims.FrozenClaims;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.figures.RunData;
@@ -109,7 +109,7 @@ class DurabilityTest {
   }
 
   private static Claim claim(String id, DurabilityFinding... durability) {
-    return ClaimJudge.of(new RunData(plan(), findings(durability), null)).claims().stream()
+    return FrozenClaims.of(new RunData(plan(), findings(durability), null)).claims().stream()
         .filter(claim -> claim.id().equals(id))
         .findFirst()
         .orElseThrow();

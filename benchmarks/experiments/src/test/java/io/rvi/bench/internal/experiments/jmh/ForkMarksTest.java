@@ -95,7 +95,7 @@ final class ForkMarksTest {
 
   private RunVerdict verdict() {
     RunVerdict verdict = new RunVerdict();
-    JmhAnalysis.judge(results(), Losses.NONE, verdict);
+    JmhReporter.judge(results(), Losses.NONE, verdict);
     return verdict;
   }
 

@@ -170,11 +170,11 @@ final class JmhResultsTest {
     ObjectNode plan = ((ObjectNode) Json.parse(plan(APPENDS))).put("fsyncDelay", "5ms");
     ObjectNode entry = timed("avgt", "ms/op", 6);
 
-    assertThat(new JmhReporter().files(store(plan.toString(), entry)).values())
+    assertThat(new JmhExperiment().files(store(plan.toString(), entry)).values())
         .map(file -> Json.parse(file).at("/0/params/fsyncDelay").asString())
         .containsExactly("5ms", "5ms");
     plan.put("version", 3).remove(List.of("fsyncDelay", "coldJvms"));
-    assertThat(new JmhReporter().files(store(plan.toString(), entry)).values())
+    assertThat(new JmhExperiment().files(store(plan.toString(), entry)).values())
         .hasSize(2)
         .noneMatch(file -> file.contains("fsyncDelay"));
   }
@@ -198,7 +198,7 @@ final class JmhResultsTest {
 
     assertThat(
             TextRenderer.render(
-                new JmhReporter().tables(store(plan(APPENDS), entry)).get(0).blocks(), 200))
+                new JmhExperiment().tables(store(plan(APPENDS), entry)).get(0).blocks(), 200))
         .contains("Load: closed loop" + ending);
   }
 
@@ -351,7 +351,7 @@ final class JmhResultsTest {
         .map(score -> tuple(score.figure().value(), score.figure().unit()))
         .containsExactly(tuple(fixed, unit));
     assertThat(
-            Json.parse(new JmhReporter().files(run).getOrDefault(ScoresFile.NAME, ""))
+            Json.parse(new JmhExperiment().files(run).getOrDefault(ScoresFile.NAME, ""))
                 .at("/0/primaryMetric/score")
                 .asDouble())
         .isEqualTo(value);
@@ -406,7 +406,7 @@ final class JmhResultsTest {
     ObjectNode entry = timed("avgt", "us/op", 5).put("measurementIterations", 2);
     RunVerdict verdict = new RunVerdict();
 
-    JmhAnalysis.judge(
+    JmhReporter.judge(
         new JmhResults(List.of(APPENDS), Json.object().arrayNode().add(entry)),
         Losses.NONE,
         verdict);
@@ -421,7 +421,7 @@ final class JmhResultsTest {
     List<String> cells = List.of(Losses.name(directory, ISR.name()), Losses.name("Other-1", "any"));
     RunVerdict verdict = new RunVerdict();
 
-    JmhAnalysis.judge(results, new Losses(Losses.VERSION, cells), verdict);
+    JmhReporter.judge(results, new Losses(Losses.VERSION, cells), verdict);
 
     assertThat(verdict.problems())
         .map(problem -> tuple(problem.severity(), problem.scope().cell()))
@@ -441,7 +441,7 @@ final class JmhResultsTest {
 
   private RunVerdict judge(Map<String, List<Double>> secondary) throws IOException {
     RunVerdict verdict = new RunVerdict();
-    new JmhAnalysis().judge(store(plan(FAILURES), entry(FAILURES, secondary)), verdict);
+    new JmhExperiment().judge(store(plan(FAILURES), entry(FAILURES, secondary)), verdict);
     return verdict;
   }
 

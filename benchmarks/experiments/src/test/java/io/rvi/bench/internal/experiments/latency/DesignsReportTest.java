@@ -304,7 +304,7 @@ final class DesignsReportTest {
     Arrays.stream(timesNs).forEach(ns -> text.append("1000,0,").append(ns).append(",committed\n"));
     try (OutputStream out =
         new GZIPOutputStream(
-            Files.newOutputStream(raw.resolve(LatencyAnalysis.file(level) + ".csv.gz")))) {
+            Files.newOutputStream(raw.resolve(LatencyReporter.file(level) + ".csv.gz")))) {
       out.write(text.toString().getBytes(UTF_8));
     }
     int each = appends / ROUNDS;
@@ -385,8 +385,8 @@ final class DesignsReportTest {
   }
 
   private static FigureIndex book(RunData run) throws IOException {
-    List<DescribedFigure> all = new ArrayList<>(new LatencyReporter().headlineFigures(run));
-    all.addAll(new LatencyReporter().figures(run));
+    List<DescribedFigure> all = new ArrayList<>(new LatencyExperiment().headlineFigures(run));
+    all.addAll(new LatencyExperiment().figures(run));
     List<CitedFigure> figures = DescribedFigure.figures(all);
     assertThat(figures).map(CitedFigure::id).doesNotHaveDuplicates();
     return new FigureIndex(figures);

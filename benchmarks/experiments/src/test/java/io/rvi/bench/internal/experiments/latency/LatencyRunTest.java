@@ -256,7 +256,7 @@ final class LatencyRunTest {
     }
     RunVerdict verdict = new RunVerdict();
 
-    new LatencyAnalysis().judge(new RunData(plan, found.snapshot(true), null), verdict);
+    new LatencyExperiment().judge(new RunData(plan, found.snapshot(true), null), verdict);
 
     assertThat(found.cells).hasSize(2).extracting(one -> slices(one).set()).doesNotHaveDuplicates();
     assertThat(verdict.problems())

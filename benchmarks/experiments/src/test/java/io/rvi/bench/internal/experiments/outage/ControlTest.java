@@ -64,7 +64,7 @@ final class ControlTest {
             Plans.of("test", 1, 1, shape, List.of(), null),
             new Findings(List.of(), List.of(), List.of(clusters), true),
             null);
-    return DescribedFigure.figures(new OutageReporter().headlineFigures(run)).stream()
+    return DescribedFigure.figures(new OutageExperiment().headlineFigures(run)).stream()
         .filter(CitedFigure::likeControl)
         .map(figure -> figure.id() + " " + figure.shortText())
         .toList();

@@ -26,7 +26,7 @@ final class PhasesTest {
   })
   void shouldMeasureEachPhaseFromTheEndOfThePreviousOne(String phase, double ms, String span) {
     DescribedFigure described =
-        new OutageReporter()
+        new OutageExperiment()
             .headlineFigures(failover()).stream()
                 .filter(one -> one.figure().id().toString().endsWith(".to-" + phase + ".p50"))
                 .findFirst()

@@ -105,7 +105,7 @@ final class SustainedRateTest {
             findings(clusters(fork -> HELD)),
             null);
     RunVerdict verdict = new RunVerdict();
-    new RateAnalysis().judge(run, verdict);
+    new RateExperiment().judge(run, verdict);
     Derived derived = new RunReport(run).derive();
 
     assertThat(derived.curves())
@@ -173,7 +173,7 @@ final class SustainedRateTest {
   private static RunVerdict afterOneRate(boolean isMissed, LoadFinding.Audit audit) {
     LoadFinding load = SampleLoads.with(isMissed ? MISSED : HELD, Map.of("audit", audit));
     RunVerdict verdict = new RunVerdict();
-    new RateAnalysis()
+    new RateExperiment()
         .judge(
             new RunData(RUN, findings(List.of(cluster(0, new Rung(2_000, false, load)))), null),
             verdict);

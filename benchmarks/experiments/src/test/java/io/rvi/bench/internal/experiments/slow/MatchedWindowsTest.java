@@ -117,16 +117,16 @@ final class MatchedWindowsTest {
     RunData run = run(cell, SlowFindings.delay(100, 1), 469, failed);
     RunVerdict verdict = new RunVerdict();
 
-    new SlowAnalysis().judge(run, verdict);
+    new SlowExperiment().judge(run, verdict);
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(verdict.sentence()).contains("matched windows, cluster 1: FAILED: no leader");
     assertThat(split(run)).isEmpty();
-    assertThat(new SlowReporter().tables(run)).hasSize(3);
+    assertThat(new SlowExperiment().tables(run)).hasSize(3);
   }
 
   private static List<CitedFigure> split(RunData run) {
-    return new SlowReporter()
+    return new SlowExperiment()
         .figures(run).stream()
             .map(DescribedFigure::figure)
             .filter(figure -> figure.id().metric().contains(".added"))

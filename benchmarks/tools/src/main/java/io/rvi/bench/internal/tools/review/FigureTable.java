@@ -2,8 +2,8 @@ package io.rvi.bench.internal.tools.review;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
-import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Block.Conclusion;
 import io.rvi.bench.internal.documents.render.Block.Matrix;
 import io.rvi.bench.internal.documents.render.Sentence;

@@ -2,7 +2,7 @@ package io.rvi.bench.internal.tools.review;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Replication;
-import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.ResultId;

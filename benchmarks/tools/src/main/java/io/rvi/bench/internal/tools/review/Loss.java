@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.tools.review;
 
 import io.rvi.bench.experiment.DurabilityEvent;
-import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.description.Figures;

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.tools.review;
 
-import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.model.internal.Sizing;

@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.tools.review;
 
 import io.rvi.bench.experiment.Digits;
-import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.report.Conditions;
 import java.util.ArrayList;
 import java.util.List;

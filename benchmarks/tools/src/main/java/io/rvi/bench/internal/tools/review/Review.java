@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.tools.review;
 
 import io.rvi.bench.internal.analysis.PublishedReports;
-import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Block.Conclusion;
 import io.rvi.bench.internal.documents.render.Block.Details;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.stored.meaning.Severity;

@@ -8,7 +8,6 @@ import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
@@ -34,7 +33,7 @@ import java.util.stream.Collectors;
  * Sweeps {@code failureDetection} over several values. A shorter detection time shortens outages,
  * but causes more pauses to be mistaken for failures.
  */
-public final class DetectionExperiment implements Experiment {
+public final class DetectionExperiment extends SweepReporter implements Experiment {
 
   static final Setting<List<Duration>> TIMES =
       new Setting<>(
@@ -47,7 +46,7 @@ public final class DetectionExperiment implements Experiment {
 
   static final Setting<Duration> PAUSE =
       new Setting<>(
-          DetectionAnalysis.PAUSE_KEY,
+          SweepReporter.PAUSE_KEY,
           SettingType.DURATION,
           "300ms",
           "How long the detection experiment pauses a healthy node.",
@@ -55,7 +54,7 @@ public final class DetectionExperiment implements Experiment {
 
   static final Setting<Integer> PAUSES =
       KeyChecks.range(
-          DetectionAnalysis.PAUSES_KEY,
+          SweepReporter.PAUSES_KEY,
           15,
           1,
           1_000,
@@ -89,11 +88,6 @@ public final class DetectionExperiment implements Experiment {
                         && time.equals(Duration.ofMillis(time.toMillis())))
         ? KeyChecks.validateList(times)
         : "must be whole milliseconds from 100ms to 60s";
-  }
-
-  @Override
-  public ExperimentAnalysis analysis() {
-    return new DetectionAnalysis();
   }
 
   @Override
@@ -133,7 +127,7 @@ public final class DetectionExperiment implements Experiment {
     List<Integer> counts = config.value(OutageExperiment.REPLICAS);
     if (counts.contains(1)) {
       throw config.refusal(
-          OutageExperiment.REPLICAS, "must be 2 or more for experiment " + DetectionAnalysis.NAME);
+          OutageExperiment.REPLICAS, "must be 2 or more for experiment " + SweepReporter.NAME);
     }
     SweepRun.Spec spec =
         new SweepRun.Spec(

@@ -1,13 +1,14 @@
 package io.rvi.bench.internal.experiments.outage.sweep;
 
-import static io.rvi.bench.internal.experiments.outage.sweep.DetectionAnalysis.NAME;
+import static io.rvi.bench.internal.experiments.outage.sweep.SweepReporter.NAME;
 
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.Column;
 import io.rvi.bench.internal.documents.Columns;
-import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.experiments.outage.OutageReporter;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Level;
@@ -18,7 +19,9 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.csv.Csv;
+import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
 import io.rvi.bench.report.Conditions;
 import java.util.ArrayList;
@@ -29,8 +32,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
-/** The figures, tables and checks of the detection sweep. */
-public final class SweepReporter implements ExperimentReport {
+/** Judges and reports the trials at each detection time. */
+public abstract class SweepReporter implements Analysis {
+  public static final String NAME = "detection";
+
+  public static final String PAUSE_KEY = "detectionPause";
+
+  public static final String PAUSES_KEY = "detectionPauses";
+
   public static final String LEVELS = "detection.csv";
   public static final String PAUSES = "detection-trials.csv";
 
@@ -45,6 +54,32 @@ public final class SweepReporter implements ExperimentReport {
           + " left the in-sync set. false alarms: the share with either; its interval treats"
           + " pauses as independent. stall: the mean of the longest gap in writes around a pause."
           + " outage: the same after a kill, of which the timer is a setting.";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.FALSE_ALARMS);
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    for (SweepFinding found : run.stored(NAME, SweepFinding.class)) {
+      for (SweepFinding.Level level : found.levels()) {
+        String where = "detection " + level.detectionMs() + " ms of " + found.cell();
+        verdict
+            .cell(NAME, found.cell(), where + ", cluster " + (found.fork() + 1))
+            .addTrial(level.failure(), level.audit());
+        long voids = level.kills().stream().filter(kill -> kill.gap() == null).count();
+        verdict
+            .cell(NAME, found.cell(), where)
+            .addIf(voids > 0, Severity.DEGRADED, voids + " kills are void");
+      }
+    }
+  }
 
   /** Wraps the rows, so that {@link RunData#derived} can cache them under this type. */
   private record Rows(List<SweepRow> all) {}

@@ -3,32 +3,134 @@ package io.rvi.bench.internal.tools.attach.report;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.Columns;
-import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.tools.attach.report.AttachPlan.Fact;
 import io.rvi.bench.internal.tools.attach.report.TargetFindings.Rung;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reports the configuration of existing clusters, and what was measured on them. */
-final class AttachReporter implements ExperimentReport {
+/**
+ * Judges and reports what was measured on existing clusters, and reports their configuration.
+ * Theory predicts nothing for these clusters.
+ */
+public final class AttachReporter implements Analysis {
+  public static final String NAME = "attach";
+
+  private static final String NO_EVIDENCE =
+      "no broker or in-sync set changed, and no stall was long enough to confirm it";
+
   static final String LOST = "records.lost";
   static final String UNREAD = "records.unread";
   static final String INTACT = "records.intact";
 
   private static final String SOURCES =
       "Reported: the cluster said so. Declared: your files say so, or leave the client's default.";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.EXISTING_CLUSTERS);
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    List<Measured> targets = Measured.of(run);
+    // A maintenance counts as confirmed if it was seen on any target. It usually affects only one
+    // target, and the other targets serve as the control group.
+    boolean sawAnything = StallTrial.of(run).stream().anyMatch(StallTrial::isConfirmed);
+    for (Measured one : targets) {
+      CellVerdict cell = verdict.cell(NAME, one.name(), one.name());
+      cell.addTrial(one.found().failure(), null);
+      for (LoadFinding.Records records : one.found().records()) {
+        for (Warning warning :
+            AuditMarks.warnings(new LoadFinding.Audit(records, List.of(), List.of()), "a load")) {
+          boolean isLoss = warning.mark() == Mark.PROMISE_BROKEN;
+          cell.addIf(true, isLoss ? Severity.UNSAFE : Severity.DEGRADED, warning);
+        }
+      }
+      cell.addIf(
+          one.found().throttled(),
+          Severity.DEGRADED,
+          new Warning(Mark.QUOTA, "the cluster throttled the load; lower ratePerSecond"));
+      if (!one.found().throttled()) {
+        cell.part(LatencyTables.PART).addMarks(LatencyTables.p50(one).marks());
+      }
+      List<Integer> idle = Objects.requireNonNullElse(one.found().idle(), List.of());
+      cell.addIf(
+          !idle.isEmpty(),
+          Severity.DEGRADED,
+          "the load did not cover every broker",
+          TimelineEntry.brokers(idle, " led no partition in at least one load"));
+      one.found().loads().forEach(cell.part(LatencyTables.PART)::addConsumers);
+      StallTrial.of(one)
+          .forEach(trial -> judge(trial, sawAnything, cell.part(trial.found().label())));
+    }
+  }
+
+  private static void judge(StallTrial trial, boolean sawAnything, CellVerdict cell) {
+    Disturbance.Commands commands = trial.found().commands();
+    cell.addIf(
+        trial.found().throttled(),
+        Severity.DEGRADED,
+        new Warning(Mark.QUOTA, "the cluster throttled the load, which ended the trial"));
+    cell.addIf(
+        trial.isSenderLate(),
+        Severity.DEGRADED,
+        new Warning(Mark.SENDER_LATE, "rvi itself was paused during the longest stall"));
+    Disturbance.Course course = trial.found().course();
+    boolean isUnknown = course != null && course.isHealthUnknown() && course.damage() == null;
+    cell.addIf(isUnknown, Severity.DEGRADED, "the cluster did not report its health at the end");
+    cell.addIf(
+        trial.found().endedDegraded() && !isUnknown,
+        Severity.DEGRADED,
+        "the cluster did not recover",
+        course == null ? null : course.damage());
+    if (commands == null) {
+      List<Integer> unwatched = course == null ? List.of() : course.unwatched();
+      cell.addIf(
+          !unwatched.isEmpty(),
+          Severity.DEGRADED,
+          "the watch did not cover every broker",
+          TimelineEntry.brokers(unwatched, " led no partition"));
+      cell.addIf(!sawAnything, Severity.DEGRADED, "maintenance unconfirmed", NO_EVIDENCE);
+      return;
+    }
+    cell.addIf(!trial.isConfirmed(), Severity.DEGRADED, "fault unconfirmed", NO_EVIDENCE);
+    cell.addIf(
+        commands.faultExitCode() != 0,
+        Severity.DEGRADED,
+        "the fault command failed",
+        "exit code " + commands.faultExitCode());
+    cell.addIf(
+        commands.healExitCode() != 0,
+        Severity.DEGRADED,
+        "the heal command failed",
+        "exit code " + commands.healExitCode());
+  }
 
   private static Columns<Measured> records() {
     Columns<Measured> c = new Columns<>(Measured::prefix);
@@ -128,7 +230,7 @@ final class AttachReporter implements ExperimentReport {
 
   @Override
   public List<String> sources(FigureId id) {
-    return id.experiment().equals(AttachAnalysis.NAME)
+    return id.experiment().equals(AttachReporter.NAME)
         ? List.of("raw/" + Pattern.quote(id.cell()) + "/.*")
         : List.of();
   }

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.analysis;
+package io.rvi.bench.internal.documents;
 
 /**
  * A subject on which a design review needs measurements. Each subject is declared by one

@@ -1,12 +1,14 @@
 package io.rvi.bench.internal.documents;
 
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.ExportedLoad;
 import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
 import java.util.List;
@@ -15,11 +17,43 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An experiment's contribution to the derived files, the report and {@code verify}. Every method is
- * called for every run, so it must handle a run that did not include the experiment. Results depend
- * only on the bundle.
+ * Says what stored data mean: their verdict, figures, derived files and report sections. An
+ * analysis is stateless, starts no cluster, and is listed once in {@code META-INF/services}. Most
+ * analyses are also an {@code Experiment}, which plans the trials that store those data.
+ *
+ * <p>Every method is called for every run, and contributes nothing if the run has no data of this
+ * analysis. Results depend only on the bundle.
  */
-public interface ExperimentReport {
+public interface Analysis {
+  /**
+   * A unique name. That of an experiment appears in the configuration key {@code experiment} and in
+   * a stored plan.
+   */
+  String name();
+
+  /** The subject of a design review that this experiment measures, if any. */
+  default Optional<Subject> subject() {
+    return Optional.empty();
+  }
+
+  /**
+   * Whether the experiment's load follows {@code WorkloadKeys}. If it does not and those keys are
+   * set, the plan says so.
+   */
+  default boolean usesWorkloadKeys() {
+    return false;
+  }
+
+  /**
+   * Returns what theory predicts. The given plan holds only the backends that declare a protocol.
+   */
+  default List<Prediction> predictions(Plan plan) {
+    return List.of();
+  }
+
+  /** Adds to the verdict anything that limits the run's validity or determines its exit code. */
+  default void judge(RunData run, RunVerdict verdict) {}
+
   /**
    * Citable figures with their meanings, stored in {@code derived/curves.*}. {@code verify}
    * recomputes them.
@@ -52,6 +86,14 @@ public interface ExperimentReport {
 
   /** Checks the stored findings against the raw files. */
   default void check(RunData run, RawCheck check) {}
+
+  /**
+   * Returns a message for each planned measurement that the raw files lack, and that {@link #check}
+   * cannot see. Only an INVALID bundle may lack one. Each message starts with its file.
+   */
+  default List<String> omissions(RunData run) {
+    return List.of();
+  }
 
   /**
    * Returns regular expressions for the paths of the files that a figure is derived from. The list
