@@ -23,8 +23,7 @@ public final class JmhLauncher {
     Terminal terminal = Terminal.ofProcess("", System.getenv().getOrDefault("NO_COLOR", ""));
     String jar = "java -jar " + ShellWords.quoted(System.getProperty("java.class.path"));
     try {
-      return terminal.finish(
-          new JmhCommand(terminal.out(), terminal.err(), 0, jar).run(options, System.getenv()));
+      return terminal.finish(new JmhCommand(terminal, jar).run(options, System.getenv()));
     } catch (ConfigException e) {
       return new ErrorReporter(terminal).report(e, false);
     }
@@ -41,9 +40,8 @@ public final class JmhLauncher {
   private int launch(List<String> options, boolean onlyPlans) {
     Terminal terminal = context.terminal();
     try {
-      int columns = terminal.isInteractive() ? terminal.columns() : 0;
-      JmhCommand command =
-          new JmhCommand(terminal.out(), terminal.err(), columns, ShellCommand.of(List.of()));
+
+      JmhCommand command = new JmhCommand(terminal, ShellCommand.of(List.of()));
       return onlyPlans
           ? command.plan(options, context.environment(), VersionProvider.version())
           : command.runWithBundle(options, context.environment(), VersionProvider.version());

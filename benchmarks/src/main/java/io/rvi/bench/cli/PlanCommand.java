@@ -80,7 +80,7 @@ final class PlanCommand implements Callable<Integer> {
           .pairing(MemoryBudget.of(Fleet.NONE))
           .ifPresent(poor -> terminal.say("note: " + poor.text()));
     }
-    new LogGrowthCheck(run).results().forEach(poor -> terminal.say("note: " + poor.text()));
+    LogGrowthCheck.of(run).results().forEach(poor -> terminal.say("note: " + poor.text()));
     List<String> hosts = RunHosts.lines(run, context);
     if (json) {
       hosts.forEach(terminal::say);

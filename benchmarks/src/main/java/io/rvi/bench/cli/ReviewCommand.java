@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.RunProgress;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.RunProgress;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.Preset;

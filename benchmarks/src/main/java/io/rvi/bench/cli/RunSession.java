@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.RunProgress;
 import io.rvi.bench.cli.internal.checks.MachineCheck;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;

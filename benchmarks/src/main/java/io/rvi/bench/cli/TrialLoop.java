@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.RunProgress;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunReport;
@@ -32,7 +33,7 @@ record TrialLoop(
    * lost or the process is shutting down.
    */
   Findings run(List<Trial> trials) throws InterruptedException {
-    progress.expect(trials);
+    progress.expect(trials.stream().map(Trial::likelyTime).toList());
     for (int i = journal.finished().size(); i < trials.size(); i++) {
       Trial trial = trials.get(i);
       Findings before = runner.findings();
@@ -42,7 +43,7 @@ record TrialLoop(
             .forEach(progress::say);
         progress.say("");
       }
-      progress.began(trial, i + 1, trials.size());
+      progress.began(trial.name(), trial.experiment() + " experiment", i + 1, trials.size());
       String summary = runner.run(plan.seed(), trial, progress::phase);
       // A lost host looks like a crashed node, so the whole trial is discarded.
       if (fleet.lost().isPresent()) {

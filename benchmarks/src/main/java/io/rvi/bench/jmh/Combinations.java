@@ -15,9 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -30,29 +28,6 @@ import org.openjdk.jmh.runner.Defaults;
 final class Combinations {
 
   private Combinations() {}
-
-  static List<Combination> of(JmhOptions options, Selection selection) {
-    return selection.entries().stream().flatMap(entry -> of(options, entry).stream()).toList();
-  }
-
-  /** Returns the names of the parameters whose values differ from the benchmark's defaults. */
-  static List<String> changedParameters(JmhOptions options, Selection selection) {
-    Set<String> changed = new TreeSet<>();
-    for (BenchmarkListEntry entry : selection.entries()) {
-      entry
-          .getParams()
-          .orElse(Map.of())
-          .forEach(
-              (name, defaults) -> {
-                Collection<String> values = options.getParameter(name).orElse(List.of(defaults));
-                if (!List.copyOf(values).equals(List.of(defaults))) {
-                  changed.add(name);
-                }
-              });
-    }
-    changed.removeAll(Combination.LOCATIONS);
-    return List.copyOf(changed);
-  }
 
   /** Returns the combinations of which at least one cell can be measured. */
   static List<Combination> of(JmhOptions options, BenchmarkListEntry entry) {
@@ -68,24 +43,6 @@ final class Combinations {
                     one.forks()))
         .filter(one -> !one.cells().isEmpty())
         .toList();
-  }
-
-  /** Returns the distinct reasons for which cells are left out. */
-  static List<Skip> skips(JmhOptions options, Selection selection) {
-    return selection.entries().stream()
-        .flatMap(entry -> asked(options, entry).stream())
-        .flatMap(
-            one ->
-                one.cells().stream()
-                    .flatMap(cell -> Skip.of(one.name(), one.params(), cell).stream()))
-        .distinct()
-        .toList();
-  }
-
-  /** Whether JMH must be kept from starting some combinations, because they have no cell. */
-  static boolean skipsForks(JmhOptions options, Selection selection) {
-    return selection.entries().stream()
-        .anyMatch(entry -> of(options, entry).size() < asked(options, entry).size());
   }
 
   /** Counts the cells that were asked for, without listing them. */
@@ -106,7 +63,8 @@ final class Combinations {
     return total;
   }
 
-  private static List<Combination> asked(JmhOptions options, BenchmarkListEntry entry) {
+  /** Returns every combination, with the cells that must be skipped. */
+  static List<Combination> asked(JmhOptions options, BenchmarkListEntry entry) {
     List<Map<String, String>> all = List.of(Map.of());
     for (Map.Entry<String, String[]> parameter :
         new TreeMap<>(entry.getParams().orElse(Map.of())).entrySet()) {

@@ -1,27 +1,27 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.jmh.PlannedCombination.ColdWarmUp;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /** Warns of options that suit a microbenchmark, but mislead or waste time on a cluster. */
 final class Habits {
   private Habits() {}
 
-  static List<String> warnings(JmhOptions options, Selection selection) {
+  static List<String> warnings(PlannedCommand planned) {
+    JmhOptions options = planned.options();
     Set<String> warnings = new LinkedHashSet<>();
-    for (BenchmarkListEntry entry : selection.entries()) {
-      Combinations.of(options, entry)
-          .forEach(one -> coldJvms(options, entry, one).ifPresent(warnings::add));
-      boolean isTrial = entry.getMode() == Mode.SingleShotTime;
+    for (BenchmarkListEntry entry : planned.selection().entries()) {
+      boolean isTrial = Selection.isTrial(entry);
+      planned.parts().stream()
+          .filter(part -> part.entry().equals(entry))
+          .flatMap(part -> part.coldWarmUp().stream())
+          .forEach(cold -> warnings.add(coldJvms(options, cold, isTrial)));
       if (isTrial
           && options.getWarmupIterations().orElse(0) > 0
-          && !entry.getUserClassQName().equals(Failover.class.getName())) {
+          && !Selection.is(entry, Failover.class)) {
         warnings.add(
             "-wi discards whole trials of "
                 + Selection.name(entry)
@@ -35,33 +35,12 @@ final class Habits {
     return List.copyOf(warnings);
   }
 
-  /** Whether any warm-up is too short. If so, the command's latencies and rates cannot be cited. */
-  static boolean measuresColdJvms(JmhOptions options, Selection selection) {
-    return selection.entries().stream()
-        .anyMatch(
-            entry ->
-                Combinations.of(options, entry).stream()
-                    .anyMatch(one -> coldJvms(options, entry, one).isPresent()));
-  }
-
-  private static Optional<String> coldJvms(
-      JmhOptions options, BenchmarkListEntry entry, Combination one) {
-    boolean isTrial = entry.getMode() == Mode.SingleShotTime;
-    String parameter = isTrial ? "warmUpSeconds" : "warmUpMaxSeconds";
-    int limit = ExpectedTime.number(one, parameter);
-    if (!one.params().containsKey(parameter) || limit == JmhWarmUp.AUTOMATIC) {
-      return Optional.empty();
-    }
-    double seconds = limit + ExpectedTime.warmUpIterations(options, entry);
-    WarmUpLimits automatic = JmhWarmUp.limits(JmhWarmUp.AUTOMATIC);
-    return one.cells().stream().allMatch(cell -> seconds >= ExpectedTime.warmUp(cell, automatic))
-        ? Optional.empty()
-        : Optional.of(
-            "cold JVMs: a warm-up of "
-                + Math.round(seconds)
-                + " s is too short for a cluster, so do not compare these results. "
-                + remedy(options, parameter, isTrial)
-                + " to warm up until latency is steady.");
+  private static String coldJvms(JmhOptions options, ColdWarmUp cold, boolean isTrial) {
+    return "cold JVMs: a warm-up of "
+        + Math.round(cold.seconds())
+        + " s is too short for a cluster, so do not compare these results. "
+        + remedy(options, cold.parameter(), isTrial)
+        + " to warm up until latency is steady.";
   }
 
   private static String remedy(JmhOptions options, String parameter, boolean isTrial) {

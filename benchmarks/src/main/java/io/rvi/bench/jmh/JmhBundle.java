@@ -2,7 +2,6 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.cli.internal.checks.MachineCheck;
 import io.rvi.bench.config.Assignment;
-import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.analysis.RunConditions;
 import io.rvi.bench.internal.analysis.RunReport;
@@ -42,26 +41,23 @@ final class JmhBundle {
   private static final String LOG = "jmh.log";
 
   private final PlannedRun planned;
+  private final List<String> conditions;
   private final @Nullable FleetRecord hosts;
   private final BundleSession session;
   private final BundleWriter writer;
 
   /** Measures the machines in use, and writes the plan, the settings and the environment. */
-  JmhBundle(
-      PlannedRun planned,
-      Testbed testbed,
-      ParitySheet parity,
-      @Nullable List<Assignment> input,
-      String version)
+  JmhBundle(JmhSettings settings, Testbed testbed, @Nullable List<Assignment> input, String version)
       throws IOException, StartException, InterruptedException {
-    this.planned = planned;
+    planned = settings.stored();
+    conditions = settings.conditions();
     RunConfig config = planned.config();
     Files.createDirectories(config.work());
     MachineSurvey machines = new MachineCheck(config, testbed).surveyForForks();
     hosts = machines.hosts();
     session = BundleSession.open(config.output(), planned.plan());
     writer = session.writer();
-    RunInputs.write(writer, planned, input, parity, machines, version);
+    RunInputs.write(writer, planned, input, settings.parity(), machines, version);
   }
 
   /** Returns the warnings that the bundle's table includes. */
@@ -118,10 +114,7 @@ final class JmhBundle {
    */
   RunVerdict close(Consumer<RunReport> report, Consumer<String> notes) throws IOException {
     List<String> circumstances = planned.circumstances();
-    circumstances.addAll(
-        RunFiles.read(
-                Files.readString(directory().resolve("config/" + JmhPlan.FILE)), JmhPlan.class)
-            .conditions());
+    circumstances.addAll(conditions);
     circumstances.addAll(RunConditions.of(planned.plan()));
     BundleSession.Closed closed =
         session.close(run -> RunJudge.judge(run, planned.config(), hosts), circumstances);

@@ -4,11 +4,8 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
-import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,8 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.Main;
 import org.openjdk.jmh.runner.ProfilersFailedException;
@@ -65,26 +60,20 @@ public final class JmhCommand {
                                     results).
       """;
 
-  private static final int PIPE_COLUMNS = 160;
-
   private final Terminal terminal;
   private final String launcher;
   private final PrintStream out;
-  private final PrintStream err;
 
   /**
    * Creates a command. On a terminal, JMH's log is by default written to the bundle, if there is
    * one, instead of the screen.
    *
-   * @param columns the terminal's width, or 0 if there is no terminal
    * @param launcher how the user started rvi or the jar, for suggested commands
    */
-  public JmhCommand(PrintStream out, PrintStream err, int columns, String launcher) {
-    this.terminal =
-        new Terminal(out, err, columns > 0, false, columns > 0 ? columns : PIPE_COLUMNS);
+  public JmhCommand(Terminal terminal, String launcher) {
+    this.terminal = terminal;
     this.launcher = launcher;
-    this.out = out;
-    this.err = err;
+    this.out = terminal.out();
   }
 
   /**
@@ -206,34 +195,32 @@ public final class JmhCommand {
       JmhOptions options, Selection selection, List<String> ofConfiguration, Request request)
       throws RunnerException, IOException, StartException, InterruptedException {
     List<String> warnings = new ArrayList<>(ofConfiguration);
-    warnings.addAll(Preflight.prepare(options, selection));
-    warnings.forEach(warning -> err.println("warning: " + warning));
+    PlannedCommand planned = Preflight.plan(options, selection, warnings::add);
+    warnings.forEach(this::warn);
     if (options.shouldListWithParams()) {
       new Runner(options).listWithParams(options);
       return ExitCode.FINE;
     }
+    boolean writesBundle = request.version != null;
+    TypedCommand typed =
+        new TypedCommand(
+            launcher + (writesBundle ? " jmh" : ""), request.arguments, request.environment);
+    JmhPreview preview = new JmhPreview(planned, typed, writesBundle);
     if (request.onlyPlans) {
-      Habits.warnings(options, selection).forEach(warning -> err.println("warning: " + warning));
-      ParitySheet parity =
-          new JmhSession(terminal, launcher, options, selection, warnings)
-              .check(new JmhSettings(options, selection, null));
-      new JmhPreview(options, selection, true)
-          .lines(
-              parity.differences().isEmpty(),
-              program(request),
-              request.arguments,
-              request.environment)
-          .forEach(out::println);
+      Habits.warnings(planned).forEach(this::warn);
+      JmhSettings settings = new JmhSettings(planned, null);
+      settings.warnings().forEach(this::warn);
+      preview.lines(settings.parity().differences().isEmpty()).forEach(terminal::print);
       return ExitCode.FINE;
     }
-    JmhPaths.check(options, selection, request.version != null, Path.of(""));
+    JmhPaths.check(options, selection, writesBundle, Path.of(""));
     ForkJvm jvm = options.getJvm().hasValue() ? ForkJvm.of(options.getJvm().get()) : null;
     JmhPaths.checkLock();
     Preflight.install(options);
-    JmhSession session = new JmhSession(terminal, launcher, options, selection, warnings);
-    Habits.warnings(options, selection).forEach(session::warn);
+    JmhSession session = new JmhSession(terminal, launcher, planned, warnings);
+    Habits.warnings(planned).forEach(session::warn);
     if (!options.isSilent()) {
-      announce(options, selection, request);
+      preview.announcement().forEach(terminal::say);
     }
     return request.version == null
         ? session.run()
@@ -241,37 +228,8 @@ public final class JmhCommand {
             request.file == null ? null : ConfigFile.read(request.file), jvm, request.version);
   }
 
-  private void announce(JmhOptions options, Selection selection, Request request)
-      throws IOException {
-    String program = program(request);
-    TimeRange expected = ExpectedTime.of(options, selection);
-    if (options.runsDefaultBenchmark()) {
-      err.println(
-          "No benchmark is named, so LatencyByReplicas runs. To count the failures tolerated, use:");
-      err.println(program + "FailuresTolerated -p replicas=1,2,3,5 -f 1");
-    }
-    err.println("Expected duration: " + expected.explained());
-    List<String> shorter =
-        new JmhPreview(options, selection, request.version != null)
-            .shorterLoads(program, request.arguments, request.environment);
-    if (!shorter.isEmpty()) {
-      shorter.forEach(err::println);
-      return;
-    }
-    Optional<QuickerCommand> quicker =
-        QuickerCommand.than(request.arguments, expected, request.environment);
-    if (quicker.isPresent()) {
-      err.println("For a first look in " + quicker.get().expected().text() + ", use:");
-      err.println(program + quoted(quicker.get().arguments()));
-    }
-  }
-
-  private String program(Request request) {
-    return "  " + launcher + (request.version == null ? " " : " jmh ");
-  }
-
-  private static String quoted(List<String> words) {
-    return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
+  private void warn(String warning) {
+    terminal.say("warning: " + warning);
   }
 
   /**
@@ -289,12 +247,12 @@ public final class JmhCommand {
    * An invalid configuration file or environment variable is not handled here.
    */
   private int refuse(ConfigException e) {
-    e.problems().forEach(problem -> err.println("error: " + problem));
+    e.problems().forEach(terminal::complain);
     return ExitCode.USAGE;
   }
 
   private int fail(int exitCode, String message) {
-    err.println("error: " + Problems.oneLine(message));
+    terminal.complain(Problems.oneLine(message));
     return exitCode;
   }
 }

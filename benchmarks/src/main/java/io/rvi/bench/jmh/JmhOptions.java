@@ -207,8 +207,12 @@ final class JmhOptions extends CommandLineOptions {
    * call.
    */
   boolean isTimed(BenchmarkListEntry entry) {
-    return entry.getMode() != Mode.SingleShotTime
+    return !Selection.isTrial(entry)
         && !Set.copyOf(getBenchModes()).equals(Set.of(Mode.SingleShotTime));
+  }
+
+  int measuredIterations(BenchmarkListEntry entry) {
+    return getMeasurementIterations().orElse(entry.getMeasurementIterations().orElse(1));
   }
 
   /** Whether the command line has {@code -wi} or {@code -w}. */

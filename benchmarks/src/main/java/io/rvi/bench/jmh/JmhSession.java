@@ -2,17 +2,12 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
-import io.rvi.bench.config.ParitySheet;
-import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.documents.render.TextRenderer;
-import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.JmhReporter;
 import io.rvi.bench.internal.experiments.jmh.JmhResults;
 import io.rvi.bench.internal.experiments.jmh.Losses;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.bench.internal.judgements.RunVerdict;
@@ -24,7 +19,6 @@ import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.secret.PrivateText;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -62,40 +56,25 @@ final class JmhSession {
   private final PrintStream out;
   private final PrintStream err;
   private final JmhOptions options;
-  private final Selection selection;
-  private final List<Combination> combinations;
+  private final PlannedCommand planned;
   private final SharedResults shared;
   private final List<String> warnings;
 
   /** The result bundle, or null if the command writes no bundle. */
   private @Nullable JmhBundle bundle;
 
-  JmhSession(
-      Terminal terminal,
-      String launcher,
-      JmhOptions options,
-      Selection selection,
-      List<String> warnings) {
+  JmhSession(Terminal terminal, String launcher, PlannedCommand planned, List<String> warnings) {
     this.terminal = terminal;
     this.launcher = launcher;
     this.out = terminal.out();
     this.err = terminal.err();
-    this.options = options;
-    this.selection = selection;
+    this.planned = planned;
+    this.options = planned.options();
     this.warnings = new ArrayList<>(warnings);
-    this.combinations = Combinations.of(options, selection);
+
     this.shared = SharedResults.of(options);
     withholdFromLogs();
     if (FsyncDelay.delays(options.fsyncDelay())) {
-      combinations.stream()
-          .flatMap(one -> one.cells().stream())
-          .flatMap(
-              cell -> BackendSupport.of(cell.backend()).lacksFsyncDelay(cell.topology()).stream())
-          .findFirst()
-          .ifPresent(
-              why -> {
-                throw new ConfigException("fsyncDelay: " + why);
-              });
       this.warnings.add(
           "JMH's own results do not mention the " + Figures.simulatedDisk(options.fsyncDelay()));
     }
@@ -105,23 +84,9 @@ final class JmhSession {
     Stream.of(options.getJvmArgsPrepend(), options.getJvmArgs(), options.getJvmArgsAppend())
         .flatMap(flags -> flags.orElse(List.of()).stream())
         .forEach(PrivateText::addJvmFlag);
-    combinations.stream()
-        .flatMap(one -> one.cells().stream())
+    planned
+        .cells()
         .forEach(cell -> PrivateText.addSettings(Lab.backend(cell.backend()), cell.settings()));
-  }
-
-  /** Warns of the settings that would not be honoured or would differ, and returns the parity. */
-  ParitySheet check(JmhSettings settings) {
-    Deviation.notes(settings.unhonoured()).forEach(this::warn);
-    ParitySheet parity = settings.parity();
-    if (!parity.differences().isEmpty()) {
-      warn(
-          "parity: backends differ in "
-              + String.join("; ", parity.differences())
-              + "; the results are marked "
-              + Mark.DEGRADED_PAIR.label());
-    }
-    return parity;
   }
 
   /** Runs JMH and prints a summary, without writing a bundle. Returns the exit code. */
@@ -138,18 +103,13 @@ final class JmhSession {
   int runWithBundle(@Nullable ConfigFile file, @Nullable ForkJvm jvm, String version)
       throws IOException, RunnerException, StartException, InterruptedException {
     JmhPaths.checkSpace(options.output());
-    JmhSettings settings = new JmhSettings(options, selection, jvm);
-    ParitySheet parity = check(settings);
+    JmhSettings settings = new JmhSettings(planned, jvm);
+    settings.warnings().forEach(this::warn);
     JmhBundle opened;
     try (Fleet fleet = Preflight.connect(options)) {
       Testbed testbed = new Testbed(fleet, SimulatedDisk.of(options.fsyncDelay()));
       opened =
-          new JmhBundle(
-              settings.planned(parity.differences(), work()),
-              testbed,
-              parity,
-              file == null ? null : settings.ofBackends(),
-              version);
+          new JmhBundle(settings, testbed, file == null ? null : settings.ofBackends(), version);
     }
     if (jvm != null) {
       opened.measureWith(jvm);
@@ -173,7 +133,7 @@ final class JmhSession {
     boolean hidesLog = bundle != null && terminal.isInteractive() && !options.needsOwnOutput();
     PrintStream log = openLog(hidesLog);
     try (FinishedForks forks =
-            new FinishedForks(options, log, new JmhProgress(err, options, selection, hidesLog));
+            new FinishedForks(options, log, new JmhProgress(terminal, planned, hidesLog));
         JmhInterruption interruption = new JmhInterruption(() -> interrupted(forks, losses))) {
       Collection<RunResult> results;
       try {
@@ -233,13 +193,12 @@ final class JmhSession {
 
   private Collection<RunResult> measure(FinishedForks forks)
       throws RunnerException, StartException, InterruptedException {
-    try (Lab lab =
-        ExpectedTime.sharesClasses(options, selection) ? Lab.open(work(), Testbed.LOCAL) : null) {
+    try (Lab lab = planned.sharesClasses() ? Lab.open(planned.work(), Testbed.LOCAL) : null) {
       if (lab != null) {
         shareClasses(lab);
       }
-      return Combinations.skipsForks(options, selection)
-          ? SeparateRuns.run(options, combinations, forks)
+      return planned.skipsForks()
+          ? SeparateRuns.run(options, planned.combinations(), forks)
           : new Runner(new RunnerOptions(options, shared), forks).run();
     } catch (IndexOutOfBoundsException e) {
       if (options.forks() || options.shouldFailOnError().get()) {
@@ -387,10 +346,6 @@ final class JmhSession {
     err.println("warning: " + warning);
   }
 
-  private Path work() {
-    return Path.of(selection.values(options, "dataDir").iterator().next()).toAbsolutePath();
-  }
-
   private void say(String line) {
     if (!options.isSilent()) {
       err.println(line);
@@ -398,8 +353,8 @@ final class JmhSession {
   }
 
   private List<String> summary(Collection<RunResult> results, boolean isSound) {
-    List<String> changed = Combinations.changedParameters(options, selection);
-    boolean isCold = Habits.measuresColdJvms(options, selection);
+    List<String> changed = planned.changedParameters();
+    boolean isCold = planned.measuresColdJvms();
     return TextRenderer.render(
         parse(results).summary(changed, isCold, isSound), terminal.columns());
   }
@@ -418,7 +373,7 @@ final class JmhSession {
   }
 
   private JmhResults parse(Collection<RunResult> results) {
-    return new JmhResults(shared.combinations(combinations), Json.parse(json(results)));
+    return new JmhResults(shared.combinations(planned.combinations()), Json.parse(json(results)));
   }
 
   /** Returns the results in the format that {@code -rf json} writes. */

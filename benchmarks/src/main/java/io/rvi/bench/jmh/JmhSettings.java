@@ -22,9 +22,9 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -51,8 +51,9 @@ final class JmhSettings {
   private final GivenOptions given;
   private final SharedResults shared;
   private final JmhPlan asked;
+  private final ParitySheet parity;
   private final List<Combination> combinations;
-  private final List<String> warnings;
+  private final PlannedCommand planned;
   private final Map<String, List<String>> values = new TreeMap<>();
 
   /**
@@ -62,20 +63,20 @@ final class JmhSettings {
   private final List<RunConfig> configs = new ArrayList<>();
 
   /** Collects the settings. {@code jvm} is null if the forks use the same JVM as this process. */
-  JmhSettings(JmhOptions options, Selection selection, @Nullable ForkJvm jvm) {
-    this.options = options;
+  JmhSettings(PlannedCommand planned, @Nullable ForkJvm jvm) {
+    this.planned = planned;
+    options = planned.options();
     given = new GivenOptions(options, jvm);
     shared = SharedResults.of(options);
-    combinations = Combinations.of(options, selection);
-    warnings = Preflight.ofTable(options, selection);
+    combinations = planned.combinations();
     asked =
         new JmhPlan(
             JmhPlan.VERSION,
             shared.combinations(combinations),
             given.cited(),
-            Combinations.changedParameters(options, selection),
+            planned.changedParameters(),
             FsyncDelay.delays(options.fsyncDelay()) ? options.fsyncDelay() : "",
-            Habits.measuresColdJvms(options, selection));
+            planned.measuresColdJvms());
     for (Combination one : combinations) {
       one.params().forEach((name, value) -> values.merge(name, List.of(value), JmhSettings::union));
     }
@@ -93,6 +94,30 @@ final class JmhSettings {
     if (configs.isEmpty()) {
       throw refusals.get(0);
     }
+    parity = mergedParity();
+  }
+
+  /** The backends' effective settings. */
+  ParitySheet parity() {
+    return parity;
+  }
+
+  /** Returns warnings about the settings that would not be honoured, or would differ. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>(Deviation.notes(unhonoured()));
+    if (!parity.differences().isEmpty()) {
+      warnings.add(
+          "parity: backends differ in "
+              + String.join("; ", parity.differences())
+              + "; the results are marked "
+              + Mark.DEGRADED_PAIR.label());
+    }
+    return warnings;
+  }
+
+  /** Returns the options that a citation names. */
+  List<String> conditions() {
+    return asked.conditions();
   }
 
   /** The JIT thresholds of the selected benchmarks' nodes, in percent of the JVM's defaults. */
@@ -159,11 +184,8 @@ final class JmhSettings {
     return items.map(String::valueOf).distinct().collect(Collectors.joining(","));
   }
 
-  /**
-   * Returns the backends' effective settings. If the {@code settings} parameter has several values,
-   * the resulting texts are joined by "or".
-   */
-  ParitySheet parity() {
+  /** If the {@code settings} parameter has several values, their texts are joined by "or". */
+  private ParitySheet mergedParity() {
     Map<String, List<ParitySheet.Row>> byKey = new LinkedHashMap<>();
     configs.stream()
         .flatMap(config -> ParitySheet.of(config, Lab.backends()).rows().stream())
@@ -188,8 +210,11 @@ final class JmhSettings {
     return new ParitySheet.Row(rows.get(0).key(), texts, isInherent);
   }
 
-  /** Describes the command as a planned run that has no steps and whose trials are JMH's forks. */
-  PlannedRun planned(List<String> differences, Path work) {
+  /**
+   * Describes the command as a bundle stores it: as a run whose trials are JMH's forks. Each
+   * combination has its own load, so the plan itself has no steps and no load.
+   */
+  PlannedRun stored() {
     // Sort embedded cells first. A report takes the topology from the first cell with a given name,
     // and must not omit the ONE JVM label, which warns that the nodes shared a JVM.
     List<Plan.Extra> forks =
@@ -199,14 +224,15 @@ final class JmhSettings {
             .sorted(Comparator.comparing(fork -> fork.cell().topology() != Topology.EMBEDDED))
             .toList();
     Shape noLoad = Shape.builder(1).lossRecords(0).build();
-    RunConfig config = config(work);
+    RunConfig config = config();
     Plan plan =
         Planner.plan(Plan.builder("jmh").seed(config.seed()).shape(noLoad))
             .withExtras(forks)
-            .withDifferences(differences);
+            .withDifferences(parity.differences());
     Map<String, String> files =
         Map.of(JmhPlan.FILE, RunFiles.write(asked), RunFiles.COMMAND, command() + "\n");
-    return new PlannedRun(config, plan, List.of(), files, Set.of(), warnings, Set.of());
+    return new PlannedRun(
+        config, plan, List.of(), files, Set.of(), planned.tableWarnings(), Set.of());
   }
 
   private static Stream<Plan.Extra> forks(Cell cell, int count) {
@@ -217,7 +243,7 @@ final class JmhSettings {
    * Returns the configuration to store in the bundle. It lists JMH's parameters instead of the keys
    * of {@code rvi run}, which have no effect on a JMH command.
    */
-  private RunConfig config(Path work) {
+  private RunConfig config() {
     RunConfig first = configs.get(0);
     List<Assignment> assignments = new ArrayList<>();
     values.forEach(
@@ -227,12 +253,7 @@ final class JmhSettings {
                     name,
                     String.join(", ", stored(name, texts)),
                     options.getParameter(name).hasValue())));
-    if (FsyncDelay.delays(options.fsyncDelay())) {
-      Origin origin = new Origin(Origin.Kind.COMMAND_LINE, "");
-      assignments.add(
-          new Assignment(
-              FsyncDelay.KEY.key(), options.fsyncDelay(), origin, FsyncDelay.KEY.meaning(), true));
-    }
+    assignments.addAll(keysOfForks());
     if (combinations.stream().anyMatch(Combination::isPaired)) {
       assignments.add(
           new Assignment(
@@ -264,9 +285,19 @@ final class JmhSettings {
         first.seed(),
         first.settings(),
         options.output(),
-        work,
+        planned.work(),
         assignments,
         Stream.concat(options.deviations().stream(), unhonoured().stream()).toList());
+  }
+
+  /** Returns the keys of a run that are in effect, and reach the forks beside JMH's parameters. */
+  private List<Assignment> keysOfForks() {
+    Origin origin = new Origin(Origin.Kind.COMMAND_LINE, "");
+    return FsyncDelay.delays(options.fsyncDelay())
+        ? List.of(
+            new Assignment(
+                FsyncDelay.KEY.key(), options.fsyncDelay(), origin, FsyncDelay.KEY.meaning(), true))
+        : List.of();
   }
 
   /**
@@ -282,7 +313,7 @@ final class JmhSettings {
   }
 
   /** Returns the backend-specific settings that do not take effect as written. */
-  List<Deviation> unhonoured() {
+  private List<Deviation> unhonoured() {
     return configs.stream()
         .flatMap(
             config -> config.deviations().stream().filter(one -> isBackends(one.key(), config)))
@@ -321,9 +352,8 @@ final class JmhSettings {
         words.add("-p " + ShellWords.quoted(name + "=" + String.join(",", texts)));
       }
     }
-    if (FsyncDelay.delays(options.fsyncDelay())) {
-      words.add("-p " + ShellWords.quoted("fsyncDelay=" + options.fsyncDelay()));
-    }
+    keysOfForks()
+        .forEach(one -> words.add("-p " + ShellWords.quoted(one.key() + "=" + one.text())));
     given.arguments().forEach(argument -> words.add(ShellWords.quoted(argument)));
     return String.join(" ", words) + (options.hasFile() ? " -c input.yaml" : "");
   }

@@ -48,7 +48,7 @@ final class OptionChecks {
     OptionChecks checks = new OptionChecks(options, problems);
     for (BenchmarkListEntry entry : selection.entries()) {
       checks.checkSharedJvm(entry);
-      if (entry.getMode() == Mode.SingleShotTime) {
+      if (Selection.isTrial(entry)) {
         checks.checkTrial(entry);
       } else {
         checks.checkCounting(entry);
@@ -141,7 +141,7 @@ final class OptionChecks {
    * complete. Call times therefore match append times only if a single append is in flight.
    */
   private void checkPipeline(BenchmarkListEntry entry) {
-    if (!entry.getUserClassQName().equals(AppendThroughput.class.getName())) {
+    if (!Selection.is(entry, AppendThroughput.class)) {
       return;
     }
     boolean isSerial =

@@ -1,21 +1,21 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.cli.internal.checks.LogGrowthCheck;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.WorkloadKeys;
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.HostRoles;
-import io.rvi.bench.internal.engine.IdleRetention;
-import io.rvi.bench.internal.engine.LogHeap;
-import io.rvi.bench.internal.engine.UnequalSettings;
+import io.rvi.bench.internal.engine.PlannedClusters;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
@@ -31,6 +31,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
@@ -39,6 +40,12 @@ import tools.jackson.core.JacksonException;
  * trace or go unnoticed.
  */
 final class Preflight {
+  private static final LogGrowthCheck.Remedies REMEDIES =
+      new LogGrowthCheck.Remedies(
+          "give the forks that much with -jvmArgs",
+          "use rvi run, which can raise nodeHeap",
+          "-p dataDir");
+
   private final JmhOptions options;
   private final Selection selection;
   private final Map<String, List<String>> defaults;
@@ -52,12 +59,12 @@ final class Preflight {
   }
 
   /**
-   * Normalizes and checks the parameters, and returns warnings. Call {@link JmhOptions#configure}
+   * Normalizes and checks the parameters, and plans the command. Call {@link JmhOptions#configure}
    * first.
    *
    * @throws ConfigException listing the problems with the command line
    */
-  static List<String> prepare(JmhOptions options, Selection selection) {
+  static PlannedCommand plan(JmhOptions options, Selection selection, Consumer<String> warnings) {
     Preflight preflight = new Preflight(options, selection);
     selection.check(options, preflight.problems);
     preflight.normalize();
@@ -72,42 +79,42 @@ final class Preflight {
     preflight.checkClusters();
     preflight.checkWorkload();
     preflight.problems.throwIfAny();
-    preflight.requireCells();
-    preflight.warnings.addAll(ofTable(options, selection));
-    HeapCheck.warning(options, selection).ifPresent(preflight.warnings::add);
-    DataDirCheck.warning(options, selection).ifPresent(preflight.warnings::add);
-    preflight.warnings.addAll(
-        IdleRetention.warnings(
-            HeapCheck.heaps(options, selection).stream().map(LogHeap::log).toList()));
+    PlannedCommand planned = PlannedCommand.of(options, selection);
+    preflight.checkPlan(planned);
+    preflight.checkJvmOptions();
+    preflight.warnings.stream().distinct().forEach(warnings);
+    return planned;
+  }
+
+  private void checkPlan(PlannedCommand planned) {
+    if (planned.parts().isEmpty()) {
+      Skip.errors(planned.skips()).forEach(problems::add);
+    }
+    if (FsyncDelay.delays(options.fsyncDelay())) {
+      planned.cells().stream()
+          .flatMap(
+              cell -> BackendSupport.of(cell.backend()).lacksFsyncDelay(cell.topology()).stream())
+          .findFirst()
+          .ifPresent(why -> problems.add("fsyncDelay: " + why));
+    }
+    problems.throwIfAny();
+    warnings.addAll(planned.tableWarnings());
+    List<PlannedClusters> clusters =
+        planned.parts().stream().map(PlannedCombination::clusters).toList();
+    new LogGrowthCheck(clusters, (long) JvmSpec.DEFAULT.heapMiB() << 20, REMEDIES)
+        .results()
+        .forEach(poor -> warnings.add(poor.text()));
+  }
+
+  private void checkJvmOptions() {
     if (options.ignoresJvmOptions()) {
-      preflight.warnings.add("-jvm and -jvmArgs have no effect with -f 0, which runs in this JVM");
+      warnings.add("-jvm and -jvmArgs have no effect with -f 0, which runs in this JVM");
     }
     if (options.getJvmArgs().hasValue()
         || options.getJvmArgsAppend().hasValue()
         || options.getJvmArgsPrepend().hasValue()) {
-      preflight.warnings.add(
+      warnings.add(
           "-jvmArgs reaches only the client; node processes keep their own heap and collector");
-    }
-    return preflight.warnings.stream().distinct().toList();
-  }
-
-  /** Returns the warnings that the table repeats: what it leaves out, or compares unequally. */
-  static List<String> ofTable(JmhOptions options, Selection selection) {
-    List<Cell> cells =
-        Combinations.of(options, selection).stream().flatMap(one -> one.cells().stream()).toList();
-    return Stream.of(
-            options.tableWarnings(),
-            Combinations.skips(options, selection).stream().map(Skip::warning).toList(),
-            UnequalSettings.notes(cells))
-        .flatMap(List::stream)
-        .distinct()
-        .toList();
-  }
-
-  private void requireCells() {
-    if (Combinations.of(options, selection).isEmpty()) {
-      Skip.errors(Combinations.skips(options, selection)).forEach(problems::add);
-      problems.throwIfAny();
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
@@ -75,6 +77,12 @@ final class Selection {
    */
   Collection<String> values(JmhOptions options, String name) {
     return options.getParameter(name).orElse(defaults().getOrDefault(name, List.of()));
+  }
+
+  /** Returns the values that a parameter will have in one benchmark, which must declare it. */
+  static Collection<String> values(JmhOptions options, BenchmarkListEntry entry, String name) {
+    String[] defaults = Objects.requireNonNull(entry.getParams().get().get(name), name);
+    return options.getParameter(name).orElse(List.of(defaults));
   }
 
   /** Returns each selected benchmark once, even if several patterns match it. */
@@ -193,6 +201,15 @@ final class Selection {
         joined == null ? name : joined,
         joined == null ? values : LatencyByReplicas.split(values.get(0)),
         (some, more) -> Stream.concat(some.stream(), more.stream()).distinct().toList());
+  }
+
+  static boolean is(BenchmarkListEntry entry, Class<?> benchmark) {
+    return entry.getUserClassQName().equals(benchmark.getName());
+  }
+
+  /** Whether each call of a benchmark is a whole trial. Otherwise JMH itself times the calls. */
+  static boolean isTrial(BenchmarkListEntry entry) {
+    return entry.getMode() == Mode.SingleShotTime;
   }
 
   static String name(BenchmarkListEntry entry) {

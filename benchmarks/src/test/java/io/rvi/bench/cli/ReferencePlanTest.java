@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
@@ -340,7 +341,9 @@ final class ReferencePlanTest {
   private static String jmh(int exitCode, String... arguments) throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(text, true, StandardCharsets.UTF_8);
-    assertThat(new JmhCommand(stream, stream, 0, "./rvi").run(List.of(arguments), Map.of()))
+    assertThat(
+            new JmhCommand(new Terminal(stream, stream, false, false, 160), "./rvi")
+                .run(List.of(arguments), Map.of()))
         .as("%s", text)
         .isEqualTo(exitCode);
     return text.toString(StandardCharsets.UTF_8);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.RunProgress;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.CellFinding;
@@ -74,7 +75,7 @@ final class RunOutputTest {
     String failure = "FAILED: " + "disk full; ".repeat(30);
     List<Trial> trials = PlanDraft.plan(config()).trials();
     try (RunProgress progress = new RunProgress(terminal)) {
-      trials.forEach(trial -> progress.ended(trial, failure, true));
+      trials.forEach(trial -> run(progress, trial, failure, true));
     }
 
     assertThat(screen.toString(UTF_8).lines())
@@ -191,11 +192,16 @@ final class RunOutputTest {
   void shouldKeepEachTrialToOneLine() {
     List<Trial> trials = Trial.of(PlanDraft.plan(config()).plan());
     try (RunProgress progress = new RunProgress(terminal)) {
-      trials.forEach(trial -> progress.ended(trial, "a long summary; ".repeat(20), false));
+      trials.forEach(trial -> run(progress, trial, "a long summary; ".repeat(20), false));
     }
 
     assertThat(screen.toString(UTF_8).lines())
         .hasSizeBetween(1, trials.size())
         .allMatch(line -> line.length() <= 120);
+  }
+
+  private static void run(RunProgress progress, Trial trial, String summary, boolean hasFailed) {
+    progress.began(trial.name(), "measuring", 1, 1);
+    progress.ended(trial, summary, hasFailed);
   }
 }

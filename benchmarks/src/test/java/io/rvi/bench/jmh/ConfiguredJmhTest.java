@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,13 +63,17 @@ final class ConfiguredJmhTest {
   @TempDir private Path directory;
 
   /** A checked command line, with the warnings that rvi gives for it. */
-  private record Asked(JmhOptions options, Selection selection, List<String> warnings) {
+  private record Asked(PlannedCommand planned, List<String> warnings) {
+    JmhOptions options() {
+      return planned.options();
+    }
+
     List<Combination> combinations() {
-      return Combinations.of(options, selection);
+      return planned.combinations();
     }
 
     String arguments() {
-      return String.join(" ", new GivenOptions(options, null).arguments());
+      return String.join(" ", new GivenOptions(options(), null).arguments());
     }
 
     /** Returns everything that determines what the forks do and where they write. */
@@ -78,9 +81,9 @@ final class ConfiguredJmhTest {
       return List.of(
           combinations(),
           arguments(),
-          options.fsyncDelay(),
-          options.output(),
-          List.copyOf(selection.values(options, "dataDir")));
+          options().fsyncDelay(),
+          options().output(),
+          List.copyOf(planned.selection().values(options(), "dataDir")));
     }
 
     boolean warnsOf(String key) {
@@ -214,7 +217,7 @@ final class ConfiguredJmhTest {
     Asked asked = ask(file, line);
 
     assertThat(asked.arguments()).isEqualTo(arguments);
-    assertThat(asked.selection().values(asked.options(), "warmUpMaxSeconds"))
+    assertThat(asked.planned().selection().values(asked.options(), "warmUpMaxSeconds"))
         .containsExactly(warmUpMax);
   }
 
@@ -267,8 +270,7 @@ final class ConfiguredJmhTest {
     Path file = Files.writeString(directory.resolve("run.yaml"), yaml.replace(';', '\n'));
     JmhOptions options = new JmhOptions(List.of(line.split(" ", -1)));
     Selection selection = new Selection(options);
-    List<String> ofFile = options.configure(file, Map.of(), true);
-    List<String> ofLine = Preflight.prepare(options, selection);
-    return new Asked(options, selection, Stream.concat(ofFile.stream(), ofLine.stream()).toList());
+    List<String> warnings = new ArrayList<>(options.configure(file, Map.of(), true));
+    return new Asked(Preflight.plan(options, selection, warnings::add), warnings);
   }
 }

@@ -10,12 +10,12 @@ import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
@@ -39,7 +39,9 @@ final class DocumentedJmhTest {
     JmhOptions options = new JmhOptions(arguments);
 
     assertThat(options.configure(file, command.environment(), true)).as("%s", command).isEmpty();
-    assertThat(Preflight.prepare(options, new Selection(options))).as("%s", command).isEmpty();
+    List<String> warnings = new ArrayList<>();
+    var unused = Preflight.plan(options, new Selection(options), warnings::add);
+    assertThat(warnings).as("%s", command).isEmpty();
   }
 
   static Stream<Question> published() throws IOException {
@@ -48,14 +50,13 @@ final class DocumentedJmhTest {
 
   @ParameterizedTest
   @MethodSource("published")
-  void shouldPlanWhatThePublishedBundleRan(Question question, @TempDir Path work) throws Exception {
+  void shouldPlanWhatThePublishedBundleRan(Question question) throws Exception {
     JmhOptions options = new JmhOptions(question.options());
     Selection selection = new Selection(options);
     options.configure(null, Map.of(), true);
-    Preflight.prepare(options, selection);
+    PlannedCommand planned = Preflight.plan(options, selection, warning -> {});
 
-    Map<String, String> files =
-        new JmhSettings(options, selection, null).planned(List.of(), work).files();
+    Map<String, String> files = new JmhSettings(planned, null).stored().files();
 
     Bundle bundle = question.bundle();
     assertThat(measurements(files.get(JmhPlan.FILE)))

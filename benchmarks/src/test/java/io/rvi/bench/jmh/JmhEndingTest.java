@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.Main;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Json;
@@ -230,7 +231,7 @@ final class JmhEndingTest {
 
   private int run(String line, boolean writesBundle) throws IOException {
     PrintStream stream = new PrintStream(output, true, UTF_8);
-    JmhCommand command = new JmhCommand(stream, stream, 0, "./rvi");
+    JmhCommand command = new JmhCommand(new Terminal(stream, stream, false, false, 160), "./rvi");
     return writesBundle
         ? command.runWithBundle(
             arguments(line + " -p output=" + temp.resolve("results")), Map.of(), "test")

@@ -26,7 +26,7 @@ final class JmhHostsTest {
                 "-p",
                 "backend=" + backend));
     var unusedWarnings = options.configure(null, Map.of(), true);
-    var unused = Preflight.prepare(options, new Selection(options));
+    var unused = Preflight.plan(options, new Selection(options), warning -> {});
 
     assertThat(options.getParameter(ClusterParams.HOSTS_FILE).hasValue()).isFalse();
     String file = options.hostsFiles().iterator().next();

@@ -392,7 +392,7 @@ final class JmhOptionsTest {
     Path file = JmhOptions.removeFile(arguments);
     JmhOptions options = new JmhOptions(arguments);
     warnings.addAll(options.configure(file, environment, true));
-    warnings.addAll(Preflight.prepare(options, new Selection(options)));
+    var unused = Preflight.plan(options, new Selection(options), warnings::add);
     return options;
   }
 

@@ -12,14 +12,12 @@ import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.Labels;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.lab.internal.agent.HostSpec;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +92,7 @@ final class JmhSetupTest {
   void shouldArchiveClassesOnlyForManyServerStarts(String line, boolean shares) throws Exception {
     JmhOptions options = options(line);
 
-    assertThat(ExpectedTime.sharesClasses(options, new Selection(options))).isEqualTo(shares);
+    assertThat(plan(options).sharesClasses()).isEqualTo(shares);
   }
 
   @Test
@@ -143,7 +141,7 @@ final class JmhSetupTest {
                     .split(" ", -1)));
     assertThat(options.configure(null, Map.of(), true)).isEmpty();
 
-    assertThat(Preflight.prepare(options, new Selection(options)))
+    assertThat(warnings(options))
         .singleElement()
         .asString()
         .startsWith("isr skips replicas=1: min.insync.replicas: 2 exceeds replicas 1");
@@ -155,8 +153,7 @@ final class JmhSetupTest {
             "isr-n2-m2-group-1024",
             "isr-n3-m2-none-1024",
             "isr-n2-m2-none-1024");
-    assertThat(new JmhSettings(options, new Selection(options), null).parity().differences())
-        .isEmpty();
+    assertThat(new JmhSettings(plan(options), null).parity().differences()).isEmpty();
   }
 
   @Test
@@ -167,7 +164,7 @@ final class JmhSetupTest {
 
     Options narrowed = SeparateRuns.narrowed(options, one);
 
-    assertThat(Combinations.skipsForks(options, new Selection(options))).isTrue();
+    assertThat(plan(options).skipsForks()).isTrue();
     assertThat(narrowed.getParameter("backend").get()).containsExactly("isr");
     assertThat(narrowed.getParameter("replicas").get()).containsExactly("3");
     assertThat(narrowed.getProfilers()).hasSameSizeAs(options.getProfilers());
@@ -220,9 +217,8 @@ final class JmhSetupTest {
     assertThat(
             options.configure(Files.writeString(temp.resolve("mine.yaml"), yaml), Map.of(), true))
         .isEmpty();
-    assertThat(Preflight.prepare(options, new Selection(options))).isEmpty();
-    assertThat(new JmhSettings(options, new Selection(options), null).parity().differences())
-        .isEmpty();
+    assertThat(warnings(options)).isEmpty();
+    assertThat(new JmhSettings(plan(options), null).parity().differences()).isEmpty();
     assertThat(combinations(options).stream().flatMap(one -> one.cells().stream()))
         .map(
             cell ->
@@ -256,10 +252,8 @@ final class JmhSetupTest {
   void shouldWarnOfHabitsThatMislead(String line, String warning) throws Exception {
     JmhOptions options = options(line);
 
-    assertThat(String.join("\n", Habits.warnings(options, new Selection(options))))
-        .matches(warning);
-    assertThat(Habits.measuresColdJvms(options, new Selection(options)))
-        .isEqualTo(warning.startsWith("cold JVMs"));
+    assertThat(String.join("\n", Habits.warnings(plan(options)))).matches(warning);
+    assertThat(plan(options).measuresColdJvms()).isEqualTo(warning.startsWith("cold JVMs"));
   }
 
   @ParameterizedTest
@@ -271,11 +265,12 @@ final class JmhSetupTest {
   })
   void shouldShortenOnlyALongCommand(String line, @Nullable String quicker) throws Exception {
     JmhOptions options = options(line);
-    TimeRange expected = ExpectedTime.of(options, new Selection(options));
+    TimeRange expected = plan(options).range();
 
     assertThat(
-            QuickerCommand.than(List.of(line.split(" ", -1)), expected, Map.of())
-                .map(found -> String.join(" ", found.arguments())))
+            QuickerCommand.than(
+                    new TypedCommand("./rvi jmh", List.of(line.split(" ", -1)), Map.of()), expected)
+                .map(found -> String.join(" ", found.command().arguments())))
         .isEqualTo(Optional.ofNullable(quicker));
   }
 
@@ -324,7 +319,7 @@ final class JmhSetupTest {
   void shouldRecordTheThresholdsThatTheNodesHave(String line, String compiler) throws Exception {
     JmhOptions options = options(line);
 
-    assertThat(new JmhSettings(options, new Selection(options), null).parity().rows())
+    assertThat(new JmhSettings(plan(options), null).parity().rows())
         .filteredOn(row -> row.key().equals("compiler"))
         .singleElement()
         .satisfies(row -> assertThat(row.values().get("raft")).matches(compiler));
@@ -333,9 +328,9 @@ final class JmhSetupTest {
   @Test
   void shouldDescribeBenchmarksWithDifferentThresholdsAndBackends() throws Exception {
     JmhOptions options = options("Failover LatencyByReplicas -p event=CONTROLLER_KILL");
-    JmhSettings settings = new JmhSettings(options, new Selection(options), null);
+    JmhSettings settings = new JmhSettings(plan(options), null);
 
-    PlannedRun run = settings.planned(List.of(), temp);
+    PlannedRun run = settings.stored();
 
     assertThat(settings.parity().differences()).isEmpty();
     assertThat(run.deviations().settings()).isEmpty();
@@ -356,35 +351,20 @@ final class JmhSetupTest {
   }
 
   @Test
-  void shouldShowTheTimeUntilItIsClosed() throws Exception {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    JmhOptions options = options("OpenLoopLatency -v SILENT");
-    JmhProgress progress =
-        new JmhProgress(
-            new PrintStream(bytes, true, StandardCharsets.UTF_8),
-            options,
-            new Selection(options),
-            false);
+  void shouldCheckTheDiskThatHoldsTheData() throws Exception {
+    Path data = temp.resolve("data");
 
-    progress.showTime();
-    progress.close();
-    progress.showTime();
-
-    assertThat(bytes.toString(StandardCharsets.UTF_8).strip())
-        .matches("# Running for \\d+:\\d\\d of \\d+ to \\d+ min");
+    assertThat(plan(options("OpenLoopLatency -p dataDir=" + data)).parts())
+        .allMatch(part -> part.clusters().directory().equals(Optional.of(data)));
   }
 
   @Test
-  void shouldSayWhenARunOutlastsItsEstimate() {
-    Duration elapsed = Duration.ofSeconds(250);
-    TimeRange planned = TimeRange.ofStarts(120);
+  void shouldOfferNoCommandThatWouldBeRefused() throws Exception {
+    List<String> arguments = List.of("AppendLatency", "-p", "fsyncDelay=1ms");
+    TypedCommand typed = new TypedCommand("./rvi jmh", arguments, Map.of());
 
-    assertThat(JmhProgress.timeText(elapsed, planned, Optional.empty()))
-        .isEqualTo("Running for 4:10, longer than the estimate of 1 to 3 min");
-    assertThat(JmhProgress.timeText(elapsed, planned, Optional.of(Duration.ofMinutes(2))))
-        .isEqualTo("Running for 4:10, longer than the estimate of about 2 min");
-    assertThat(JmhProgress.timeText(elapsed, planned, Optional.of(Duration.ofMinutes(9))))
-        .isEqualTo("Running for 4:10 of about 9 min");
+    assertThat(typed.range()).isPresent();
+    assertThat(typed.with(ArgumentEdit.ofParameter("topology", "embedded")).range()).isEmpty();
   }
 
   @Test
@@ -395,10 +375,9 @@ final class JmhSetupTest {
         "AppendLatency -p replicas=3 -p flush=none -p backend=kafka -p settings=kafka.num.partitions=12";
     JmhOptions options = new JmhOptions(List.of(line.split(" ", -1)));
     assertThat(options.configure(file, Map.of(), true)).hasSize(2);
-    var unused = Preflight.prepare(options, new Selection(options));
+    var unused = warnings(options);
 
-    PlannedRun run =
-        new JmhSettings(options, new Selection(options), null).planned(List.of(), temp);
+    PlannedRun run = new JmhSettings(plan(options), null).stored();
 
     assertThat(run.deviations().settings())
         .map(one -> one.key() + " " + one.kind())
@@ -407,22 +386,34 @@ final class JmhSetupTest {
 
   private static Duration expected(String line) throws Exception {
     JmhOptions options = options(line);
-    return ExpectedTime.of(options, new Selection(options)).middle();
+    return plan(options).range().middle();
   }
 
   private static List<String> differences(String line) throws Exception {
     JmhOptions options = options("AppendLatency " + line);
-    return new JmhSettings(options, new Selection(options), null).parity().differences();
+    return new JmhSettings(plan(options), null).parity().differences();
   }
 
   private static List<Combination> combinations(JmhOptions options) throws IOException {
-    return Combinations.of(options, new Selection(options));
+    return plan(options).combinations();
   }
 
   private static JmhOptions options(String line) throws Exception {
     JmhOptions options = new JmhOptions(List.of(line.split(" ", -1)));
     assertThat(options.configure(null, Map.of(), true)).isEmpty();
-    var unused = Preflight.prepare(options, new Selection(options));
+    var unused = warnings(options);
     return options;
+  }
+
+  /** Checks and normalizes the options. */
+  private static List<String> warnings(JmhOptions options) throws IOException {
+    List<String> warnings = new ArrayList<>();
+    var unused = Preflight.plan(options, new Selection(options), warnings::add);
+    return warnings;
+  }
+
+  /** Plans options that have been normalized. */
+  private static PlannedCommand plan(JmhOptions options) throws IOException {
+    return PlannedCommand.of(options, new Selection(options));
   }
 }

@@ -52,6 +52,24 @@ public record PlannedLoad(
     }
   }
 
+  /**
+   * Plans an open loop on the cells of one cluster, of which the first is the widest. Topics that
+   * share JVMs are warmed up alternately, so each topic gets only a part of the warm-up time.
+   */
+  public static PlannedLoad ofOpenLoop(
+      Shape shape, List<Cell> cells, boolean isEmbedded, String keys) {
+    Cell widest = cells.get(0);
+    double warmUp =
+        isEmbedded ? Estimates.warmUpInOneJvm(shape, widest) : Estimates.warmUp(shape, widest);
+    return new PlannedLoad(
+        cells,
+        List.of(Phase.of(shape, warmUp / cells.size() + Estimates.seconds(shape.measured()))),
+        Unpaced.ofWarmUp(shape.warmUpLimits(), warmUp, cells.size())
+            .plus(Estimates.seconds(shape.saturation())),
+        isEmbedded,
+        keys);
+  }
+
   /** The backend of this load's cells. */
   public String backend() {
     return cells.get(0).backend();

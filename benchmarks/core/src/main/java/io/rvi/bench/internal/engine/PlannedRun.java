@@ -21,14 +21,12 @@ import io.rvi.spi.server.Installation;
 import io.rvi.spi.server.ServerBackend;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 
 /**
  * A plan together with everything else that is needed to run it.
@@ -122,24 +120,17 @@ public record PlannedRun(
                     own.zooKeeperServers(), own.tickMs(), Optional.of(config.zookeeper())));
   }
 
-  /** Returns the estimated total duration of each kind of trial, in order of first appearance. */
-  public static Map<String, Duration> times(List<Trial> trials) {
-    return times(trials, trial -> 1);
-  }
-
   /**
-   * Returns the estimated total duration of each kind of trial in this run, taking the run's JIT
-   * thresholds into account.
+   * Returns the estimated total duration of each kind of trial in this run, in order of first
+   * appearance. It takes the run's JIT thresholds into account.
    */
   public Map<String, Duration> times() {
-    return times(trials, this::warmUpShare);
+    return Trial.times(trials, this::warmUpShare);
   }
 
   /** Returns how long the whole run takes, from fast cores to slow ones. */
   public TimeRange range() {
-    return trials.stream()
-        .map(trial -> trial.task().range(trial.cells(), warmUpShare(trial)))
-        .reduce(TimeRange.ofStarts(REHEARSAL_S), TimeRange::plus);
+    return TimeRange.ofStarts(REHEARSAL_S).plus(Trial.range(trials, this::warmUpShare));
   }
 
   /**
@@ -151,14 +142,5 @@ public record PlannedRun(
     return trial.fork() == 0 || Pairing.isInOneJvm(plan) || config.topology() == Topology.EMBEDDED
         ? 1
         : Math.sqrt(config.thresholdScaling());
-  }
-
-  private static Map<String, Duration> times(List<Trial> trials, ToDoubleFunction<Trial> share) {
-    Map<String, Duration> times = new LinkedHashMap<>();
-    trials.forEach(
-        trial ->
-            times.merge(
-                trial.kind(), trial.task().likely(share.applyAsDouble(trial)), Duration::plus));
-    return times;
   }
 }

@@ -4,8 +4,12 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.figures.CellFilter;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +63,28 @@ public record Trial(
     return trials;
   }
 
+  /**
+   * Returns how long some trials take, from fast cores to slow ones.
+   *
+   * @param warmUpShare the share of a trial's warm-ups that lower JIT thresholds leave
+   */
+  public static TimeRange range(List<Trial> trials, ToDoubleFunction<Trial> warmUpShare) {
+    return trials.stream()
+        .map(trial -> trial.task.range(trial.cells, warmUpShare.applyAsDouble(trial)))
+        .reduce(TimeRange.ZERO, TimeRange::plus);
+  }
+
+  /** Like {@link #range}, but returns the typical duration of each kind of trial. */
+  public static Map<String, Duration> times(
+      List<Trial> trials, ToDoubleFunction<Trial> warmUpShare) {
+    Map<String, Duration> times = new LinkedHashMap<>();
+    for (Trial trial : trials) {
+      times.merge(
+          trial.kind(), trial.task.likely(warmUpShare.applyAsDouble(trial)), Duration::plus);
+    }
+    return times;
+  }
+
   /** The trial's name in progress lines. */
   public String name() {
     if (step instanceof Step.CellStep && cells.size() > 1) {
@@ -69,6 +95,11 @@ public record Trial(
         : cells.stream().map(Cell::name).collect(Collectors.joining(" and "))
             + " under "
             + experiment;
+  }
+
+  /** The trial's typical duration, by which it is weighted in the progress line. */
+  public Duration likelyTime() {
+    return task.likely(1);
   }
 
   /** Describes the trial's name, repetition and size, as {@code rvi plan} lists them. */

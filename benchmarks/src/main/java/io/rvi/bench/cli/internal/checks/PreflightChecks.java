@@ -102,7 +102,7 @@ public final class PreflightChecks {
     }
     results.add(output());
     results.add(new DiskCheck(config).result());
-    results.addAll(new LogGrowthCheck(memory.run()).results());
+    results.addAll(LogGrowthCheck.of(memory.run()).results());
     results.add(volumes());
     results.add(StartChecks.loopback());
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));

@@ -96,7 +96,7 @@ final class LogGrowthCheckTest {
 
     assertThat(check(keys.strip()).heap(GIB)).isPresent();
     assertThat(check.heap(GIB)).isEmpty();
-    assertThat(check.disk(GIB / 4)).isEmpty();
+    assertThat(check.disk(any -> GIB / 4)).isEmpty();
   }
 
   /** The retained 900 MiB plus one segment of 16 MiB hold 937,984 records. */
@@ -106,7 +106,7 @@ final class LogGrowthCheckTest {
 
     assertThat(check.heap(GIB).orElseThrow().text())
         .contains("942,984 entries", "lower log.retention.bytes");
-    assertThat(check.disk(GIB).orElseThrow().text())
+    assertThat(check.disk(any -> GIB).orElseThrow().text())
         .contains("about 2748 MiB", "lower log.retention.bytes");
     assertThat(check(TIGHT).heap(GIB).orElseThrow().text()).contains("set log.retention.bytes");
     assertThat(check(TIGHT + " backend=ratis flush=group").heap(GIB).orElseThrow().text())
@@ -166,9 +166,9 @@ final class LogGrowthCheckTest {
 
   @Test
   void shouldStateTheDiskThatAllReplicasNeed() {
-    assertThat(check(MILLION).disk(2 * GIB).orElseThrow().text())
+    assertThat(check(MILLION).disk(any -> 2 * GIB).orElseThrow().text())
         .contains("need about 2930 MiB", "2048 MiB free", "work=DIR", "recordBytes");
-    assertThat(check(MILLION).disk(3 * GIB)).isEmpty();
+    assertThat(check(MILLION).disk(any -> 3 * GIB)).isEmpty();
   }
 
   @ParameterizedTest
@@ -176,15 +176,15 @@ final class LogGrowthCheckTest {
   void shouldWarnOfAFullDiskUnlessTheBackendHasRetention(String backend) {
     String keys = MILLION + " ratePerSecond=50000 duration=15min backend=" + backend;
 
-    assertThat(check(keys).disk(64 * GIB).orElseThrow().text())
+    assertThat(check(keys).disk(any -> 64 * GIB).orElseThrow().text())
         .contains(backend + " would fill the disk", "set log.retention.bytes");
-    assertThat(check(keys + " " + backend + ".log.retention.bytes=" + GIB).disk(64 * GIB))
+    assertThat(check(keys + " " + backend + ".log.retention.bytes=" + GIB).disk(any -> 64 * GIB))
         .isEmpty();
   }
 
   @Test
   void shouldAddUpTheClustersThatRunTogether() {
-    assertThat(check(MILLION + " backend=isr;raft").disk(3 * GIB).orElseThrow().text())
+    assertThat(check(MILLION + " backend=isr;raft").disk(any -> 3 * GIB).orElseThrow().text())
         .contains("the disk that isr and raft share", "all replicas need about 5860 MiB");
   }
 
@@ -207,7 +207,7 @@ final class LogGrowthCheckTest {
 
     assertThat(check.heap(GIB).orElseThrow().text())
         .contains("1,755,000 entries", "lower rates, rateTime or rateSteps");
-    assertThat(check.disk(GIB).orElseThrow().text()).contains("need about 5127 MiB");
+    assertThat(check.disk(any -> GIB).orElseThrow().text()).contains("need about 5127 MiB");
   }
 
   @ParameterizedTest
@@ -261,7 +261,7 @@ final class LogGrowthCheckTest {
     LogGrowthCheck check = check("preset=" + preset.label());
 
     assertThat(check.heap(GIB / 2)).isEmpty();
-    assertThat(check.disk(8 * GIB)).isEmpty();
+    assertThat(check.disk(any -> 8 * GIB)).isEmpty();
   }
 
   @Test
@@ -269,7 +269,7 @@ final class LogGrowthCheckTest {
     LogGrowthCheck check = check("seed=1");
 
     assertThat(check.heap(GIB / 2)).isEmpty();
-    assertThat(check.disk(GIB)).isEmpty();
+    assertThat(check.disk(any -> GIB)).isEmpty();
   }
 
   @ParameterizedTest
@@ -290,7 +290,7 @@ final class LogGrowthCheckTest {
       byKey.put(key.substring(0, key.indexOf('=')), key);
     }
     ConfigSources sources = new ConfigSources(null, Map.of(), List.copyOf(byKey.values()));
-    return new LogGrowthCheck(
+    return LogGrowthCheck.of(
         PlanDraft.plan(new RunConfigReader(Lab.backends()).read(sources, null, note -> {})));
   }
 }

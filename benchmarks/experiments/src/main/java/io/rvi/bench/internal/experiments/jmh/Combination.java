@@ -51,6 +51,11 @@ public record Combination(
     return benchmark.replaceFirst(".*\\.(\\w+)\\.\\w+$", "$1");
   }
 
+  /** The value of a numeric parameter, or 0 if the benchmark does not have it. */
+  public int number(String parameter) {
+    return Integer.parseInt(params.getOrDefault(parameter, "0"));
+  }
+
   /** Whether each fork measures several cells in alternating slices. */
   public boolean isPaired() {
     return params.containsKey(BACKENDS);

@@ -10,7 +10,6 @@ import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.Planner;
-import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.lab.Topology;
 import java.time.Duration;
@@ -53,7 +52,7 @@ final class CellSettingsTest {
     Plan plan =
         Planner.plan(
             Plan.builder("test").repetitions(4).shape(SHAPE).cells(cells).durability(durability));
-    return Objects.requireNonNull(PlannedRun.times(Trial.of(plan)).get(kind));
+    return Objects.requireNonNull(Trial.times(Trial.of(plan), trial -> 1).get(kind));
   }
 
   @Test

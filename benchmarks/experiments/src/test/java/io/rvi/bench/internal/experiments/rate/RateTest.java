@@ -21,7 +21,6 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.rate.RateClimb;
 import io.rvi.bench.internal.analysis.Planner;
-import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.lab.Topology;
@@ -371,7 +370,7 @@ final class RateTest {
     assertThat(rate.uncounted()).isEqualTo(Duration.ofSeconds(3));
     assertThat(rate.carries(100)).isFalse();
     assertThat(rate.carries(1_000)).isTrue();
-    assertThat(Plans.time(PlannedRun.times(Trial.of(run(rate)))))
+    assertThat(Plans.time(Trial.times(Trial.of(run(rate)), trial -> 1)))
         .as("6 clusters, each 4 loads of 9 s after 2 s of warm-up, and what lies between")
         .isBetween(Duration.ofSeconds(266), Duration.ofSeconds(326));
     assertThatIllegalArgumentException().isThrownBy(() -> plan(1, 0, 200, 100));

@@ -14,7 +14,6 @@ import io.rvi.bench.experiment.SlowFindings;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.figures.SlowTables;
 import io.rvi.bench.load.Arrivals;
@@ -63,7 +62,7 @@ class SlowTest {
           .containsExactlyInAnyOrderElementsOf(
               LEVELS.stream().filter(level -> level.followers() < replicas).toList());
     }
-    assertThat(Plans.time(PlannedRun.times(Trial.of(plan()))))
+    assertThat(Plans.time(Trial.times(Trial.of(plan()), trial -> 1)))
         .as("4 cells, 3 clusters, 5 or 6 levels of 15 s and more, one of 65 s")
         .isBetween(Duration.ofSeconds(1_600), Duration.ofSeconds(2_000));
   }

@@ -1,8 +1,6 @@
-package io.rvi.bench.cli;
+package io.rvi.bench.cli.internal;
 
-import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * those lines is redrawn every second. Without a terminal, a heartbeat line is printed instead.
  * Baseline trials are numerous and short, so a line is printed for them only if they fail.
  */
-final class RunProgress implements AutoCloseable {
+public final class RunProgress implements AutoCloseable {
   private static final String CLEAR_LINE = "\r\u001b[K";
 
   // Turns off line wrapping. Otherwise the status line would wrap when the window is made narrower,
@@ -27,6 +25,10 @@ final class RunProgress implements AutoCloseable {
   private static final int WIDTH_MAX = 120;
 
   private final Terminal terminal;
+
+  /** What is printed before a heartbeat line. */
+  private final String heartbeatStart;
+
   private final Heartbeat heartbeat = new Heartbeat(System.nanoTime());
   private final ProgressLine line = new ProgressLine(System.nanoTime());
   private final ScheduledExecutorService timer =
@@ -37,21 +39,40 @@ final class RunProgress implements AutoCloseable {
             return thread;
           });
 
-  private int number;
-  private int of;
+  private String position = "";
   private volatile boolean silent;
 
-  RunProgress(Terminal terminal) {
+  /** Starts reporting on a terminal to which nothing else prints. */
+  public RunProgress(Terminal terminal) {
+    this(terminal, "");
+  }
+
+  private RunProgress(Terminal terminal, String heartbeatStart) {
     this.terminal = terminal;
+    this.heartbeatStart = heartbeatStart;
     var unused = timer.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
   }
 
-  private synchronized void tick() {
+  /**
+   * Starts reporting beside another program's log, whose last line may be unfinished. No line can
+   * be redrawn there, so each heartbeat starts a new one, and is marked as a comment.
+   */
+  public static RunProgress besideLog(Terminal terminal) {
+    Terminal plain = new Terminal(terminal.out(), terminal.err(), false, false, terminal.columns());
+    return new RunProgress(plain, System.lineSeparator() + "# ");
+  }
+
+  private void tick() {
+    tick(System.nanoTime());
+  }
+
+  synchronized void tick(long nowNs) {
     if (terminal.isInteractive()) {
       draw();
-    } else {
-      long nowNs = System.nanoTime();
-      heartbeat.due(nowNs).ifPresent(text -> say(text + line.timeLeft(nowNs)));
+    } else if (!silent) {
+      heartbeat
+          .due(nowNs)
+          .ifPresent(text -> terminal.say(heartbeatStart + printable(text + line.timeLeft(nowNs))));
     }
   }
 
@@ -64,19 +85,14 @@ final class RunProgress implements AutoCloseable {
   }
 
   /**
-   * Sets the run's trials. For a resumed run, the list includes the trials that have already
-   * finished.
+   * Sets the planned time of each step, including those that a resumed run has already finished.
    */
-  void expect(List<Trial> trials) {
-    line.expect(trials.stream().map(RunProgress::plannedTime).toList());
-  }
-
-  private static Duration plannedTime(Trial trial) {
-    return PlannedRun.times(List.of(trial)).values().stream().reduce(Duration.ZERO, Duration::plus);
+  public void expect(List<Duration> times) {
+    line.expect(times);
   }
 
   /** Sets the name of the current activity, for work outside the trials. */
-  void doing(String activity) {
+  public void doing(String activity) {
     heartbeat.began(activity, System.nanoTime());
     line.phase(activity);
   }
@@ -85,34 +101,35 @@ final class RunProgress implements AutoCloseable {
    * Sets the name of the current trial's phase. This method prints nothing, so a blocked terminal
    * cannot stall the caller.
    */
-  void phase(String phase) {
+  public void phase(String phase) {
     heartbeat.phase(phase);
     line.phase(phase);
   }
 
   /** Returns the line width for all output of a run. */
-  static int width(Terminal terminal) {
+  public static int width(Terminal terminal) {
     return Math.min(WIDTH_MAX, terminal.columns());
   }
 
-  int width() {
+  public int width() {
     return width(terminal);
   }
 
-  void began(Trial trial, int number, int of) {
-    this.number = number;
-    this.of = of;
-    heartbeat.began(position(trial), System.nanoTime());
-    line.began(number - 1, trial.name(), System.nanoTime());
-    line.phase(trial.experiment() + " experiment");
+  /** Shows that a step has begun. Its {@code number} counts from 1. */
+  public void began(String name, String phase, int number, int of) {
+    position = String.format(Locale.ROOT, "[%2d/%d] %s", number, of, name);
+    heartbeat.began(position, System.nanoTime());
+    line.began(number - 1, name, System.nanoTime());
+    line.phase(phase);
     if (terminal.isInteractive()) {
       draw();
     }
   }
 
-  void ended(Trial trial, String summary, boolean hasFailed) {
+  /** Prints the result of the step that began last. */
+  public void ended(Trial trial, String summary, boolean hasFailed) {
     line.ended();
-    String prefix = position(trial) + ": ";
+    String prefix = position + ": ";
     // Print the whole summary if the trial failed. Do the same for a trial that is not a step of
     // the plan, because its results might not appear in any table.
     if (trial.step() == null || hasFailed) {
@@ -120,10 +137,6 @@ final class RunProgress implements AutoCloseable {
     } else if (!(trial.step() instanceof Step.FloorStep)) {
       say(prefix + shorten(summary, width(terminal) - prefix.length()));
     }
-  }
-
-  private String position(Trial trial) {
-    return String.format(Locale.ROOT, "[%2d/%d] %s", number, of, trial.name());
   }
 
   /**
@@ -139,7 +152,7 @@ final class RunProgress implements AutoCloseable {
   }
 
   /** Prints a permanent line of text, unless output has been silenced. */
-  synchronized void say(String text) {
+  public synchronized void say(String text) {
     if (!silent) {
       heartbeat.printed(System.nanoTime());
       terminal.say((terminal.isInteractive() ? CLEAR_LINE : "") + printable(text));
@@ -151,7 +164,7 @@ final class RunProgress implements AutoCloseable {
   }
 
   /** Suppresses all further output, for example after the run was interrupted. */
-  void silence() {
+  public void silence() {
     silent = true;
   }
 

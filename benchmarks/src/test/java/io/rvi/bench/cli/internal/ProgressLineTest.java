@@ -1,9 +1,8 @@
-package io.rvi.bench.cli;
+package io.rvi.bench.cli.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.lab.Waits;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -102,6 +101,22 @@ final class ProgressLineTest {
     }
 
     assertThat(shown).isSorted().endsWith(99);
+  }
+
+  @Test
+  void shouldStartANewLineBesideALogUntilItIsClosed() {
+    ByteArrayOutputStream screen = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(screen, true, UTF_8);
+    RunProgress progress = RunProgress.besideLog(new Terminal(stream, stream, true, false, 80));
+    progress.expect(List.of(Duration.ofMinutes(10)));
+    progress.began("AppendLatency", "running a fork", 1, 1);
+
+    progress.tick(System.nanoTime() + at(60));
+    progress.close();
+    progress.tick(System.nanoTime() + at(120));
+
+    assertThat(screen.toString(UTF_8))
+        .matches("\\R# \\[ 1/1] AppendLatency: running for 1:\\d\\d, about \\d min left\\R");
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.rvi.bench.cli;
+package io.rvi.bench.cli.internal;
 
 import java.time.Duration;
 import java.util.List;
