@@ -1,9 +1,6 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.FloorTrial;
-import io.rvi.bench.internal.trial.BaselineTrials;
-import io.rvi.bench.internal.trial.LostRecordsException;
-import io.rvi.bench.lab.Lab;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -42,48 +39,24 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(5)
 @Threads(1)
 @Timeout(time = 1, timeUnit = TimeUnit.HOURS) // One iteration includes the whole warm-up.
+@State(Scope.Benchmark)
 public class AgainstFloor {
-  private static final double P50 = 50;
-  private static final double P99 = 99;
-  private static final double NS_PER_US = 1e3;
+  /** Duration of each of the three measurements, in seconds. */
+  @Param("4")
+  public int seconds;
 
   /** Measures the baseline, then the cluster, then the baseline again. */
   @Benchmark
-  public FloorTrial trial(ClusterParams params, Length length) throws Exception {
-    try (Lab lab = Lab.open(params.base(), params.testbed())) {
-      FloorTrial result =
-          new BaselineTrials(
-                  lab,
-                  params.base(),
-                  params.cell(false),
-                  JmhWarmUp.limits(length.warmUpSeconds),
-                  JmhWarmUp::report)
-              .latency(Duration.ofSeconds(length.seconds));
-      TrialFigures.report("p50", result.cellNs(P50) / NS_PER_US, "us");
-      TrialFigures.report("p99", result.cellNs(P99) / NS_PER_US, "us");
-      TrialFigures.report("floor.p50", result.floorNs(P50) / NS_PER_US, "us");
-      TrialFigures.report("floor.p99", result.floorNs(P99) / NS_PER_US, "us");
-      TrialFigures.report("p50.ratio", result.ratio(P50), "x");
-      TrialFigures.report("p99.ratio", result.ratio(P99), "x");
-      return result;
-    } catch (LostRecordsException e) {
-      ForkFiles.noteLoss(params.cell(false).name());
-      throw e;
-    }
-  }
-
-  /** The durations of the warm-up and the measurements. */
-  @State(Scope.Benchmark)
-  public static class Length {
-    /**
-     * Warm-up time in seconds. With -1, the warm-up lasts until the cluster reaches a steady state,
-     * but at most eight minutes.
-     */
-    @Param("" + JmhWarmUp.AUTOMATIC)
-    public int warmUpSeconds;
-
-    /** Duration of each of the three measurements, in seconds. */
-    @Param("4")
-    public int seconds;
+  public FloorTrial trial(ClusterParams cluster, WarmUpParams warmUp) throws Exception {
+    Duration length = Duration.ofSeconds(seconds);
+    FloorTrial result =
+        BaselineRun.of(cluster, cluster.cell(), warmUp, trials -> trials.latency(length));
+    TrialFigures.micros("p50", result.cellNs(50));
+    TrialFigures.micros("p99", result.cellNs(99));
+    TrialFigures.micros("floor.p50", result.floorNs(50));
+    TrialFigures.micros("floor.p99", result.floorNs(99));
+    TrialFigures.report("p50.ratio", result.ratio(50), "x");
+    TrialFigures.report("p99.ratio", result.ratio(99), "x");
+    return result;
   }
 }

@@ -4,28 +4,16 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.lab.internal.ImpliedTestbed;
-import io.rvi.bench.lab.internal.Testbed;
-import io.rvi.bench.lab.internal.agent.HostSpec;
-import io.rvi.bench.lab.internal.disk.SimulatedDisk;
-import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.spi.SettingType;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
-import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.TearDown;
 
-/** The cluster parameters that all benchmarks in this package share. */
+/** The parameters of a benchmark that measures one cluster in each fork. */
 @State(Scope.Benchmark)
-public class ClusterParams {
+public class ClusterParams extends LabParams {
   /** Separates the entries of {@link #settings}. */
   static final String SETTING_END = ";";
 
@@ -39,29 +27,9 @@ public class ClusterParams {
   @Param("3")
   public int replicas;
 
-  /** Payload size of each record, in bytes. */
-  @Param("1024")
-  public int recordBytes;
-
   /** The flush class, which decides when replicas fsync: group, each or none. */
   @Param("group")
   public String flush = "";
-
-  /** Where the nodes run: processes, hosts, or embedded (in this JVM, for a quick trial). */
-  @Param("processes")
-  public String topology = "";
-
-  /**
-   * The backend's other settings, as {@code key=value} entries separated by semicolons. An entry
-   * with a backend prefix, such as {@code isr:key=value}, applies only to that backend. If a key is
-   * repeated, its last value wins.
-   */
-  @Param("")
-  public String settings = "";
-
-  /** The directory for the nodes' data. Put it on the disk that you want to measure. */
-  @Param("rvi-lab")
-  public String dataDir = "";
 
   /**
    * A file that describes the remote hosts. rvi leaves this parameter empty and passes the file
@@ -71,58 +39,20 @@ public class ClusterParams {
   @Param("")
   public String hostsFile = "";
 
-  private Testbed testbed = Testbed.LOCAL;
-
-  /** Connects to the remote hosts, if the topology uses any, and prepares the simulated disk. */
-  @Setup(Level.Trial)
-  public void connect() throws IOException {
-    testbed = connect(hostsFile.isEmpty() ? ForkFiles.hostsFile() : hostsFile, topology);
+  @Override
+  String hosts() {
+    return hostsFile.isEmpty() ? super.hosts() : hostsFile;
   }
 
-  static Testbed connect(String hostsFile, String topology) throws IOException {
-    ImpliedTestbed.replace(Testbed.LOCAL);
-    SimulatedDisk disk = SimulatedDisk.of(ForkFiles.fsyncDelay());
-    boolean isUsed =
-        !hostsFile.isEmpty() && SettingType.oneOf(Topology.class).parse(topology).isRemote();
-    List<HostSpec> hosts = isUsed ? HostSpec.read(Path.of(hostsFile)) : List.of();
-    Fleet fleet = Fleet.open(hosts);
-    try {
-      requireConnected(hosts, fleet.problems().keySet());
-    } catch (IOException e) {
-      fleet.close();
-      throw e;
-    }
-    Testbed connected = new Testbed(fleet, disk);
-    ImpliedTestbed.replace(connected);
-    return connected;
+  Cell cell() {
+    return cell(false);
   }
 
-  /**
-   * Disconnects from the remote hosts. JMH calls this after it has torn down the states that use
-   * these parameters.
-   */
-  @TearDown(Level.Trial)
-  public void disconnect() {
-    ImpliedTestbed.replace(Testbed.LOCAL);
+  Cell cellWithCrashes() {
+    return cell(true);
   }
 
-  Testbed testbed() {
-    return testbed;
-  }
-
-  /**
-   * Throws if the connection to any host failed. JMH's log ends up in the result bundle, so the
-   * message omits the host's address and ssh's output.
-   */
-  static void requireConnected(List<HostSpec> hosts, Set<HostSpec> failed) throws IOException {
-    for (int i = 0; i < hosts.size(); i++) {
-      if (failed.contains(hosts.get(i))) {
-        throw new IOException("cannot use " + Fleet.name(i) + "; run rvi doctor for the cause");
-      }
-    }
-  }
-
-  Cell cell(boolean crashes) {
+  private Cell cell(boolean crashes) {
     return new Cell(
         backend,
         replicas,
@@ -148,9 +78,5 @@ public class ClusterParams {
       }
     }
     return given;
-  }
-
-  Path base() {
-    return Path.of(dataDir).toAbsolutePath();
   }
 }

@@ -111,7 +111,7 @@ final class CombinationPlanner {
   private PlannedCombination paired() {
     List<Cell> cells = combination.cells();
     Plan plan =
-        LatencyByReplicas.plan(
+        InterleavedPlan.of(
             cells, number("ratePerSecond"), number("warmUpSeconds"), number("seconds"), 1);
     List<Trial> trials = Trial.of(plan);
     return planned(

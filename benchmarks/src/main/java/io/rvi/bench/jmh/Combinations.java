@@ -1,23 +1,12 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.api.Flush;
-import io.rvi.bench.config.Grid;
-import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.Topology;
-import io.rvi.spi.SettingType;
-import io.rvi.spi.Settings;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
 
@@ -55,7 +44,7 @@ final class Combinations {
         boolean isJoined = JmhOptions.LISTS.containsKey(name) || name.equals(Combination.FLUSH);
         cells *=
             options.getParameter(name).orElse(List.of(parameter.getValue())).stream()
-                .mapToInt(value -> isJoined ? LatencyByReplicas.split(value).size() : 1)
+                .mapToInt(value -> isJoined ? ForkCells.split(value).size() : 1)
                 .sum();
       }
       total += cells;
@@ -90,7 +79,7 @@ final class Combinations {
 
   private static List<Cell> askedCells(BenchmarkListEntry entry, Map<String, String> params) {
     boolean saturates = entry.getUserClassQName().equals(SaturationAgainstFloor.class.getName());
-    return askedCells(params).stream()
+    return ForkCells.asked(params).stream()
         .map(cell -> saturates ? SaturationAgainstFloor.withRetention(cell) : cell)
         .toList();
   }
@@ -99,66 +88,5 @@ final class Combinations {
     Map<String, String> more = new HashMap<>(params);
     more.put(name, value);
     return more;
-  }
-
-  /** Returns the cells that one fork of {@link LatencyByReplicas} measures. */
-  static List<Cell> cells(Map<String, String> params) {
-    String benchmark = LatencyByReplicas.class.getSimpleName();
-    List<Cell> asked = askedCells(params);
-    List<Cell> cells =
-        asked.stream().filter(cell -> Skip.of(benchmark, params, cell).isEmpty()).toList();
-    if (cells.isEmpty()) {
-      throw new IllegalArgumentException(
-          Skip.errors(Skip.of(benchmark, params, asked.get(0)).stream().toList()).get(0));
-    }
-    return cells;
-  }
-
-  private static List<Cell> askedCells(Map<String, String> params) {
-    UnaryOperator<String> value = name -> Objects.requireNonNull(params.get(name), name);
-    boolean isPaired = params.containsKey(Combination.BACKENDS);
-    List<Integer> counts =
-        LatencyByReplicas.split(value.apply(isPaired ? Combination.REPLICA_COUNTS : "replicas"))
-            .stream()
-            .map(Integer::valueOf)
-            .toList();
-    List<Cell> cells = new ArrayList<>();
-    for (String flush : LatencyByReplicas.split(value.apply(Combination.FLUSH))) {
-      for (int count : counts) {
-        for (String backend :
-            LatencyByReplicas.split(value.apply(isPaired ? Combination.BACKENDS : "backend"))) {
-          Map<String, String> settings = ClusterParams.settingsOf(backend, value.apply("settings"));
-          cells.add(
-              new Cell(
-                  backend,
-                  count,
-                  SettingType.oneOf(Flush.class).parse(flush),
-                  Integer.parseInt(value.apply("recordBytes")),
-                  SettingType.oneOf(Topology.class).parse(value.apply("topology")),
-                  settings,
-                  false));
-        }
-      }
-    }
-    return isPaired
-        ? deployed(cells, LatencyByReplicas.split(value.apply(Combination.DEPLOYMENTS)))
-        : cells;
-  }
-
-  private static List<Cell> deployed(List<Cell> cells, List<String> choices) {
-    Function<Cell, Grid.Point> point =
-        cell -> new Grid.Point(cell.backend(), cell.replicas(), cell.flush());
-    Map<String, Settings> settings = new HashMap<>();
-    cells.forEach(
-        cell ->
-            settings.put(
-                cell.backend(),
-                Settings.resolve(Lab.backend(cell.backend()).settings(), cell.settings())));
-    List<Grid.Point> chosen =
-        FlushChoices.among(
-            choices,
-            cells.stream().map(point).toList(),
-            backend -> Objects.requireNonNull(settings.get(backend)));
-    return cells.stream().filter(cell -> chosen.contains(point.apply(cell))).toList();
   }
 }

@@ -1,25 +1,10 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
-import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.experiments.jmh.Labels;
-import io.rvi.bench.internal.experiments.outage.OutageCluster;
-import io.rvi.bench.internal.trial.Replacements;
-import io.rvi.bench.lab.Lab;
-import io.rvi.spi.StartException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -76,174 +61,63 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 10)
 @Fork(2)
 @Threads(1)
+@State(Scope.Benchmark)
 public class Failover {
-  private static final double NS_PER_MS = 1e6;
-
-  /** The seed for choosing which node fails and how long to sleep before each event. */
-  private static final long SEED = 1;
+  /** The event to inject. */
+  @Param("LEADER_KILL")
+  public OutageEvent event = OutageEvent.LEADER_KILL;
 
   /**
-   * Injects one event and reports its outage. Throws if the trial is invalid, for example because
-   * the event had no effect, or if writes do not resume.
+   * Appends per second. The outage is measured no more precisely than the interval between appends.
    */
-  @Benchmark
-  public OutageFinding.Trial event(UnderLoad under) throws Exception {
-    try {
-      return measure(under);
-    } catch (TrialException | StartException | RuntimeException e) {
-      // Stop the cluster and check its records here, because JMH skips the teardown after a
-      // failure. A lost record matters more than the failure itself.
-      under.stopAfter(e);
-      throw e;
-    }
+  @Param("500")
+  public int ratePerSecond;
+
+  /**
+   * The minimum time to wait before concluding that writes have stopped. During this time the
+   * surviving nodes must answer probes promptly but commit nothing. The wait is longer if the
+   * protocol predicts that writes should resume.
+   */
+  @Param("15000")
+  public int resumeMaxMs;
+
+  private @Nullable ClusterUnderLoad cluster;
+
+  /** Starts the cluster and its load, which all iterations of a fork share. */
+  @Setup(Level.Trial)
+  public void start(ClusterParams params) throws Exception {
+    cluster = new ClusterUnderLoad(params, ratePerSecond, Duration.ofMillis(resumeMaxMs));
   }
 
-  private static OutageFinding.Trial measure(UnderLoad under)
-      throws TrialException, StartException, InterruptedException {
-    if (under.event != OutageEvent.NONE) {
-      OutageFinding.Gap healthy = under.session().trial(OutageEvent.NONE).gap();
-      if (healthy != null) {
-        TrialFigures.report("healthyGap", healthy.lengthNs() / NS_PER_MS, "ms");
-      }
+  /** Injects one event and reports its outage. */
+  @Benchmark
+  public OutageFinding.Trial event() throws Exception {
+    ClusterUnderLoad running = Objects.requireNonNull(cluster);
+    if (event != OutageEvent.NONE) {
+      running.healthyGap().ifPresent(gap -> TrialFigures.millis("healthyGap", gap.lengthNs()));
     }
-    OutageFinding.Trial trial = trial(under);
-    OutageFinding.Gap gap = gapOf(trial);
-    TrialFigures.report("outage", gap.lengthNs() / NS_PER_MS, "ms");
-    OutageFinding.Setup setup = Objects.requireNonNull(trial.setup());
-    TrialFigures.report("phase", setup.phaseNs() / NS_PER_MS, "ms");
+    OutageFinding.Trial trial = running.inject(event);
+    report(Objects.requireNonNull(trial.gap()), Objects.requireNonNull(trial.setup()));
+    return trial;
+  }
+
+  /** Checks the acknowledged records, and stops the cluster. */
+  @TearDown(Level.Trial)
+  public void stop() throws Exception {
+    Objects.requireNonNull(cluster).stop();
+  }
+
+  private static void report(OutageFinding.Gap gap, OutageFinding.Setup setup) {
+    TrialFigures.millis("outage", gap.lengthNs());
+    TrialFigures.millis("phase", setup.phaseNs());
     Double timerMs = setup.timerMs();
     if (timerMs != null) {
       TrialFigures.report("timer", timerMs, "ms");
-      TrialFigures.report("overhead", gap.lengthNs() / NS_PER_MS - timerMs, "ms");
+      TrialFigures.report("overhead", gap.lengthNs() / 1e6 - timerMs, "ms");
     }
     Long backNs = gap.backNs();
     if (backNs != null) {
-      TrialFigures.report("back", backNs / NS_PER_MS, "ms");
-    }
-    return trial;
-  }
-
-  private static OutageFinding.Trial trial(UnderLoad under)
-      throws TrialException, StartException, InterruptedException {
-    List<String> replaced = new ArrayList<>();
-    Predicate<String> replaces =
-        reason -> replaced.size() < Replacements.MAX && replaced.add(reason);
-    OutageFinding.Trial trial = under.session().trial(under.event, replaces);
-    replaced.forEach(reason -> System.out.printf("%n# replaced a void trial: %s%n", reason));
-    if (!replaced.isEmpty()) {
-      TrialFigures.count(Labels.REPLACED, replaced.size(), "trials");
-    }
-    return trial;
-  }
-
-  private static OutageFinding.Gap gapOf(OutageFinding.Trial trial) {
-    OutageFinding.Gap gap = trial.gap();
-    if (gap == null || !gap.ended()) {
-      throw new IllegalStateException(
-          trial.event().label()
-              + ": "
-              + (gap == null ? trial.voidBecause() : "writes did not resume"));
-    }
-    return gap;
-  }
-
-  /** A cluster under open-loop load, shared by all iterations of a fork. */
-  @State(Scope.Benchmark)
-  public static class UnderLoad {
-    /** The event to inject. */
-    @Param("LEADER_KILL")
-    public OutageEvent event = OutageEvent.LEADER_KILL;
-
-    /**
-     * Appends per second. The outage is measured no more precisely than the interval between
-     * appends.
-     */
-    @Param("500")
-    public int ratePerSecond;
-
-    /**
-     * The minimum time to wait before concluding that writes have stopped. During this time the
-     * surviving nodes must answer probes promptly but commit nothing. The wait is longer if the
-     * protocol predicts that writes should resume.
-     */
-    @Param("15000")
-    public int resumeMaxMs;
-
-    private String cellName = "";
-    private @Nullable Lab lab;
-    private @Nullable OutageCluster session;
-    private @Nullable Path history;
-
-    /** Starts the cluster and its load. On failure, nothing is left running. */
-    @Setup(Level.Trial)
-    public void start(ClusterParams params) throws Exception {
-      Cell cell = params.cell(false);
-      cellName = cell.name();
-      lab = Lab.open(params.base(), params.testbed());
-      try {
-        // Do not create the file: the history writer rejects an existing one.
-        history = params.base().resolve("outage-" + UUID.randomUUID() + ".history");
-        session =
-            OutageCluster.start(
-                lab,
-                cell,
-                UnaryOperator.identity(),
-                ratePerSecond,
-                Duration.ofMillis(resumeMaxMs),
-                history,
-                SEED);
-      } catch (Exception e) {
-        // JMH skips the teardown if the setup fails.
-        stop();
-        throw e;
-      }
-    }
-
-    OutageCluster session() {
-      if (session == null) {
-        throw new IllegalStateException("the cluster was not started");
-      }
-      return session;
-    }
-
-    /**
-     * Stops the load, checks its acknowledged records, stops the cluster and deletes the history.
-     * Throws if the check or the cleanup fails. A second call does nothing.
-     */
-    @TearDown(Level.Trial)
-    public void stop() throws Exception {
-      try (OutageCluster running = session) {
-        if (running != null) {
-          JmhAudit.requireRecords(cellName, running.end().audit());
-        }
-      } finally {
-        session = null;
-        cleanUp();
-      }
-    }
-
-    private void stopAfter(Exception failure) throws InterruptedException {
-      try {
-        stop();
-      } catch (InterruptedException e) {
-        e.addSuppressed(failure);
-        throw e;
-      } catch (Exception e) {
-        failure.addSuppressed(e);
-      }
-    }
-
-    private void cleanUp() throws IOException {
-      try {
-        if (history != null) {
-          Files.deleteIfExists(history);
-        }
-      } finally {
-        if (lab != null) {
-          lab.close();
-          lab = null;
-        }
-      }
+      TrialFigures.millis("back", backNs);
     }
   }
 }

@@ -62,10 +62,8 @@ public class FailuresTolerated {
 
   /** Runs one trial on a fresh cluster, and throws if any part of it failed. */
   @Benchmark
-  public CrashFinding trial(ClusterParams params, Faults faults) throws Exception {
-    CellFinding finding =
-        new TrialRun(params.testbed(), params.base(), faults.rawDir)
-            .of(params.cell(true), faults.shape());
+  public CrashFinding trial(ClusterParams cluster, Faults faults, TrialRun run) throws Exception {
+    CellFinding finding = run.of(cluster, cluster.cellWithCrashes(), faults.shape());
     TrialFigures.report(TrialScores.of(finding));
     return Objects.requireNonNull(finding.crash());
   }
@@ -88,10 +86,6 @@ public class FailuresTolerated {
     /** Records written to each topic of the disk-loss trial; 0 skips that trial. */
     @Param("50")
     public int lossRecords;
-
-    /** The directory for the raw measurement files, with one subdirectory per trial. */
-    @Param("rvi-raw")
-    public String rawDir = "";
 
     Shape shape() {
       return Shape.builder(ratePerSecond)

@@ -6,7 +6,6 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -31,8 +30,8 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
  * and the file for reporting lost records. The paths cannot be JMH parameters, because they differ
  * between runs of the same command, and tools use the parameters to identify a series of results.
  * The paths and the simulated fsync delay are passed as the options of this profiler instead. JMH
- * sends profiler options to forks but leaves them out of its results. The {@link SharedResults}
- * follow them there, because a bundle finds a combination's files by its stored parameters.
+ * sends profiler options to forks but leaves them out of its results. The {@link StandIns} follow
+ * them there, because a bundle finds a combination's files by its stored parameters.
  */
 public final class ForkFiles implements InternalProfiler {
   private static final String SEPARATOR = "\n";
@@ -47,7 +46,7 @@ public final class ForkFiles implements InternalProfiler {
   private static volatile String running = "";
 
   private final Places places;
-  private final SharedResults shared;
+  private final StandIns standIns;
 
   /**
    * The paths that a fork needs. A path is empty if there is no such file. This record is
@@ -94,17 +93,14 @@ public final class ForkFiles implements InternalProfiler {
   public ForkFiles(String options) {
     String[] paths = options.split(SEPARATOR, 6);
     places = new Places(paths[0], paths[1], paths[2], paths[3], paths[4]);
-    shared =
-        paths.length > 5
-            ? RunFiles.read(paths[5], SharedResults.class)
-            : new SharedResults(Map.of());
+    standIns = paths.length > 5 ? RunFiles.read(paths[5], StandIns.class) : new StandIns(Map.of());
   }
 
   /** Adds the stored parameters to this profiler's options, and returns any other unchanged. */
-  static ProfilerConfig with(SharedResults shared, ProfilerConfig profiler) {
+  static ProfilerConfig with(StandIns standIns, ProfilerConfig profiler) {
     return profiler.getKlass().equals(ForkFiles.class.getName())
         ? new ProfilerConfig(
-            profiler.getKlass(), profiler.getOpts() + SEPARATOR + RunFiles.write(shared))
+            profiler.getKlass(), profiler.getOpts() + SEPARATOR + RunFiles.write(standIns))
         : profiler;
   }
 
@@ -117,8 +113,8 @@ public final class ForkFiles implements InternalProfiler {
   }
 
   /** Opens a lab. If the command has built a class archive, the lab's servers use it. */
-  static Lab openLab(Path base, Testbed testbed) throws StartException {
-    Lab lab = Lab.open(base, testbed);
+  static Lab openLab(LabParams params) throws StartException {
+    Lab lab = params.openLab();
     if (!current.classes().isEmpty()) {
       lab.shareClasses(Path.of(current.classes()));
     }
@@ -186,7 +182,7 @@ public final class ForkFiles implements InternalProfiler {
     Map<String, String> params =
         benchmark.getParamsKeys().stream()
             .collect(
-                Collectors.toMap(key -> key, key -> shared.value(key, benchmark.getParam(key))));
+                Collectors.toMap(key -> key, key -> standIns.value(key, benchmark.getParam(key))));
     String own = Combination.directory(benchmark.getBenchmark(), params);
     publish(places.raw().isEmpty() ? places : places.withRaw(Path.of(places.raw(), own)), own);
   }

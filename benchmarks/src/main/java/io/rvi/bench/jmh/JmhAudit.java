@@ -1,17 +1,22 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.internal.marks.MissedRate;
+import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.internal.trial.LostRecordsException;
+import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that every replica takes part in each iteration of a fork, and that the acknowledged
- * records are in the log afterwards. JMH cannot repeat an iteration, so if a replica drops out, the
- * iteration's results get a warning label instead.
+ * Checks that a fork's results mean what they say: every replica took part in each iteration, the
+ * load kept its rate, and the acknowledged records are in the log afterwards. JMH cannot repeat an
+ * iteration, so if a replica drops out, the iteration's results get a warning label instead.
  */
 final class JmhAudit {
   static final String REPLICA_DROPPED = "mark.replica-dropped";
@@ -76,6 +81,41 @@ final class JmhAudit {
     if (found.unavailable() > 0) {
       throw new IllegalStateException(
           cell + ": " + found.unavailable() + " acknowledged records could not be read back");
+    }
+  }
+
+  /**
+   * Rejects a trial whose results would understate its latency.
+   *
+   * @throws IllegalStateException if the backend refused appends, the target rate was missed, so
+   *     many operations failed that a percentile would be infinite, or the consumers fell behind
+   */
+  static void requireFigures(LoadFinding load) {
+    LoadFinding.Refusal refusal = load.refusal();
+    if (refusal != null) {
+      throw new IllegalStateException("the backend refused appends: " + refusal.message());
+    }
+    Optional<Warning> missed = MissedRate.warning(List.of(load));
+    if (missed.isPresent()) {
+      throw new IllegalStateException(missed.get().text() + "; lower ratePerSecond");
+    }
+    for (Percentile percentile : List.of(load.p50(), load.p99(), load.p999())) {
+      if (percentile.carried() && percentile.atLeast()) {
+        throw new IllegalStateException(
+            "the quantile "
+                + percentile.quantile()
+                + " is "
+                + percentile.text()
+                + ": appends failed");
+      }
+    }
+    LoadFinding received = load.endToEnd();
+    if (received != null
+        && (received.saturated() || (received.p99().carried() && received.p99().atLeast()))) {
+      throw new IllegalStateException(
+          "the consumers fell behind and never received "
+              + received.counts().failures()
+              + " records; lower ratePerSecond or add consumers");
     }
   }
 

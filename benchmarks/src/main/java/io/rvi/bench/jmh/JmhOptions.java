@@ -408,7 +408,7 @@ final class JmhOptions extends CommandLineOptions {
     LISTS.keySet().stream()
         .filter(list -> name.equals(LISTS.get(list)))
         .flatMap(list -> super.getParameter(list).orElse(List.of()).stream())
-        .forEach(joined -> values.addAll(LatencyByReplicas.split(joined)));
+        .forEach(joined -> values.addAll(ForkCells.split(joined)));
     return values;
   }
 
@@ -416,7 +416,7 @@ final class JmhOptions extends CommandLineOptions {
   public Optional<Collection<String>> getParameter(String name) {
     String joined = LISTS.get(name);
     if (joined != null && getParameter(joined).hasValue()) {
-      return Optional.of(List.of(String.join(LatencyByReplicas.AND, getParameter(joined).get())));
+      return Optional.of(List.of(String.join(ForkCells.AND, getParameter(joined).get())));
     }
     List<String> values = configured.get(name);
     return values == null ? super.getParameter(name) : Optional.of(values);

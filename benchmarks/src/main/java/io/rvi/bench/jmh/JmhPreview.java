@@ -139,7 +139,7 @@ final class JmhPreview {
 
   private static boolean carriesP99(Combination one, int seconds) {
     int rate = one.number("ratePerSecond");
-    int rounds = LatencyByReplicas.rounds(rate, seconds);
+    int rounds = InterleavedPlan.rounds(rate, seconds);
     // A slice holds a whole number of appends.
     long perFork = (long) rate * seconds / rounds * rounds;
     return SampleSize.carries(0.99, perFork * Math.max(one.forks(), CitingRule.MEASUREMENTS_MIN));

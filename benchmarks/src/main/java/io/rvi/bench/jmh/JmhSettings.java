@@ -322,7 +322,7 @@ final class JmhSettings {
   }
 
   private List<String> stored(String name, Collection<String> texts) {
-    return texts.stream().map(text -> shared.value(name, text)).toList();
+    return texts.stream().map(text -> shared.standIns().value(name, text)).toList();
   }
 
   private static Assignment assignment(String name, String text, boolean isGiven) {

@@ -72,8 +72,8 @@ public class LogUnderTest {
       throw new IllegalArgumentException(
           "warmUpMaxSeconds must be 0 or more, not " + warmUpMaxSeconds);
     }
-    cell = params.cell(false);
-    lab = Lab.open(params.base(), params.testbed());
+    cell = params.cell();
+    lab = params.openLab();
     try {
       cluster =
           lab.start(

@@ -1,26 +1,14 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.experiment.PacedFloor;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.experiment.internal.marks.MissedRate;
-import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.experiments.jmh.TrialScores;
-import io.rvi.bench.internal.stored.plan.Loads;
-import io.rvi.bench.internal.trial.Baselines;
-import io.rvi.bench.lab.Lab;
-import io.rvi.bench.load.LoadResult;
-import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.SettingType;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -34,8 +22,6 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures latency at a fixed request rate that does not drop when the log is slow.
@@ -87,78 +73,22 @@ import org.slf4j.LoggerFactory;
 @Threads(1)
 @Timeout(time = 3, timeUnit = TimeUnit.DAYS) // One iteration includes the warm-up and the load.
 public class OpenLoopLatency {
-  private static final Logger LOG = LoggerFactory.getLogger(OpenLoopLatency.class);
-  private static final double NS_PER_MS = 1e6;
-  private static final double P50 = 0.5;
-  private static final double P99 = 0.99;
-
   /** Runs one trial on a fresh cluster, and throws if it failed. */
   @Benchmark
-  @SuppressWarnings("try") // The lab creates and removes the baseline's directory.
-  public LoadFinding trial(ClusterParams params, Load shape) throws Exception {
-    Cell cell = params.cell(false);
-    try (Lab unused = Lab.open(params.base(), params.testbed())) {
-      Optional<LoadResult> baselineBefore = shape.baseline(cell, params);
-      CellFinding finding =
-          new TrialRun(params.testbed(), params.base(), shape.rawDir).of(cell, shape.shape());
-      LoadFinding load = Objects.requireNonNull(finding.load());
-      JmhAudit.reportDropouts(Objects.requireNonNull(load.audit()).dropouts());
-      requireFigures(load);
-      JmhWarmUp.report(Objects.requireNonNull(load.warmUp()));
+  public LoadFinding trial(ClusterParams cluster, Load load, WarmUpParams warmUp, TrialRun run)
+      throws Exception {
+    Shape shape = load.shape(warmUp.limits());
+    Duration baselineTime = Duration.ofSeconds(load.floorSeconds);
+    try (PacedBaseline baseline = new PacedBaseline(cluster, shape, baselineTime)) {
+      baseline.measureBefore();
+      CellFinding finding = run.of(cluster, cluster.cell(), shape);
+      LoadFinding measured = Objects.requireNonNull(finding.load());
+      JmhAudit.reportDropouts(Objects.requireNonNull(measured.audit()).dropouts());
+      JmhAudit.requireFigures(measured);
+      JmhWarmUp.report(Objects.requireNonNull(measured.warmUp()));
       TrialFigures.report(TrialScores.of(finding));
-      if (baselineBefore.isPresent()) {
-        shape
-            .baseline(cell, params)
-            .ifPresent(after -> report(new PacedFloor(baselineBefore.get(), after), load));
-      }
-      return load;
-    }
-  }
-
-  /**
-   * Rejects a trial whose results would understate its latency.
-   *
-   * @throws IllegalStateException if the backend refused appends, the target rate was missed, so
-   *     many operations failed that a percentile would be infinite, or the consumers fell behind
-   */
-  static void requireFigures(LoadFinding load) {
-    LoadFinding.Refusal refusal = load.refusal();
-    if (refusal != null) {
-      throw new IllegalStateException("the backend refused appends: " + refusal.message());
-    }
-    Optional<Warning> missed = MissedRate.warning(List.of(load));
-    if (missed.isPresent()) {
-      throw new IllegalStateException(missed.get().text() + "; lower ratePerSecond");
-    }
-    for (Percentile percentile : List.of(load.p50(), load.p99(), load.p999())) {
-      if (percentile.carried() && percentile.atLeast()) {
-        throw new IllegalStateException(
-            "the quantile "
-                + percentile.quantile()
-                + " is "
-                + percentile.text()
-                + ": appends failed");
-      }
-    }
-    LoadFinding received = load.endToEnd();
-    if (received != null
-        && (received.saturated() || (received.p99().carried() && received.p99().atLeast()))) {
-      throw new IllegalStateException(
-          "the consumers fell behind and never received "
-              + received.counts().failures()
-              + " records; lower ratePerSecond or add consumers");
-    }
-  }
-
-  private static void report(PacedFloor baseline, LoadFinding load) {
-    if (baseline.carries(P50)) {
-      TrialFigures.report("floor.p50", baseline.ns(P50) / NS_PER_MS, "ms");
-    }
-    if (baseline.carries(P99)) {
-      TrialFigures.report("floor.p99", baseline.ns(P99) / NS_PER_MS, "ms");
-      if (load.p99().carried()) {
-        TrialFigures.report("p99.ratio", load.p99().valueNs() / baseline.ns(P99), "x");
-      }
+      baseline.measureAfter(measured);
+      return measured;
     }
   }
 
@@ -180,14 +110,6 @@ public class OpenLoopLatency {
     @Param("constant")
     public String arrivals = "";
 
-    /**
-     * Warm-up time in seconds. With -1, the warm-up lasts until the cluster reaches a steady state,
-     * but at most eight minutes. After a warm-up of fixed length, the load runs unmeasured for the
-     * same length again.
-     */
-    @Param("" + JmhWarmUp.AUTOMATIC)
-    public int warmUpSeconds;
-
     /** Seconds of measurement. The defaults give just enough samples for a p99.9. */
     @Param("120")
     public int seconds;
@@ -196,34 +118,7 @@ public class OpenLoopLatency {
     @Param("12")
     public int floorSeconds;
 
-    /** The directory for the raw measurement files, with one subdirectory per trial. */
-    @Param("rvi-raw")
-    public String rawDir = "";
-
-    /**
-     * Measures the baseline at the target rate. Returns empty if the baseline is disabled, does not
-     * apply to this workload, or fails with an I/O error.
-     */
-    Optional<LoadResult> baseline(Cell cell, ClusterParams params) throws InterruptedException {
-      if (floorSeconds == 0
-          || ratePerSecond > Loads.RECORDED_RATE_MAX
-          || !operation.equals("append")
-          || !arrivals.equals("constant")
-          || !layout().equals(Workload.Layout.SINGLE)) {
-        return Optional.empty();
-      }
-      try {
-        Duration measured = Duration.ofSeconds(floorSeconds);
-        return Optional.of(
-            new Baselines(params.testbed(), params.base()).paced(cell, ratePerSecond, measured));
-      } catch (IOException e) {
-        LOG.warn("the baseline of {} could not be measured: {}", cell.name(), e.getMessage());
-        return Optional.empty();
-      }
-    }
-
-    Shape shape() {
-      WarmUpLimits limits = JmhWarmUp.limits(warmUpSeconds);
+    Shape shape(WarmUpLimits limits) {
       return Shape.builder(ratePerSecond)
           .warmUp(limits.min())
           .measured(Duration.ofSeconds(seconds))

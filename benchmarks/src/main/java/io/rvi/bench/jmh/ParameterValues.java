@@ -51,10 +51,10 @@ final class ParameterValues {
       case "warmUpSeconds" -> value.atLeast(JmhWarmUp.AUTOMATIC, time("s"));
       case "resumeMaxMs" -> value.atLeast(1, time("ms"));
       case "flush" ->
-          LatencyByReplicas.split(text).stream()
+          ForkCells.split(text).stream()
               .map(new KeyNames.Match(name, value.flush(), "")::normalize)
               .distinct()
-              .collect(Collectors.joining(LatencyByReplicas.AND));
+              .collect(Collectors.joining(ForkCells.AND));
       case "topology" -> value.oneOf(Topology.class).normalize(text);
       case "operation" -> value.oneOf(Workload.Kind.class).normalize(text);
       case "arrivals" -> value.oneOf(Workload.Rhythm.class).normalize(text);
@@ -93,7 +93,7 @@ final class ParameterValues {
     }
 
     Setting<Flush> flush() {
-      return new Reading(name, text, LatencyByReplicas.split(example).get(0)).oneOf(Flush.class);
+      return new Reading(name, text, ForkCells.split(example).get(0)).oneOf(Flush.class);
     }
 
     String size(int min) {

@@ -157,12 +157,12 @@ final class Preflight {
             .getParameter(Combination.DEPLOYMENTS)
             .orElse(List.of(hasFlush ? FlushChoices.EVERY : FlushChoices.RECOMMENDED))
             .stream()
-            .flatMap(text -> LatencyByReplicas.split(text).stream())
+            .flatMap(text -> ForkCells.split(text).stream())
             .map(text -> text.strip().toLowerCase(Locale.ROOT))
             .toList();
     List<String> designs =
         values(Combination.FLUSH).stream()
-            .flatMap(text -> LatencyByReplicas.split(text).stream())
+            .flatMap(text -> ForkCells.split(text).stream())
             .flatMap(flush -> values("backend").stream().map(backend -> backend + "/" + flush))
             .toList();
     choices.forEach(
@@ -171,7 +171,7 @@ final class Preflight {
                 .ifPresent(why -> problems.add("-p deployments: " + why)));
     options.narrow(
         Combination.DEPLOYMENTS,
-        List.of(String.join(LatencyByReplicas.AND, FlushChoices.completed(choices, hasFlush))));
+        List.of(String.join(ForkCells.AND, FlushChoices.completed(choices, hasFlush))));
   }
 
   private void embedIfNeeded() {
@@ -182,7 +182,7 @@ final class Preflight {
         Stream.of("backend", Combination.BACKENDS)
             .filter(defaults::containsKey)
             .flatMap(name -> values(name).stream())
-            .flatMap(list -> LatencyByReplicas.split(list).stream())
+            .flatMap(list -> ForkCells.split(list).stream())
             .toList();
     BackendSupport.whyEmbedded(
             Lab.backends().stream().filter(one -> names.contains(one.name())).toList(),
@@ -203,7 +203,7 @@ final class Preflight {
   private void checkFlushLists() {
     if (!isPaired()
         && options.getParameter(Combination.FLUSH).orElse(List.of()).stream()
-            .anyMatch(text -> LatencyByReplicas.split(text).size() > 1)) {
+            .anyMatch(text -> ForkCells.split(text).size() > 1)) {
       problems.add(
           "-p flush: only LatencyByReplicas measures classes together; separate them with commas");
     }
@@ -212,7 +212,7 @@ final class Preflight {
   private void checkClusters() {
     List<Flush> flushes =
         values(Combination.FLUSH).stream()
-            .flatMap(text -> LatencyByReplicas.split(text).stream())
+            .flatMap(text -> ForkCells.split(text).stream())
             .map(CommonSettings.FLUSH::parse)
             .toList();
     for (String name : values("backend")) {

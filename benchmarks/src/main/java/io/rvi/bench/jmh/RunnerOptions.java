@@ -33,6 +33,8 @@ final class RunnerOptions extends OptionsBuilder {
 
   @Override
   public List<ProfilerConfig> getProfilers() {
-    return super.getProfilers().stream().map(one -> ForkFiles.with(shared, one)).toList();
+    return super.getProfilers().stream()
+        .map(one -> ForkFiles.with(shared.standIns(), one))
+        .toList();
   }
 }

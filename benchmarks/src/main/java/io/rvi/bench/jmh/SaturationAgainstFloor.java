@@ -3,8 +3,6 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.SaturationTrial;
-import io.rvi.bench.internal.trial.BaselineTrials;
-import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
@@ -56,6 +54,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(5)
 @Threads(1)
 @Timeout(time = 1, timeUnit = TimeUnit.HOURS) // One iteration includes the whole warm-up.
+@State(Scope.Benchmark)
 public class SaturationAgainstFloor {
 
   /** The deadline is short because ISR keeps every record for twice that time. */
@@ -68,27 +67,29 @@ public class SaturationAgainstFloor {
           CommonSettings.REQUEST_DEADLINE.key(),
           "2s");
 
+  /** The number of appends in flight. */
+  @Param("512")
+  public int depth;
+
+  /**
+   * Duration of each of the three measurements, in seconds. The default is short so that writes do
+   * not start to block on disk write-back.
+   */
+  @Param("3")
+  public int seconds;
+
   /** Measures the baseline, then the cluster, then the baseline again. */
   @Benchmark
-  public SaturationTrial trial(ClusterParams params, Load load) throws Exception {
-    try (Lab lab = Lab.open(params.base(), params.testbed())) {
-      SaturationTrial result =
-          new BaselineTrials(
-                  lab,
-                  params.base(),
-                  withRetention(params.cell(false)),
-                  JmhWarmUp.limits(load.warmUpSeconds),
-                  JmhWarmUp::report)
-              .saturation(load.depth, Duration.ofSeconds(load.seconds));
-      TrialFigures.report("rate", result.cell(), "records/s");
-      TrialFigures.report("floor.rate", result.floor(), "records/s");
-      TrialFigures.report("rate.ratio", result.ratio(), "x");
-      TrialFigures.count("floor.batch", result.batchRecords(), "records");
-      return result;
-    } catch (LostRecordsException e) {
-      ForkFiles.noteLoss(params.cell(false).name());
-      throw e;
-    }
+  public SaturationTrial trial(ClusterParams cluster, WarmUpParams warmUp) throws Exception {
+    Cell cell = withRetention(cluster.cell());
+    Duration length = Duration.ofSeconds(seconds);
+    SaturationTrial result =
+        BaselineRun.of(cluster, cell, warmUp, trials -> trials.saturation(depth, length));
+    TrialFigures.report("rate", result.cell(), "records/s");
+    TrialFigures.report("floor.rate", result.floor(), "records/s");
+    TrialFigures.report("rate.ratio", result.ratio(), "x");
+    TrialFigures.count("floor.batch", result.batchRecords(), "records");
+    return result;
   }
 
   /** Adds the default retention to a cell. The user's own settings win. */
@@ -106,27 +107,5 @@ public class SaturationAgainstFloor {
         cell.topology(),
         settings,
         cell.crashes());
-  }
-
-  /** The load on the cluster and the baseline. */
-  @State(Scope.Benchmark)
-  public static class Load {
-    /** The number of appends in flight. */
-    @Param("512")
-    public int depth;
-
-    /**
-     * Warm-up time in seconds. With -1, the warm-up lasts until the cluster reaches a steady state,
-     * but at most eight minutes.
-     */
-    @Param("" + JmhWarmUp.AUTOMATIC)
-    public int warmUpSeconds;
-
-    /**
-     * Duration of each of the three measurements, in seconds. The default is short so that writes
-     * do not start to block on disk write-back.
-     */
-    @Param("3")
-    public int seconds;
   }
 }

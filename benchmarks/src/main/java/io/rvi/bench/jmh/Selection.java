@@ -199,7 +199,7 @@ final class Selection {
     String joined = JmhOptions.LISTS.get(name);
     parameters.merge(
         joined == null ? name : joined,
-        joined == null ? values : LatencyByReplicas.split(values.get(0)),
+        joined == null ? values : ForkCells.split(values.get(0)),
         (some, more) -> Stream.concat(some.stream(), more.stream()).distinct().toList());
   }
 

@@ -20,10 +20,8 @@ import org.openjdk.jmh.results.RunResult;
 /**
  * Converts JMH's parameters and results to the form that every file holds, which has only {@link
  * Shareable} values. The values that a command compares stay apart by their positions in its list.
- *
- * @param standIns the stored form of each value that has one, by parameter and value
  */
-record SharedResults(Map<String, Map<String, String>> standIns) implements Serializable {
+record SharedResults(StandIns standIns) implements Serializable {
   /** Matches the JVM flags that forks inherit from {@code ./rvi}, and that affect no figure. */
   private static final Pattern LAUNCHER_FLAG =
       Pattern.compile("-Drvi\\.(columns|launcher|published)=");
@@ -44,7 +42,7 @@ record SharedResults(Map<String, Map<String, String>> standIns) implements Seria
       }
       standIns.put(name, stored);
     }
-    return new SharedResults(standIns);
+    return new SharedResults(new StandIns(standIns));
   }
 
   private static String settings(String text, String hidden) {
@@ -69,17 +67,12 @@ record SharedResults(Map<String, Map<String, String>> standIns) implements Seria
     return true;
   }
 
-  /** Returns the stored form of a parameter's value. */
-  String value(String name, String value) {
-    return standIns.getOrDefault(name, Map.of()).getOrDefault(value, value);
-  }
-
   List<Combination> combinations(List<Combination> all) {
     return all.stream()
         .map(
             one -> {
               Map<String, String> params = new TreeMap<>(one.params());
-              params.replaceAll(this::value);
+              params.replaceAll(standIns::value);
               return new Combination(one.benchmark(), params, one.cells(), one.forks());
             })
         .toList();
@@ -92,7 +85,9 @@ record SharedResults(Map<String, Map<String, String>> standIns) implements Seria
             .map(Shareable::jvmFlag)
             .toList();
     Map<String, String> values = new TreeMap<>();
-    given.getParamsKeys().forEach(name -> values.put(name, value(name, given.getParam(name))));
+    given
+        .getParamsKeys()
+        .forEach(name -> values.put(name, standIns.value(name, given.getParam(name))));
     return ParamsCopy.of(given, values, "java", flags);
   }
 

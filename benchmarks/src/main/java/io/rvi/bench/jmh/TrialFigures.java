@@ -64,6 +64,16 @@ public final class TrialFigures implements InternalProfiler {
         });
   }
 
+  /** Reports a time in milliseconds. */
+  static void millis(String name, double ns) {
+    report(name, ns / 1e6, "ms");
+  }
+
+  /** Reports a time in microseconds. */
+  static void micros(String name, double ns) {
+    report(name, ns / 1e3, "us");
+  }
+
   /** Like {@link #report}, but for a non-negative count. */
   static void count(String name, long count, String unit) {
     report(name, (double) count, unit);

@@ -21,41 +21,33 @@ import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.internal.trial.ProcessEnd;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
 
-/** Runs one cell of an experiment on a fresh cluster, using the same code as {@code rvi run}. */
-final class TrialRun {
-  private final Testbed testbed;
-  private final Path base;
-  private final String rawDir;
-
-  /**
-   * Creates a runner.
-   *
-   * @param base the parent of the clusters' data directories
-   * @param rawDir the directory for the raw measurement files, with one subdirectory per trial
-   */
-  TrialRun(Testbed testbed, Path base, String rawDir) {
-    this.testbed = testbed;
-    this.base = base;
-    this.rawDir = rawDir;
-  }
+/** Runs the trials of an experiment on fresh clusters, using the same code as {@code rvi run}. */
+@State(Scope.Benchmark)
+public class TrialRun {
+  /** The directory for the raw measurement files, with one subdirectory per trial. */
+  @Param("rvi-raw")
+  public String rawDir = "";
 
   /**
    * Runs a cell and returns its complete results.
    *
    * @throws IllegalStateException if any part of the trial failed
    */
-  CellFinding of(Cell cell, Shape shape) throws IOException, InterruptedException, StartException {
+  CellFinding of(LabParams params, Cell cell, Shape shape)
+      throws IOException, InterruptedException, StartException {
     Step.CellStep step = new Step.CellStep(cell, 0);
     Plan plan = Planner.plan(Plan.builder(step.name()).shape(shape).cells(List.of(cell)));
-    return run(plan, Trial.of(plan, step, 1), cell.name(), JvmSpec.DEFAULT).cells().get(0);
+    return run(params, plan, Trial.of(plan, step, 1), cell.name(), JvmSpec.DEFAULT).cells().get(0);
   }
 
   /**
@@ -63,8 +55,9 @@ final class TrialRun {
    *
    * @throws IllegalStateException if any cell failed
    */
-  Findings of(Plan plan, JvmSpec nodes) throws IOException, StartException, InterruptedException {
-    return run(plan, Trial.of(plan), "", nodes);
+  Findings of(LabParams params, Plan plan, JvmSpec nodes)
+      throws IOException, StartException, InterruptedException {
+    return run(params, plan, Trial.of(plan), "", nodes);
   }
 
   /**
@@ -72,15 +65,16 @@ final class TrialRun {
    * cell runs. It is empty if a whole plan runs, and each of the plan's steps then gets its own
    * subdirectory.
    */
-  private Findings run(Plan plan, List<Trial> trials, String onlyCell, JvmSpec nodes)
+  private Findings run(
+      LabParams params, Plan plan, List<Trial> trials, String onlyCell, JvmSpec nodes)
       throws IOException, StartException, InterruptedException {
     Path raw = Files.createDirectories(Path.of(rawDir).toAbsolutePath());
     Path directory = Files.createTempDirectory(raw, plan.name() + "-");
-    try (Lab lab = ForkFiles.openLab(base, testbed)) {
+    try (Lab lab = ForkFiles.openLab(params)) {
       TrialRunner runner =
           new TrialRunner(
               lab,
-              base,
+              params.base(),
               spec -> spec.withJvm(nodes),
               (step, name) ->
                   Files.createDirectories(directory.resolve(onlyCell.isEmpty() ? step.name() : ""))
@@ -108,9 +102,7 @@ final class TrialRun {
       Findings findings = runner.findings();
       Files.writeString(
           directory.resolve(TrialScores.PLAN), StoredSettings.inJson(RunFiles.write(plan)));
-      Files.writeString(
-          directory.resolve(TrialScores.FINDINGS),
-          LocalPaths.redact(RunFiles.writeCompact(findings)));
+      store(findings, directory);
       ForkFiles.keep(directory, onlyCell);
       requireSuccess(findings.cells());
       findings.floors().stream()
@@ -125,12 +117,16 @@ final class TrialRun {
   private static void keepUnfinished(TrialRunner runner, Path directory) {
     try {
       Findings findings = runner.interrupt(line -> System.out.printf("%n# %s%n", line)).findings();
-      Files.writeString(
-          directory.resolve(TrialScores.FINDINGS),
-          LocalPaths.redact(RunFiles.writeCompact(findings)));
+      store(findings, directory);
     } catch (IOException e) {
       System.out.printf("%n# could not store the unfinished loads: %s%n", e.getMessage());
     }
+  }
+
+  private static void store(Findings findings, Path directory) throws IOException {
+    Files.writeString(
+        directory.resolve(TrialScores.FINDINGS),
+        LocalPaths.redact(RunFiles.writeCompact(findings)));
   }
 
   private static boolean losesRecords(CellFinding finding) {

@@ -1,8 +1,7 @@
 /**
- * The JMH benchmarks, one class per question, and the command line that runs them. JMH manages
- * forks and parameters. Each fork starts a fresh cluster and counts as one statistical sample.
- * Start with {@link io.rvi.bench.jmh.AppendLatency} for a benchmark, or with {@link
- * io.rvi.bench.jmh.JmhCommand} for the command line.
+ * The JMH benchmarks, one class per question, and what their forks run. JMH manages forks and
+ * parameters. Each fork starts a fresh cluster and counts as one statistical sample. Start with
+ * {@link io.rvi.bench.jmh.AppendLatency}.
  *
  * <p>JMH's primary score comes from a closed loop. A closed loop is suitable for measuring maximum
  * throughput and the cost of a single operation, but it understates latency under load. Latency

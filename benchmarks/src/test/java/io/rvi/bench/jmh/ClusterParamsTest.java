@@ -18,7 +18,7 @@ final class ClusterParamsTest {
     HostSpec second = first.at("ann@bravo");
 
     assertThatIOException()
-        .isThrownBy(() -> ClusterParams.requireConnected(List.of(first, second), Set.of(second)))
+        .isThrownBy(() -> LabParams.requireConnected(List.of(first, second), Set.of(second)))
         .withMessage("cannot use host2; run rvi doctor for the cause")
         .withNoCause();
   }

@@ -22,18 +22,18 @@ final class FailoverTest {
     params.topology = "embedded";
     params.settings = "failureDetection=100ms";
     params.dataDir = directory.toString();
-    Failover.UnderLoad under = new Failover.UnderLoad();
-    under.ratePerSecond = 100;
-    under.resumeMaxMs = 30_000;
+    Failover benchmark = new Failover();
+    benchmark.ratePerSecond = 100;
+    benchmark.resumeMaxMs = 30_000;
 
-    under.start(params);
+    benchmark.start(params);
     try {
-      OutageFinding.Setup setup = Objects.requireNonNull(new Failover().event(under).setup());
+      OutageFinding.Setup setup = Objects.requireNonNull(benchmark.event().setup());
 
       assertThat(setup.phaseNs()).isPositive();
       assertThat(setup.timerMs()).isEqualTo(100);
     } finally {
-      under.stop();
+      benchmark.stop();
     }
     assertThat(directory).isDirectoryNotContaining("glob:**.history");
   }

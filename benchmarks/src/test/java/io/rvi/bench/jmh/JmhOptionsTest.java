@@ -404,6 +404,6 @@ final class JmhOptionsTest {
     params.flush = "none";
     params.topology = "embedded";
     params.settings = options.getParameter("settings").get().iterator().next();
-    return params.cell(false).settings();
+    return params.cell().settings();
   }
 }

@@ -69,7 +69,7 @@ final class JmhSetupTest {
     List<Cell> cells =
         combinations(options("LatencyByReplicas -p topology=embedded")).get(0).cells();
 
-    Plan plan = LatencyByReplicas.plan(cells, rate, JmhWarmUp.AUTOMATIC, seconds, 1);
+    Plan plan = InterleavedPlan.of(cells, rate, JmhWarmUp.AUTOMATIC, seconds, 1);
 
     assertThat(Pairing.applies(plan) && Pairing.isInOneJvm(plan)).isTrue();
     assertThat(run)

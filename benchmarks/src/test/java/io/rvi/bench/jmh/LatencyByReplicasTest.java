@@ -22,10 +22,13 @@ final class LatencyByReplicasTest {
     loads.flush = "none";
     loads.topology = "processes";
     loads.dataDir = temp.resolve("lab").toString();
-    loads.rawDir = temp.resolve("raw").toString();
+
     loads.ratePerSecond = 5;
     loads.seconds = 3;
-    FutureTask<Findings> trial = new FutureTask<>(() -> new LatencyByReplicas().trial(loads));
+    TrialRun run = new TrialRun();
+    run.rawDir = temp.resolve("raw").toString();
+    FutureTask<Findings> trial =
+        new FutureTask<>(() -> new LatencyByReplicas().trial(loads, new WarmUpParams(), run));
     new Thread(trial, "trial").start();
 
     Waits.until("a node with lower thresholds", () -> hasNodeWithLowerThresholds(temp));

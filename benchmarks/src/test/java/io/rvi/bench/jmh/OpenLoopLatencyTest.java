@@ -96,7 +96,7 @@ final class OpenLoopLatencyTest {
             null,
             null);
 
-    assertThatThrownBy(() -> OpenLoopLatency.requireFigures(load)).hasMessageContaining(why);
+    assertThatThrownBy(() -> JmhAudit.requireFigures(load)).hasMessageContaining(why);
   }
 
   @Test
@@ -109,7 +109,7 @@ final class OpenLoopLatencyTest {
                 null, null, null, null, null, null, null, null)
             .stoppedBy(new LoadFinding.Refusal(ErrorCode.STORAGE, "the disk is full", false));
 
-    assertThatThrownBy(() -> OpenLoopLatency.requireFigures(load))
+    assertThatThrownBy(() -> JmhAudit.requireFigures(load))
         .hasMessage("the backend refused appends: the disk is full");
   }
 

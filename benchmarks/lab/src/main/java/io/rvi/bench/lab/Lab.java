@@ -1,6 +1,5 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.ImpliedTestbed;
 import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.RunDirectory;
 import io.rvi.bench.lab.internal.Testbed;
@@ -62,7 +61,7 @@ public final class Lab implements AutoCloseable {
    * @throws StartException if the base directory is not writable
    */
   public static Lab open(Path base) throws StartException {
-    return open(base, ImpliedTestbed.get());
+    return open(base, Testbed.LOCAL);
   }
 
   /** Opens a lab for the harness's own commands, which may use other hosts or a simulated disk. */

@@ -1,0 +1,87 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.PacedFloor;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.trial.Baselines;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Measures the baseline at the rate of an open loop, before and after that loop. */
+final class PacedBaseline implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PacedBaseline.class);
+  private static final double P50 = 0.5;
+  private static final double P99 = 0.99;
+
+  private final ClusterParams params;
+  private final Shape shape;
+  private final Duration length;
+
+  /** Creates and removes the baseline's directory. */
+  private final Lab lab;
+
+  private Optional<LoadResult> before = Optional.empty();
+
+  /** Prepares a baseline. With a length of zero, nothing is measured. */
+  PacedBaseline(ClusterParams params, Shape shape, Duration length) throws StartException {
+    this.params = params;
+    this.shape = shape;
+    this.length = length;
+    lab = params.openLab();
+  }
+
+  void measureBefore() throws InterruptedException {
+    before = measure();
+  }
+
+  /** Measures the baseline again, and reports it beside the load if both measurements succeeded. */
+  void measureAfter(LoadFinding load) throws InterruptedException {
+    if (before.isPresent()) {
+      measure().ifPresent(after -> report(new PacedFloor(before.orElseThrow(), after), load));
+    }
+  }
+
+  /** Returns empty if the baseline is disabled, does not apply, or fails with an I/O error. */
+  private Optional<LoadResult> measure() throws InterruptedException {
+    if (length.isZero()
+        || shape.ratePerSecond() > Loads.RECORDED_RATE_MAX
+        || !Loads.workload(shape).equals(Workload.APPENDS)) {
+      return Optional.empty();
+    }
+    Cell cell = params.cell();
+    try {
+      return Optional.of(
+          new Baselines(params.testbed(), params.base())
+              .paced(cell, shape.ratePerSecond(), length));
+    } catch (IOException e) {
+      LOG.warn("the baseline of {} could not be measured: {}", cell.name(), e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private static void report(PacedFloor baseline, LoadFinding load) {
+    if (baseline.carries(P50)) {
+      TrialFigures.millis("floor.p50", baseline.ns(P50));
+    }
+    if (baseline.carries(P99)) {
+      TrialFigures.millis("floor.p99", baseline.ns(P99));
+      if (load.p99().carried()) {
+        TrialFigures.report("p99.ratio", load.p99().valueNs() / baseline.ns(P99), "x");
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    lab.close();
+  }
+}
