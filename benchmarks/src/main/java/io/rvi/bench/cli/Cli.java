@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.jmh.JmhCommand.Purpose;
 import io.rvi.spi.BackendCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -56,12 +57,13 @@ final class Cli {
     // arguments on unparsed.
     try {
       if (first.equals(JMH)) {
-        return withExamples(JMH, rest, new JmhLauncher(context).run(rest));
+        return withExamples(JMH, rest, new JmhLauncher(context).run(Purpose.BUNDLE, rest));
       }
       if (first.equals(PLAN) && PlanCommand.namesBenchmark(rest) && !asksForHelp(rest)) {
         // The word jmh is optional here. As a pattern, it would select every benchmark.
         return new JmhLauncher(context)
-            .plan(
+            .run(
+                Purpose.PLAN,
                 rest.stream()
                     .filter(word -> !word.equals(VERBOSE))
                     .dropWhile(JMH::equals)

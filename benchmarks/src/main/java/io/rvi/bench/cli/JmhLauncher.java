@@ -6,6 +6,7 @@ import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.bench.jmh.JmhCommand;
+import io.rvi.bench.jmh.JmhCommand.Purpose;
 import io.rvi.bench.result.BundleException;
 import java.io.IOException;
 import java.util.List;
@@ -23,28 +24,22 @@ public final class JmhLauncher {
     Terminal terminal = Terminal.ofProcess("", System.getenv().getOrDefault("NO_COLOR", ""));
     String jar = "java -jar " + ShellWords.quoted(System.getProperty("java.class.path"));
     try {
-      return terminal.finish(new JmhCommand(terminal, jar).run(options, System.getenv()));
+      return terminal.finish(
+          new JmhCommand(Purpose.PLAIN, terminal, System.getenv(), jar, VersionProvider.version())
+              .run(options));
     } catch (ConfigException e) {
       return new ErrorReporter(terminal).report(e, false);
     }
   }
 
-  int run(List<String> options) {
-    return launch(options, false);
-  }
-
-  int plan(List<String> options) {
-    return launch(options, true);
-  }
-
-  private int launch(List<String> options, boolean onlyPlans) {
+  int run(Purpose purpose, List<String> options) {
     Terminal terminal = context.terminal();
     try {
 
-      JmhCommand command = new JmhCommand(terminal, ShellCommand.of(List.of()));
-      return onlyPlans
-          ? command.plan(options, context.environment(), VersionProvider.version())
-          : command.runWithBundle(options, context.environment(), VersionProvider.version());
+      String launcher = ShellCommand.of(List.of());
+      return new JmhCommand(
+              purpose, terminal, context.environment(), launcher, VersionProvider.version())
+          .run(options);
     } catch (BundleException e) {
       return new ErrorReporter(terminal).report(e, false);
     } catch (IOException e) {

@@ -6,7 +6,8 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.result.Json;
+import io.rvi.spi.Setting;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.Serializable;
@@ -16,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -24,14 +26,16 @@ import org.openjdk.jmh.profile.InternalProfiler;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Passes four paths to a fork: the list of SSH hosts, the bundle, the class data sharing archive,
  * and the file for reporting lost records. The paths cannot be JMH parameters, because they differ
  * between runs of the same command, and tools use the parameters to identify a series of results.
- * The paths and the simulated fsync delay are passed as the options of this profiler instead. JMH
- * sends profiler options to forks but leaves them out of its results. The {@link StandIns} follow
- * them there, because a bundle finds a combination's files by its stored parameters.
+ * The paths, and the keys that no benchmark declares, such as {@code fsyncDelay}, are passed as the
+ * options of this profiler instead. JMH sends profiler options to forks but leaves them out of its
+ * results. The {@link StandIns} follow them there, because a bundle finds a combination's files by
+ * its stored parameters.
  */
 public final class ForkFiles implements InternalProfiler {
   private static final String SEPARATOR = "\n";
@@ -54,35 +58,51 @@ public final class ForkFiles implements InternalProfiler {
    *
    * @param raw the bundle's directory for raw files
    * @param losses the file in which {@link #noteLoss} reports lost records
-   * @param fsyncDelay the delay of the disk that the fork simulates
+   * @param keys the values of a run's keys that apply to every fork
    */
-  record Places(String hosts, String raw, String classes, String losses, String fsyncDelay)
+  record Places(String hosts, String raw, String classes, String losses, Map<String, String> keys)
       implements Serializable {
-    static final Places NONE = new Places("", "", "", "", FsyncDelay.KEY.defaultText());
+    static final Places NONE = new Places("", "", "", "", Map.of());
 
     Places withHosts(String file) {
-      return new Places(file, raw, classes, losses, fsyncDelay);
+      return new Places(file, raw, classes, losses, keys);
     }
 
     Places withRaw(Path directory) {
-      return new Places(hosts, directory.toString(), classes, losses, fsyncDelay);
+      return new Places(hosts, directory.toString(), classes, losses, keys);
     }
 
     Places withClasses(Path archive) {
-      return new Places(hosts, raw, archive.toString(), losses, fsyncDelay);
+      return new Places(hosts, raw, archive.toString(), losses, keys);
     }
 
     Places withLosses(Path file) {
-      return new Places(hosts, raw, classes, file.toString(), fsyncDelay);
+      return new Places(hosts, raw, classes, file.toString(), keys);
     }
 
-    Places withFsyncDelay(String delay) {
-      return new Places(hosts, raw, classes, losses, delay);
+    Places withKeys(Map<String, String> values) {
+      return new Places(hosts, raw, classes, losses, values);
+    }
+
+    String value(Setting<String> key) {
+      return keys.getOrDefault(key.key(), key.defaultText());
     }
 
     /** Encodes this record as the profiler's option string. */
     String text() {
-      return String.join(SEPARATOR, hosts, raw, classes, losses, fsyncDelay);
+      ObjectNode values = Json.object();
+      keys.forEach(values::put);
+      return String.join(SEPARATOR, hosts, raw, classes, losses, values.toString());
+    }
+
+    /** Decodes an option string that begins with a {@link #text}. */
+    static Places parse(String text) {
+      String[] parts = text.split(SEPARATOR, -1);
+      Map<String, String> keys = new TreeMap<>();
+      Json.parse(parts[4])
+          .properties()
+          .forEach(one -> keys.put(one.getKey(), one.getValue().asString()));
+      return new Places(parts[0], parts[1], parts[2], parts[3], keys);
     }
   }
 
@@ -92,7 +112,7 @@ public final class ForkFiles implements InternalProfiler {
    */
   public ForkFiles(String options) {
     String[] paths = options.split(SEPARATOR, 6);
-    places = new Places(paths[0], paths[1], paths[2], paths[3], paths[4]);
+    places = Places.parse(options);
     standIns = paths.length > 5 ? RunFiles.read(paths[5], StandIns.class) : new StandIns(Map.of());
   }
 
@@ -104,8 +124,9 @@ public final class ForkFiles implements InternalProfiler {
         : profiler;
   }
 
-  static String fsyncDelay() {
-    return current.fsyncDelay();
+  /** Returns the command's value of a key that no benchmark declares, or the key's default. */
+  static String value(Setting<String> key) {
+    return current.value(key);
   }
 
   static String hostsFile() {

@@ -1,7 +1,6 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.cli.internal.checks.MachineCheck;
-import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.analysis.RunConditions;
 import io.rvi.bench.internal.analysis.RunReport;
@@ -47,7 +46,7 @@ final class JmhBundle {
   private final BundleWriter writer;
 
   /** Measures the machines in use, and writes the plan, the settings and the environment. */
-  JmhBundle(JmhSettings settings, Testbed testbed, @Nullable List<Assignment> input, String version)
+  JmhBundle(JmhSettings settings, Testbed testbed, String version)
       throws IOException, StartException, InterruptedException {
     planned = settings.stored();
     conditions = settings.conditions();
@@ -57,7 +56,8 @@ final class JmhBundle {
     hosts = machines.hosts();
     session = BundleSession.open(config.output(), planned.plan());
     writer = session.writer();
-    RunInputs.write(writer, planned, input, settings.parity(), machines, version);
+    RunInputs.write(
+        writer, planned, settings.input().orElse(null), settings.parity(), machines, version);
   }
 
   /** Returns the warnings that the bundle's table includes. */

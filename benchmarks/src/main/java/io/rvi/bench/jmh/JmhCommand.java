@@ -3,12 +3,9 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.config.ConfigFile;
-import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.spi.StartException;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,62 +57,50 @@ public final class JmhCommand {
                                     results).
       """;
 
+  /** What becomes of the arguments. */
+  public enum Purpose {
+    /** The benchmarks run, and print their results. */
+    PLAIN,
+    /** They also write a bundle, for which the backends' settings are compared. */
+    BUNDLE,
+    /** The arguments are checked as for {@link #BUNDLE}, but the command is only described. */
+    PLAN
+  }
+
+  private final Purpose purpose;
   private final Terminal terminal;
+  private final Map<String, String> environment;
   private final String launcher;
-  private final PrintStream out;
+  private final String version;
 
   /**
    * Creates a command. On a terminal, JMH's log is by default written to the bundle, if there is
    * one, instead of the screen.
    *
    * @param launcher how the user started rvi or the jar, for suggested commands
+   * @param version the version of rvi, which a bundle records
    */
-  public JmhCommand(Terminal terminal, String launcher) {
+  public JmhCommand(
+      Purpose purpose,
+      Terminal terminal,
+      Map<String, String> environment,
+      String launcher,
+      String version) {
+    this.purpose = purpose;
     this.terminal = terminal;
+    this.environment = environment;
     this.launcher = launcher;
-    this.out = terminal.out();
+    this.version = version;
   }
 
   /**
-   * Runs JMH and returns the exit code.
+   * Runs the command and returns its exit code.
    *
    * @throws ConfigException if the configuration file or an environment variable is invalid
    */
-  public int run(List<String> arguments, Map<String, String> environment) throws IOException {
-    return dispatch(arguments, environment, null, false);
-  }
-
-  /**
-   * Like {@link #run}, but also checks that the backends have equivalent settings, and writes a
-   * result bundle.
-   *
-   * @param version the version of rvi, which is recorded in the bundle
-   */
-  public int runWithBundle(List<String> arguments, Map<String, String> environment, String version)
-      throws IOException {
-    return dispatch(arguments, environment, version, false);
-  }
-
-  /**
-   * Checks the arguments as {@link #runWithBundle} does, but only prints how long that command
-   * takes and what can be cited of it.
-   */
-  public int plan(List<String> arguments, Map<String, String> environment, String version)
-      throws IOException {
-    return dispatch(arguments, environment, version, true);
-  }
-
-  /**
-   * Runs the command and returns its exit code. If {@code version} is null, no bundle is written.
-   */
-  private int dispatch(
-      List<String> arguments,
-      Map<String, String> environment,
-      @Nullable String version,
-      boolean onlyPlans)
-      throws IOException {
+  public int run(List<String> arguments) throws IOException {
     if (arguments.contains("--help")) {
-      out.print(USAGE + HELP + EXIT_CODES);
+      terminal.out().print(USAGE + HELP + EXIT_CODES);
       return ExitCode.FINE;
     }
     if (arguments.stream().anyMatch(argument -> argument.startsWith("-P"))) {
@@ -123,8 +108,7 @@ public final class JmhCommand {
           ExitCode.USAGE, "-P: JMH sets parameters with -p, as in -p backend=raft; -lp lists them");
     }
     List<String> forJmh = new ArrayList<>(arguments);
-    Path typed = JmhOptions.removeFile(forJmh);
-    Path file = typed == null ? null : UserPaths.expand(typed, UserPaths.home(environment));
+    Path file = JmhOptions.removeFile(forJmh);
     JmhOptions options;
     try {
       options = new JmhOptions(forJmh);
@@ -137,22 +121,23 @@ public final class JmhCommand {
     }
     if (options.shouldHelp()) {
       options.showHelp();
-      out.print(HELP);
-      out.println("Unlike JMH itself, rvi runs only LatencyByReplicas if you name no benchmark.");
+      terminal.out().print(HELP);
+      terminal.print(
+          "Unlike JMH itself, rvi runs only LatencyByReplicas if you name no benchmark.");
       return ExitCode.FINE;
     }
-    return start(options, forJmh, new Request(arguments, file, environment, version, onlyPlans));
+    TypedCommand typed =
+        new TypedCommand(launcher + (writesBundle() ? " jmh" : ""), arguments, environment);
+    return start(options, forJmh, file, typed);
   }
 
-  /** The command as the user typed it. {@code version} is null if the command writes no bundle. */
-  private record Request(
-      List<String> arguments,
-      @Nullable Path file,
-      Map<String, String> environment,
-      @Nullable String version,
-      boolean onlyPlans) {}
+  private boolean writesBundle() {
+    return purpose != Purpose.PLAIN;
+  }
 
-  private int start(JmhOptions options, List<String> forJmh, Request request) throws IOException {
+  private int start(
+      JmhOptions options, List<String> forJmh, @Nullable Path file, TypedCommand typed)
+      throws IOException {
     boolean lists =
         options.shouldList() || options.shouldListProfilers() || options.shouldListResultFormats();
     try {
@@ -169,10 +154,9 @@ public final class JmhCommand {
         Main.main(forJmh.toArray(String[]::new));
         return ExitCode.FINE;
       }
-      List<String> warnings =
-          options.configure(request.file, request.environment, request.version != null);
+      List<String> warnings = new ArrayList<>(options.configure(file, environment, writesBundle()));
       try {
-        return execute(options, selection, warnings, request);
+        return execute(Preflight.plan(options, selection, warnings::add), warnings, typed);
       } catch (ConfigException e) {
         return refuse(e);
       }
@@ -191,29 +175,23 @@ public final class JmhCommand {
     }
   }
 
-  private int execute(
-      JmhOptions options, Selection selection, List<String> ofConfiguration, Request request)
+  private int execute(PlannedCommand planned, List<String> warnings, TypedCommand typed)
       throws RunnerException, IOException, StartException, InterruptedException {
-    List<String> warnings = new ArrayList<>(ofConfiguration);
-    PlannedCommand planned = Preflight.plan(options, selection, warnings::add);
+    JmhOptions options = planned.options();
     warnings.forEach(this::warn);
     if (options.shouldListWithParams()) {
       new Runner(options).listWithParams(options);
       return ExitCode.FINE;
     }
-    boolean writesBundle = request.version != null;
-    TypedCommand typed =
-        new TypedCommand(
-            launcher + (writesBundle ? " jmh" : ""), request.arguments, request.environment);
-    JmhPreview preview = new JmhPreview(planned, typed, writesBundle);
-    if (request.onlyPlans) {
+    JmhPreview preview = new JmhPreview(planned, typed, writesBundle());
+    if (purpose == Purpose.PLAN) {
       Habits.warnings(planned).forEach(this::warn);
       JmhSettings settings = new JmhSettings(planned, null);
       settings.warnings().forEach(this::warn);
       preview.lines(settings.parity().differences().isEmpty()).forEach(terminal::print);
       return ExitCode.FINE;
     }
-    JmhPaths.check(options, selection, writesBundle, Path.of(""));
+    JmhPaths.check(options, planned.selection(), writesBundle(), Path.of(""));
     ForkJvm jvm = options.getJvm().hasValue() ? ForkJvm.of(options.getJvm().get()) : null;
     JmhPaths.checkLock();
     Preflight.install(options);
@@ -222,10 +200,7 @@ public final class JmhCommand {
     if (!options.isSilent()) {
       preview.announcement().forEach(terminal::say);
     }
-    return request.version == null
-        ? session.run()
-        : session.runWithBundle(
-            request.file == null ? null : ConfigFile.read(request.file), jvm, request.version);
+    return writesBundle() ? session.runWithBundle(jvm, version) : session.run();
   }
 
   private void warn(String warning) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.JmhParameters;
@@ -82,6 +83,7 @@ final class JmhOptions extends CommandLineOptions {
    */
   private transient List<Deviation> deviations = List.of();
 
+  private transient List<Assignment> forkKeys = List.of();
   private transient UnaryOperator<String> advice = key -> "-lp lists the parameters";
 
   JmhOptions(List<String> arguments) throws CommandLineOptionException {
@@ -99,7 +101,11 @@ final class JmhOptions extends CommandLineOptions {
 
   /** The configuration keys that {@code -p} accepts although they are not benchmark parameters. */
   static Stream<String> runKeys() {
-    return Stream.concat(Stream.of(WORKLOAD, OUTPUT, FsyncDelay.KEY.key()), HOST_KEYS.stream());
+    return Stream.of(
+            Stream.of(WORKLOAD, OUTPUT),
+            JmhParameters.FORK_KEYS.keySet().stream().map(Setting::key),
+            HOST_KEYS.stream())
+        .flatMap(keys -> keys);
   }
 
   private static String[] withDefaults(List<String> arguments) throws CommandLineOptionException {
@@ -170,7 +176,10 @@ final class JmhOptions extends CommandLineOptions {
     home = UserPaths.home(environment);
     hasFile = file != null;
     output = writesBundle ? parameters.output().toString() : "";
-    places = places.withFsyncDelay(parameters.fsyncDelay());
+    forkKeys = parameters.forkKeys();
+    places =
+        places.withKeys(
+            forkKeys.stream().collect(Collectors.toMap(Assignment::key, Assignment::text)));
     deviations = parameters.deviations();
     advice = parameters::advice;
     configured.putAll(parameters.values());
@@ -307,7 +316,12 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   String fsyncDelay() {
-    return places.fsyncDelay();
+    return places.value(FsyncDelay.KEY);
+  }
+
+  /** See {@link JmhParameters#forkKeys}. */
+  List<Assignment> forkKeys() {
+    return forkKeys;
   }
 
   boolean hasFile() {

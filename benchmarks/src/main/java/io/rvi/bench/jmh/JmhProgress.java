@@ -6,6 +6,7 @@ import io.rvi.bench.internal.experiments.jmh.Combination;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
 /** Reports JMH's forks as the steps of a run, because a warm-up prints nothing. */
@@ -14,6 +15,7 @@ final class JmhProgress implements AutoCloseable {
   private final RunProgress progress;
   private final List<Combination> combinations;
   private final boolean replacesLog;
+  private final StandIns standIns;
 
   /** One entry for each fork. Those in [0, begun) are in the order in which JMH started them. */
   private final List<PlannedCombination> forks = new ArrayList<>();
@@ -24,6 +26,7 @@ final class JmhProgress implements AutoCloseable {
   JmhProgress(Terminal terminal, PlannedCommand planned, boolean replacesLog) {
     this.replacesLog = replacesLog;
     combinations = planned.combinations();
+    standIns = SharedResults.of(planned.options()).standIns();
     planned.parts().forEach(part -> forks.addAll(Collections.nCopies(part.forks(), part)));
     progress = replacesLog ? new RunProgress(terminal) : RunProgress.besideLog(terminal);
     if (planned.options().isSilent()) {
@@ -55,16 +58,21 @@ final class JmhProgress implements AutoCloseable {
 
   /** Names a combination by its benchmark, and by the parameters that the command varies. */
   private String name(Combination one) {
-    StringBuilder name = new StringBuilder(one.name());
-    one.params()
-        .forEach(
-            (key, value) -> {
-              if (combinations.stream()
-                  .anyMatch(other -> !other.params().getOrDefault(key, value).equals(value))) {
-                name.append(' ').append(key).append('=').append(value);
-              }
-            });
-    return name.toString();
+    return one.name()
+        + one.params().entrySet().stream()
+            .filter(param -> isVaried(param.getKey(), param.getValue()))
+            .map(param -> " " + param.getKey() + "=" + shown(param.getKey(), param.getValue()))
+            .collect(Collectors.joining());
+  }
+
+  private boolean isVaried(String key, String value) {
+    return combinations.stream()
+        .anyMatch(one -> !one.params().getOrDefault(key, value).equals(value));
+  }
+
+  /** Lines beside JMH's log may be saved with it, so they withhold the same values. */
+  private String shown(String key, String value) {
+    return replacesLog ? value : standIns.value(key, value);
   }
 
   @Override

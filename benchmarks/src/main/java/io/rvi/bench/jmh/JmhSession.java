@@ -2,7 +2,6 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.experiments.jmh.JmhReporter;
 import io.rvi.bench.internal.experiments.jmh.JmhResults;
@@ -100,7 +99,7 @@ final class JmhSession {
    *
    * @param jvm the JVM of the forks, or null if they use the same one as this process
    */
-  int runWithBundle(@Nullable ConfigFile file, @Nullable ForkJvm jvm, String version)
+  int runWithBundle(@Nullable ForkJvm jvm, String version)
       throws IOException, RunnerException, StartException, InterruptedException {
     JmhPaths.checkSpace(options.output());
     JmhSettings settings = new JmhSettings(planned, jvm);
@@ -108,8 +107,7 @@ final class JmhSession {
     JmhBundle opened;
     try (Fleet fleet = Preflight.connect(options)) {
       Testbed testbed = new Testbed(fleet, SimulatedDisk.of(options.fsyncDelay()));
-      opened =
-          new JmhBundle(settings, testbed, file == null ? null : settings.ofBackends(), version);
+      opened = new JmhBundle(settings, testbed, version);
     }
     if (jvm != null) {
       opened.measureWith(jvm);

@@ -253,7 +253,7 @@ final class JmhSettings {
                     name,
                     String.join(", ", stored(name, texts)),
                     options.getParameter(name).hasValue())));
-    assignments.addAll(keysOfForks());
+    assignments.addAll(options.forkKeys());
     if (combinations.stream().anyMatch(Combination::isPaired)) {
       assignments.add(
           new Assignment(
@@ -290,26 +290,19 @@ final class JmhSettings {
         Stream.concat(options.deviations().stream(), unhonoured().stream()).toList());
   }
 
-  /** Returns the keys of a run that are in effect, and reach the forks beside JMH's parameters. */
-  private List<Assignment> keysOfForks() {
-    Origin origin = new Origin(Origin.Kind.COMMAND_LINE, "");
-    return FsyncDelay.delays(options.fsyncDelay())
-        ? List.of(
-            new Assignment(
-                FsyncDelay.KEY.key(), options.fsyncDelay(), origin, FsyncDelay.KEY.meaning(), true))
-        : List.of();
-  }
-
   /**
-   * Returns the user's settings of the backends. They are all that the repeated command needs from
-   * a configuration file, because {@code -p} cannot give a value with a comma.
+   * Returns the keys of the stored configuration file, or empty if the user gave no file. These are
+   * the user's settings of the backends, which are all that the repeated command needs from a
+   * configuration file, because {@code -p} cannot give a value with a comma.
    */
-  List<Assignment> ofBackends() {
+  Optional<List<Assignment>> input() {
     RunConfig first = configs.get(0);
-    return first.assignments().stream()
-        .filter(one -> one.origin().isUsers() && isBackends(one.key(), first))
-        .filter(one -> configs.stream().allMatch(other -> other.assignments().contains(one)))
-        .toList();
+    List<Assignment> own =
+        first.assignments().stream()
+            .filter(one -> one.origin().isUsers() && isBackends(one.key(), first))
+            .filter(one -> configs.stream().allMatch(other -> other.assignments().contains(one)))
+            .toList();
+    return options.hasFile() ? Optional.of(own) : Optional.empty();
   }
 
   /** Returns the backend-specific settings that do not take effect as written. */
@@ -352,7 +345,8 @@ final class JmhSettings {
         words.add("-p " + ShellWords.quoted(name + "=" + String.join(",", texts)));
       }
     }
-    keysOfForks()
+    options
+        .forkKeys()
         .forEach(one -> words.add("-p " + ShellWords.quoted(one.key() + "=" + one.text())));
     given.arguments().forEach(argument -> words.add(ShellWords.quoted(argument)));
     return String.join(" ", words) + (options.hasFile() ? " -c input.yaml" : "");

@@ -4,6 +4,7 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.spi.SettingType;
@@ -58,7 +59,7 @@ public class LabParams {
   @Setup(Level.Trial)
   public void connect() throws IOException {
     disconnect();
-    SimulatedDisk disk = SimulatedDisk.of(ForkFiles.fsyncDelay());
+    SimulatedDisk disk = SimulatedDisk.of(ForkFiles.value(FsyncDelay.KEY));
     boolean isUsed =
         !hosts().isEmpty() && SettingType.oneOf(Topology.class).parse(topology).isRemote();
     List<HostSpec> specs = isUsed ? HostSpec.read(Path.of(hosts())) : List.of();

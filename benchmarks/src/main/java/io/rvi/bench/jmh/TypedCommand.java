@@ -40,16 +40,14 @@ record TypedCommand(String program, List<String> arguments, Map<String, String> 
    */
   Optional<TimeRange> range() throws IOException {
     List<String> forJmh = new ArrayList<>(arguments);
-    Path file = JmhOptions.removeFile(forJmh);
+    Path typed = JmhOptions.removeFile(forJmh);
+    Path file = typed == null ? null : UserPaths.expand(typed, UserPaths.home(environment));
     if (file != null && Files.exists(file) && !Files.isRegularFile(file)) {
       return Optional.empty();
     }
     try {
       JmhOptions options = new JmhOptions(forJmh);
-      options.configure(
-          file == null ? null : UserPaths.expand(file, UserPaths.home(environment)),
-          environment,
-          true);
+      options.configure(file, environment, true);
       return Optional.of(Preflight.plan(options, new Selection(options), warning -> {}).range());
     } catch (CommandLineOptionException | ConfigException refused) {
       return Optional.empty();

@@ -342,8 +342,13 @@ final class ReferencePlanTest {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(text, true, StandardCharsets.UTF_8);
     assertThat(
-            new JmhCommand(new Terminal(stream, stream, false, false, 160), "./rvi")
-                .run(List.of(arguments), Map.of()))
+            new JmhCommand(
+                    JmhCommand.Purpose.PLAIN,
+                    new Terminal(stream, stream, false, false, 160),
+                    Map.of(),
+                    "./rvi",
+                    "test")
+                .run(List.of(arguments)))
         .as("%s", text)
         .isEqualTo(exitCode);
     return text.toString(StandardCharsets.UTF_8);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.cli.Main;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.jmh.JmhCommand.Purpose;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Json;
@@ -231,10 +232,9 @@ final class JmhEndingTest {
 
   private int run(String line, boolean writesBundle) throws IOException {
     PrintStream stream = new PrintStream(output, true, UTF_8);
-    JmhCommand command = new JmhCommand(new Terminal(stream, stream, false, false, 160), "./rvi");
-    return writesBundle
-        ? command.runWithBundle(
-            arguments(line + " -p output=" + temp.resolve("results")), Map.of(), "test")
-        : command.run(arguments(line), Map.of());
+    Terminal terminal = new Terminal(stream, stream, false, false, 160);
+    return new JmhCommand(
+            writesBundle ? Purpose.BUNDLE : Purpose.PLAIN, terminal, Map.of(), "./rvi", "test")
+        .run(arguments(writesBundle ? line + " -p output=" + temp.resolve("results") : line));
   }
 }

@@ -11,7 +11,9 @@ import io.rvi.bench.internal.engine.TimeRange;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.Labels;
 import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -356,6 +358,23 @@ final class JmhSetupTest {
 
     assertThat(plan(options("OpenLoopLatency -p dataDir=" + data)).parts())
         .allMatch(part -> part.clusters().directory().equals(Optional.of(data)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2ms, 2ms, ./rvi jmh AppendLatency -p fsyncDelay=2ms",
+    "0s, 0ms, ./rvi jmh AppendLatency"
+  })
+  void shouldPassAKeyWithAnEffectToTheForksAndRecordIt(String typed, String passed, String command)
+      throws Exception {
+    JmhOptions options = options("AppendLatency -p fsyncDelay=" + typed);
+
+    assertThat(options.getProfilers())
+        .filteredOn(profiler -> profiler.getKlass().equals(ForkFiles.class.getName()))
+        .map(profiler -> ForkFiles.Places.parse(profiler.getOpts()).value(FsyncDelay.KEY))
+        .containsExactly(passed);
+    assertThat(new JmhSettings(plan(options), null).stored().files())
+        .containsEntry(RunFiles.COMMAND, command + "\n");
   }
 
   @Test

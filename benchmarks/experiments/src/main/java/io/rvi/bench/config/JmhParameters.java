@@ -21,6 +21,7 @@ import io.rvi.spi.SettingType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,6 +39,14 @@ import java.util.stream.Stream;
  * that the user did not set leaves the benchmark's default alone, and an explicit {@code -p} wins.
  */
 public final class JmhParameters {
+  /**
+   * The keys of a run that apply to every fork, although no benchmark declares them as parameters,
+   * each with a test of whether its value has any effect. {@code -p} accepts these keys, a fork can
+   * read them, and the bundle records them.
+   */
+  public static final Map<Setting<String>, Predicate<String>> FORK_KEYS =
+      Map.of(FsyncDelay.KEY, FsyncDelay::delays);
+
   /** Maps JMH parameters to the corresponding keys of a workload file. */
   private static final Map<String, Setting<?>> WORKLOAD =
       Map.of(
@@ -107,6 +117,7 @@ public final class JmhParameters {
     map("dataDir", RunKeys.WORK, work -> List.of(layers.expand(work)));
     WorkloadKeys.LAYOUT.forEach(key -> map(key.key(), key, count -> texts(List.of(count))));
     used.add(WorkloadKeys.FILE.key());
+    FORK_KEYS.keySet().forEach(key -> used.add(key.key()));
     JmhLoad load = new JmhLoad(layers, request, explicit);
     values.putAll(load.values());
     used.addAll(load.keys());
@@ -180,12 +191,16 @@ public final class JmhParameters {
   }
 
   /**
-   * Returns the value of {@code fsyncDelay}. Calling this method marks the key as used, so that it
-   * causes no warning.
+   * Returns the values of those {@link #FORK_KEYS} that have an effect, in the order of their keys.
    */
-  public String fsyncDelay() {
-    used.add(FsyncDelay.KEY.key());
-    return layers.value(FsyncDelay.KEY);
+  public List<Assignment> forkKeys() {
+    Origin origin = new Origin(Origin.Kind.COMMAND_LINE, "");
+    return FORK_KEYS.entrySet().stream()
+        .filter(key -> key.getValue().test(layers.value(key.getKey())))
+        .map(Map.Entry::getKey)
+        .sorted(Comparator.comparing(Setting::key))
+        .map(key -> new Assignment(key.key(), layers.value(key), origin, key.meaning(), true))
+        .toList();
   }
 
   /** One warning for each key that the user set and that does not take full effect. */
