@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.Preset;
-import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.KeyNames;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import java.util.List;
@@ -87,7 +87,7 @@ final class ArgumentHints {
     }
     String[] pair = first.replaceFirst("^(--|-[pD])", "").split("=", 2);
     Optional<String> value = pair.length == 2 ? Optional.of(pair[1]) : next;
-    KeyNames names = new KeyNames().add("", RunKeys.all());
+    KeyNames names = new KeyNames().add("", Experiments.runKeys());
     names.addYielding(
         "",
         CommonSettings.all().stream().filter(key -> !names.all().containsKey(key.key())).toList());

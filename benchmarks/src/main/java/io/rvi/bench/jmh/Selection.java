@@ -1,7 +1,6 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.JmhRequest;
 import io.rvi.bench.config.internal.KeyHints;
 import io.rvi.bench.config.internal.KeyNames;
@@ -147,7 +146,7 @@ final class Selection {
       return "; set -p flush to " + KeyHints.FLUSH_VALUES;
     }
     Optional<String> ofRun =
-        new KeyNames().add("", RunKeys.all()).find(key).map(KeyNames.Match::key);
+        new KeyNames().add("", Experiments.runKeys()).find(key).map(KeyNames.Match::key);
     if (ofRun.isPresent() && !isSetting(key)) {
       String meant = ofRun.get();
       return parameters(all).containsKey(meant) || JmhOptions.runKeys().anyMatch(meant::equals)

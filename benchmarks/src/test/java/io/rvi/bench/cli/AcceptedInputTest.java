@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.ServerSpecs;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.link.Delay;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityPlan;
@@ -17,6 +16,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.lab.Lab;

@@ -3,11 +3,10 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.RunConfigReader;
-import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -104,7 +103,7 @@ final class DeviationsTest {
   @Test
   void shouldNameOnlyKeysThatExist() {
     List<String> keys = new ArrayList<>(List.of("failureDetection"));
-    RunKeys.all().forEach(key -> keys.add(key.key()));
+    Experiments.runKeys().forEach(key -> keys.add(key.key()));
 
     assertThat(keys)
         .containsAll(Experiments.collect(one -> List.copyOf(one.borrowedKeys())))

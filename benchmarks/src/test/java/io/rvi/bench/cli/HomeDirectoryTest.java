@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.experiments.slow.SlowSteps;
 import io.rvi.bench.lab.Lab;
 import java.util.List;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.StoredReport;
@@ -12,6 +11,7 @@ import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.report.FirstScreen;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;

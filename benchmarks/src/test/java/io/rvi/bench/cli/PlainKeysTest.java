@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.config.internal.SharedKeys;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;

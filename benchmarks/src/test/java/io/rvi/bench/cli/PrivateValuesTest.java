@@ -7,9 +7,9 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.RunConfigReader;
-import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
@@ -187,7 +187,10 @@ final class PrivateValuesTest {
   private static Map<String, String> planted(String selection) {
     List<String> keys =
         new ArrayList<>(
-            RunKeys.all().stream().filter(PrivateValuesTest::takesText).map(Setting::key).toList());
+            Experiments.runKeys().stream()
+                .filter(PrivateValuesTest::takesText)
+                .map(Setting::key)
+                .toList());
     keys.removeAll(PATHS);
     keys.remove("backend");
     for (LogBackend backend : Lab.backends()) {

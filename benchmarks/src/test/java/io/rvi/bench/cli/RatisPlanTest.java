@@ -6,7 +6,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.LogBackend;

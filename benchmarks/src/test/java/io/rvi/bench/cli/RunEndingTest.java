@@ -7,7 +7,7 @@ import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;

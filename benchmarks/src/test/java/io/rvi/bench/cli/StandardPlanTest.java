@@ -3,7 +3,6 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.Plan;
@@ -11,6 +10,7 @@ import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.internal.figures.LoadFigures;

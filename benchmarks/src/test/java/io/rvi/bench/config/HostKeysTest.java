@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunConditions;
 import io.rvi.bench.internal.engine.HostRoles;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.lab.Lab;
 import java.io.IOException;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.claims.FrozenClaims;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;

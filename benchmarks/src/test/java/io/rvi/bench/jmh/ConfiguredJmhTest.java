@@ -3,7 +3,7 @@ package io.rvi.bench.jmh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
@@ -103,7 +103,7 @@ final class ConfiguredJmhTest {
       })
   void shouldPassEachKeyOfARunToJmhOrReportIt(String benchmark) throws Exception {
     Map<String, Setting<?>> keys = new LinkedHashMap<>();
-    RunKeys.all().forEach(key -> keys.put(key.key(), key));
+    Experiments.runKeys().forEach(key -> keys.put(key.key(), key));
     // This key needs a jar of backends. OutsideBackendTest runs JMH with such a jar.
     keys.remove("backendPath");
 

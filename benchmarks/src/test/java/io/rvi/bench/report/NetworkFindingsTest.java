@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
@@ -13,6 +12,7 @@ import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.experiment.SlowFindings;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.experiments.distance.Design;
 import io.rvi.bench.internal.experiments.distance.Distance;
 import io.rvi.bench.internal.experiments.distance.DistanceExperiment;

@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * Merges the configuration sources. For each key, it keeps the value with the highest precedence
  * and the origin of that value.
  */
-final class ConfigLayers implements HostKeys.Values {
+public final class ConfigLayers implements HostKeys.Values {
   /**
    * The settings that a run sets once for all backends. They exclude {@code flush}, because a run
    * can compare several flush classes.
@@ -62,7 +63,7 @@ final class ConfigLayers implements HostKeys.Values {
   private static final Pattern RECORDED_AT_HOME = Pattern.compile("recorded\\s*\\(\\s*~/");
   private static final Origin DEFAULT = new Origin(Kind.DEFAULT, "");
 
-  private final KeyNames names = new KeyNames().add("", RunKeys.all()).add("", COMMON);
+  private final KeyNames names;
   private final Set<String> backends = new TreeSet<>();
   private final Map<String, Sourced> given = new LinkedHashMap<>();
   private final List<Deviation> deviations = new ArrayList<>();
@@ -72,43 +73,38 @@ final class ConfigLayers implements HostKeys.Values {
   private final List<Deviation> lostShortcuts;
 
   /**
-   * Merges the sources. Unknown keys and invalid values are reported to {@code problems} and left
-   * out.
+   * What a command adds to the sources.
    *
+   * @param keys the keys of a run, including those of the experiments
+   * @param listRemedy the advice for a key that was given several values and takes one
+   * @param recordsEveryAppend whether the command keeps data for each append, so that a workload
+   *     file must be shortened
+   * @param weakest inputs from a separate file, which every source overrides
    * @param overridden the keys that JMH options override, each mapped to its option. A workload
    *     file must not set these keys
    * @param chosen the backends that a JMH option selects; empty if the sources select them
    */
-  ConfigLayers(
-      Collection<LogBackend> builtIn,
-      ConfigSources sources,
-      @Nullable ConfigFile file,
-      Map<Setting<?>, String> overridden,
-      Collection<String> chosen,
+  public record Command(
+      List<Setting<?>> keys,
       GivenValues.ListRemedy listRemedy,
-      Problems problems) {
-    this(builtIn, sources, file, List.of(), false, overridden, chosen, listRemedy, problems);
-  }
+      Predicate<ConfigLayers> recordsEveryAppend,
+      List<Input> weakest,
+      Map<Setting<?>, String> overridden,
+      Collection<String> chosen) {}
 
   /**
-   * Merges the sources and the {@code weakest} inputs. The caller has read those inputs from a
-   * separate file, and every source overrides them.
-   *
-   * @param recordsEveryAppend whether the command keeps data for each append, whatever experiments
-   *     are selected, so that a workload file must be shortened
+   * Merges the sources. Unknown keys and invalid values are reported to {@code problems} and left
+   * out.
    */
-  ConfigLayers(
+  public ConfigLayers(
       Collection<LogBackend> builtIn,
+      Command command,
       ConfigSources sources,
       @Nullable ConfigFile file,
-      List<Input> weakest,
-      boolean recordsEveryAppend,
-      Map<Setting<?>, String> overridden,
-      Collection<String> chosen,
-      GivenValues.ListRemedy listRemedy,
       Problems problems) {
+    names = new KeyNames().add("", command.keys()).add("", COMMON);
     home = UserPaths.home(sources.environment());
-    List<Input> inputs = new ArrayList<>(weakest);
+    List<Input> inputs = new ArrayList<>(command.weakest());
     inputs.addAll(inputs(sources, file, problems));
     if (file != null && inputs.stream().anyMatch(WorkloadFile::isField)) {
       throw new ConfigException(
@@ -118,7 +114,8 @@ final class ConfigLayers implements HostKeys.Values {
     }
     given.putAll(BackendLoader.load(inputs, home, problems));
     available = List.copyOf(BackendPath.addTo(builtIn));
-    Collection<String> selected = chosen.isEmpty() ? BackendLoader.selected(inputs) : chosen;
+    Collection<String> selected =
+        command.chosen().isEmpty() ? BackendLoader.selected(inputs) : command.chosen();
     addKeys(available, selected);
     SharedKeys sharedKeys = new SharedKeys(available, selected);
     accepted(sharedKeys.declared()).forEach(this::addSharedKey);
@@ -129,20 +126,19 @@ final class ConfigLayers implements HostKeys.Values {
             backends.contains(SettingType.NAME.parse(input.key()))
                 && input.value() instanceof YamlNode.Empty);
     deviations.addAll(Variables.removeUnknown(inputs, names));
-    GivenValues values = new GivenValues(names, inputs, problems, KEY_ADVICE, listRemedy);
+    GivenValues values = new GivenValues(names, inputs, problems, KEY_ADVICE, command.listRemedy());
     given.putAll(values.values());
     given.replaceAll((key, value) -> new Sourced(withHome(key, value.text()), value.origin()));
     deviations.addAll(values.overridden());
     given.keySet().forEach(this::register);
     Preset preset = value(RunKeys.PRESET);
     PresetValues suited = new PresetValues(this, Set.copyOf(given.keySet()));
-    Map<String, String> presets = suited.texts(preset, overridden.isEmpty(), available);
+    Map<String, String> presets = suited.texts(preset, command.overridden().isEmpty(), available);
     lostShortcuts = suited.lostShortcuts();
 
     Origin origin = new Origin(Kind.PRESET, preset.label());
     presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
-    deviations.addAll(
-        new WorkloadLoader(this, given::putAll).load(overridden, recordsEveryAppend, problems));
+    deviations.addAll(new WorkloadLoader(this, given::putAll).load(command, problems));
     if (isUsers(RunKeys.WARMUP) && !isUsers(RunKeys.WARMUP_MAX)) {
       // The user's warm-up length wins over the preset's automatic warm-up.
       given.remove(RunKeys.WARMUP_MAX.key());
@@ -154,7 +150,7 @@ final class ConfigLayers implements HostKeys.Values {
    * key that was set for one backend wins over the shared key, unless it comes from a source with
    * lower precedence.
    */
-  void share(Collection<String> selected, Problems problems) {
+  public void share(Collection<String> selected, Problems problems) {
     // Remove them all first, because a key such as zookeeper.tick looks like a backend's own.
     Map<Setting<?>, Sourced> plain = new LinkedHashMap<>();
     for (Setting<?> setting : shared) {
@@ -281,12 +277,12 @@ final class ConfigLayers implements HostKeys.Values {
    * Returns a deviation if one backend cannot run in this JVM, which forces the default run or the
    * preset {@code brief} to start all backends as separate processes. Otherwise the list is empty.
    */
-  List<Deviation> lostShortcuts() {
+  public List<Deviation> lostShortcuts() {
     return lostShortcuts;
   }
 
   /** Changes the topology if a selected backend can only run embedded. */
-  void embedIfNeeded(Collection<LogBackend> selected, boolean hasFaults) {
+  public void embedIfNeeded(Collection<LogBackend> selected, boolean hasFaults) {
     // The preset brief starts no process, unless the user adds trials to it.
     if (value(RunKeys.PRESET) == Preset.BRIEF
         && value(OneJvm.KEY)
@@ -305,7 +301,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /** The lowest min ISR that the user set for one of these backends, or 0. */
-  int usersMinInSync(List<String> selected) {
+  public int usersMinInSync(List<String> selected) {
     return selected.stream()
         .map(backend -> given.get(backend + "." + Cell.MIN_IN_SYNC))
         .filter(own -> own != null && own.origin().isUsers())
@@ -319,7 +315,7 @@ final class ConfigLayers implements HostKeys.Values {
    * Removes the values that are not in {@code wanted} from a list setting, unless the user set that
    * setting. If no value remains, the first wanted value is used.
    */
-  <T> void narrow(Setting<List<T>> key, List<T> wanted) {
+  public <T> void narrow(Setting<List<T>> key, List<T> wanted) {
     if (!isUsers(key) && !wanted.isEmpty() && !wanted.containsAll(value(key))) {
       List<T> kept = value(key).stream().filter(wanted::contains).toList();
       String text = key.type().writer().apply(kept.isEmpty() ? wanted.subList(0, 1) : kept);
@@ -380,7 +376,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /** The keys, variables and workload fields that do not take effect as written. */
-  List<Deviation> deviations() {
+  public List<Deviation> deviations() {
     return deviations;
   }
 
@@ -424,11 +420,12 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /** The names of all backends, selected or not. */
-  Set<String> backends() {
+  public Set<String> backends() {
     return backends;
   }
 
-  void checkBackends(Problems problems) {
+  /** Reports each selected backend that does not exist. */
+  public void checkBackends(Problems problems) {
     for (String name : value(RunKeys.BACKEND)) {
       if (!backends.contains(name)) {
         String complaint = "no backend \"" + name + "\"" + Settings.suggestion(name, backends);
@@ -446,12 +443,12 @@ final class ConfigLayers implements HostKeys.Values {
     return setting.parse(sourced(setting.key(), setting).text());
   }
 
-  Origin origin(String key) {
+  public Origin origin(String key) {
     return given.getOrDefault(key, new Sourced("", DEFAULT)).origin();
   }
 
   /** Returns the prefix of an error message, which names the key and the origin of its value. */
-  String at(String key) {
+  public String at(String key) {
     return Problems.at(key, origin(key));
   }
 
@@ -460,7 +457,7 @@ final class ConfigLayers implements HostKeys.Values {
     return at(setting.key());
   }
 
-  boolean isUsers(Setting<?> setting) {
+  public boolean isUsers(Setting<?> setting) {
     return origin(setting.key()).isUsers();
   }
 
@@ -468,7 +465,7 @@ final class ConfigLayers implements HostKeys.Values {
    * Returns the values that were set for one backend. If several min ISR values are listed, the
    * lowest is used.
    */
-  Map<String, String> textsOf(String backend) {
+  public Map<String, String> textsOf(String backend) {
     return sweepOf(backend).get(0);
   }
 
@@ -476,7 +473,7 @@ final class ConfigLayers implements HostKeys.Values {
    * Returns the values that were set for one backend. There is one map for each listed min ISR
    * value, in ascending order of that value.
    */
-  List<Map<String, String>> sweepOf(String backend) {
+  public List<Map<String, String>> sweepOf(String backend) {
     Map<String, String> texts = givenTo(backend);
     String minInSync = texts.get(Cell.MIN_IN_SYNC);
     if (minInSync == null) {
@@ -509,11 +506,12 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /** The keys that the user or the preset set for one backend alone. */
-  List<String> keysOf(String backend) {
+  public List<String> keysOf(String backend) {
     return given.keySet().stream().filter(key -> key.startsWith(backend + ".")).toList();
   }
 
-  List<Assignment> assignments(Collection<String> selected) {
+  /** Returns the value and origin of every key of the run and of the selected backends. */
+  public List<Assignment> assignments(Collection<String> selected) {
     List<Assignment> assignments = new ArrayList<>();
     names
         .all()

@@ -20,7 +20,7 @@ public record ConfigSources(
     properties = List.copyOf(properties);
   }
 
-  @Nullable ConfigFile readFile() {
+  public @Nullable ConfigFile readFile() {
     return file == null
         ? null
         : ConfigFile.read(UserPaths.expand(file, UserPaths.home(environment)));

@@ -274,7 +274,7 @@ public record ParitySheet(List<Row> rows) {
    *
    * @throws ConfigException naming each such item, its values, and what to do
    */
-  void refuseUnless(Collection<String> allowed) {
+  public void refuseUnless(Collection<String> allowed) {
     List<Row> refused =
         rows.stream()
             .filter(row -> !row.isEqual() && !row.isInherent() && !allowed.contains(row.key()))

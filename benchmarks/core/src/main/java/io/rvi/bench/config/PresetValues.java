@@ -5,7 +5,7 @@ import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.stored.Deviations;
-import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.LogBackend;
@@ -78,7 +78,7 @@ final class PresetValues {
    * that for the others, this is recorded in {@link #lostShortcuts}.
    */
   private boolean fitsOneJvm(Preset preset, Collection<LogBackend> all, int nodes) {
-    if (Runtime.getRuntime().maxMemory() < nodes * MemoryBudget.EMBEDDED_NODE_BYTES
+    if (Runtime.getRuntime().maxMemory() < nodes * JvmSpec.EMBEDDED_NODE_BYTES
         || layers.value(RunKeys.TOPOLOGY).isRemote()
         || FsyncDelay.delays(layers.value(FsyncDelay.KEY))) {
       return false;

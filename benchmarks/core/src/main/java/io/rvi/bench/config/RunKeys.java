@@ -5,7 +5,6 @@ import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.WorkloadKeys;
-import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.CommonSettings;
@@ -28,9 +27,9 @@ public final class RunKeys {
   public static final String OWN_ZOOKEEPER = "own";
 
   /** The value of {@code allow} that permits no difference between backends. */
-  static final String NOTHING = "nothing";
+  public static final String NOTHING = "nothing";
 
-  static final Setting<Preset> PRESET =
+  public static final Setting<Preset> PRESET =
       Setting.of(
           "preset",
           SettingType.oneOf(Preset.class),
@@ -58,7 +57,7 @@ public final class RunKeys {
           "Jars, directories of jars or class directories that hold further backends.",
           KeyChecks::validateList);
 
-  static final Setting<List<String>> ALLOW =
+  public static final Setting<List<String>> ALLOW =
       new Setting<>(
           "allow",
           KeyChecks.listOf(new SettingType<>("a name", RunKeys::parityKey, key -> key)),
@@ -70,7 +69,7 @@ public final class RunKeys {
   public static final Setting<List<Integer>> REPLICAS =
       KeyChecks.counts("replicas", "1, 3", "The replica counts to measure.");
 
-  static final Setting<List<Flush>> FLUSH =
+  public static final Setting<List<Flush>> FLUSH =
       new Setting<>(
           "flush",
           KeyChecks.listOf(SettingType.oneOf(Flush.class)),
@@ -79,7 +78,7 @@ public final class RunKeys {
               + " per request) or none (without fsync). The first class in the list runs at every replica count.",
           KeyChecks::validateList);
 
-  static final Setting<List<Integer>> FLUSH_REPLICAS =
+  public static final Setting<List<Integer>> FLUSH_REPLICAS =
       KeyChecks.counts(
           "flushReplicas",
           "3",
@@ -97,7 +96,7 @@ public final class RunKeys {
           // into each payload.
           value -> value < 32 || value > 16 << 20 ? "must be 32B to 16MiB" : "");
 
-  static final Setting<List<Integer>> RECORD_BYTES =
+  public static final Setting<List<Integer>> RECORD_BYTES =
       new Setting<>(
           RECORD_SIZE.key(),
           new SettingType<>(
@@ -155,7 +154,7 @@ public final class RunKeys {
               + " long, up to a minute.",
           value -> value.toMillis() < 1_000 || value.toSeconds() > 60 ? "must be 1s to 60s" : "");
 
-  static final Setting<Integer> REPETITIONS =
+  public static final Setting<Integer> REPETITIONS =
       KeyChecks.range(
           "repetitions",
           1,
@@ -163,7 +162,7 @@ public final class RunKeys {
           1_000,
           "How often each measurement is repeated, each time on a fresh cluster.");
 
-  static final Setting<Topology> TOPOLOGY =
+  public static final Setting<Topology> TOPOLOGY =
       Setting.of(
           "topology",
           SettingType.oneOf(Topology.class),
@@ -171,7 +170,7 @@ public final class RunKeys {
           "Where nodes run: processes (one JVM each), hosts (one machine each, over SSH),"
               + " kubernetes (one pod each) or embedded (one shared JVM, not citable).");
 
-  static final Setting<String> ZOOKEEPER =
+  public static final Setting<String> ZOOKEEPER =
       new Setting<>(
           "zookeeper",
           SettingType.TEXT,
@@ -180,7 +179,7 @@ public final class RunKeys {
               + " starts one itself.",
           RunKeys::validateZooKeeper);
 
-  static final Setting<Long> NODE_HEAP =
+  public static final Setting<Long> NODE_HEAP =
       new Setting<>(
           "nodeHeap",
           SettingType.LARGE_BYTES,
@@ -188,7 +187,7 @@ public final class RunKeys {
           "Heap size of each node process.",
           value -> value < 64 << 20 || value > 1L << 40 ? "must be 64MiB to 1TiB" : "");
 
-  static final Setting<Boolean> OPTIMIZING_COMPILER =
+  public static final Setting<Boolean> OPTIMIZING_COMPILER =
       Setting.of(
           "optimizingCompiler",
           SettingType.BOOLEAN,
@@ -205,13 +204,13 @@ public final class RunKeys {
           "The JIT compilation thresholds of nodes under load, as a percentage of the JVM's"
               + " defaults. A lower value shortens every warm-up of a backend after its first.");
 
-  static final Setting<Long> SEED =
+  public static final Setting<Long> SEED =
       Setting.of("seed", SettingType.LONG, "1", "Seed for all random choices.");
 
-  static final Setting<String> OUTPUT =
+  public static final Setting<String> OUTPUT =
       UserPaths.directory("output", "results", "Directory for result bundles.");
 
-  static final Setting<String> WORK =
+  public static final Setting<String> WORK =
       UserPaths.directory(
           "work",
           "results/work.tmp",
@@ -219,8 +218,8 @@ public final class RunKeys {
 
   private RunKeys() {}
 
-  /** All keys in display order: the shared keys first, then those of each experiment. */
-  public static List<Setting<?>> all() {
+  /** The keys that belong to no experiment, in display order. */
+  public static List<Setting<?>> shared() {
     List<Setting<?>> all = new ArrayList<>(List.of(PRESET, BACKEND, BACKEND_PATH, ALLOW));
     all.addAll(List.of(REPLICAS, FLUSH, FLUSH_REPLICAS, RECORD_BYTES, RATE_PER_SECOND));
     all.addAll(WorkloadKeys.LAYOUT);
@@ -229,8 +228,7 @@ public final class RunKeys {
     all.add(TOPOLOGY);
     all.addAll(HostKeys.ALL);
     all.addAll(List.of(ZOOKEEPER, NODE_HEAP, OPTIMIZING_COMPILER, COMPILE_THRESHOLD_PERCENT));
-    all.addAll(List.of(SEED, OUTPUT, WORK, FsyncDelay.KEY, Experiments.KEY));
-    Experiments.all().forEach(experiment -> all.addAll(experiment.keys()));
+    all.addAll(List.of(SEED, OUTPUT, WORK, FsyncDelay.KEY));
     return List.copyOf(all);
   }
 

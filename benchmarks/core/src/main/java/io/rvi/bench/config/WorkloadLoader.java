@@ -2,8 +2,6 @@ package io.rvi.bench.config;
 
 import io.rvi.bench.config.internal.GivenValues.Sourced;
 import io.rvi.bench.config.internal.WorkloadKeys;
-import io.rvi.bench.internal.engine.Experiment;
-import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.stored.plan.Loads;
@@ -22,8 +20,8 @@ import java.util.function.Consumer;
  */
 record WorkloadLoader(ConfigLayers layers, Consumer<Map<String, Sourced>> target) {
   /** Applies the file, if there is one, and returns the fields that do not take full effect. */
-  List<Deviation> load(
-      Map<Setting<?>, String> overridden, boolean recordsEveryAppend, Problems problems) {
+  List<Deviation> load(ConfigLayers.Command command, Problems problems) {
+    Map<Setting<?>, String> overridden = command.overridden();
     String path = layers.value(WorkloadKeys.FILE);
     if (path.equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
       return List.of();
@@ -34,9 +32,7 @@ record WorkloadLoader(ConfigLayers layers, Consumer<Map<String, Sourced>> target
         overridden.containsKey(WorkloadKeys.PARTITIONS)
             ? Integer.MAX_VALUE
             : layers.value(WorkloadKeys.PARTITIONS);
-    boolean isLimited =
-        recordsEveryAppend
-            || Experiments.all().stream().anyMatch(one -> one.recordsEveryAppend() && runs(one));
+    boolean isLimited = command.recordsEveryAppend().test(layers);
     try {
       WorkloadFile workload =
           new WorkloadFile(
@@ -60,12 +56,5 @@ record WorkloadLoader(ConfigLayers layers, Consumer<Map<String, Sourced>> target
       e.problems().forEach(problem -> problems.add(layers.at(WorkloadKeys.FILE.key()) + problem));
       return List.of();
     }
-  }
-
-  /** Whether an experiment is selected or, if it cannot be, is turned on by one of its keys. */
-  private boolean runs(Experiment one) {
-    return one.isSelectable()
-        ? layers.value(Experiments.KEY).contains(one.name())
-        : one.keys().stream().anyMatch(key -> layers.isUsers(key));
   }
 }

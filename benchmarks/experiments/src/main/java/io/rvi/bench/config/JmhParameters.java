@@ -8,6 +8,7 @@ import io.rvi.bench.config.internal.JmhRequest;
 import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
@@ -98,7 +99,11 @@ public final class JmhParameters {
     List<String> chosen = explicit.apply("backend").stream().map(SettingType.NAME::parse).toList();
     this.layers =
         new ConfigLayers(
-            backends, sources, sources.readFile(), overridden, chosen, ListAdvice::of, problems);
+            backends,
+            RunConfigReader.command(overridden, chosen),
+            sources,
+            sources.readFile(),
+            problems);
     if (explicit.apply("backend").isEmpty()) {
       layers.checkBackends(problems);
     }

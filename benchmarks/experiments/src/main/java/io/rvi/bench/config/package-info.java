@@ -1,7 +1,7 @@
 /**
  * Defines the configuration of a run: its keys and presets, and the immutable {@link
  * io.rvi.bench.config.RunConfig} that they resolve to. Start with {@link
- * io.rvi.bench.config.RunConfigReader}.
+ * io.rvi.bench.internal.engine.RunConfigReader}.
  *
  * <p>From lowest to highest precedence, a value comes from its default, the preset, the
  * configuration file, the environment ({@code RVI_*}) or the command line. The origin of each

@@ -3,6 +3,7 @@ package io.rvi.bench.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.internal.EffectiveSettings;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;

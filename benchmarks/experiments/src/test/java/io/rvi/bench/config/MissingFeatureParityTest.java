@@ -3,6 +3,7 @@ package io.rvi.bench.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.LogClient;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.Capability;
 import io.rvi.spi.ClientSpec;

@@ -8,6 +8,7 @@ import io.rvi.bench.config.Grid.Point;
 import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
 import io.rvi.bench.internal.experiments.rate.RateExperiment;
 import io.rvi.bench.internal.experiments.slow.SlowExperiment;

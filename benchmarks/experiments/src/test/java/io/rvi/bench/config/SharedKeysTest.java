@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.config.internal.JmhRequest;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;

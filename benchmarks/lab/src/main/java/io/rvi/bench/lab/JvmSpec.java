@@ -11,6 +11,9 @@ import java.util.List;
  * @param flags further flags in order, including the choice of garbage collector
  */
 public record JvmSpec(int heapMiB, List<String> flags) {
+  /** The heap that an embedded node needs in the JVM that it shares. */
+  public static final long EMBEDDED_NODE_BYTES = 100L << 20;
+
   /**
    * The serial collector with a small fixed heap. It starts fastest, and takes only the memory that
    * it uses, which suits trials that start many nodes.

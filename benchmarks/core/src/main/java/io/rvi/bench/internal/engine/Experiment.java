@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.experiment.Cell;
@@ -131,6 +132,16 @@ public interface Experiment extends Analysis {
   /** Maps each shared key that this experiment ignores to the key that it reads instead. */
   default Map<String, String> replacedKeys() {
     return Map.of();
+  }
+
+  /** The experiment's own key for its replica counts, if it does not read {@code replicas}. */
+  default Optional<Setting<List<Integer>>> ownReplicas() {
+    return Optional.empty();
+  }
+
+  /** The experiment's own key for its flush classes, if it does not read {@code flush}. */
+  default Optional<Setting<List<Flush>>> ownFlushes() {
+    return Optional.empty();
   }
 
   /** Throws {@link RunConfig#refusal} for values that cannot work together. */

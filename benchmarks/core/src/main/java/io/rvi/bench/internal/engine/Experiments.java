@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.spi.Setting;
@@ -7,6 +8,7 @@ import io.rvi.spi.SettingType;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The registered analyses that are experiments. Their order determines the seeds of the steps. */
 public final class Experiments {
@@ -34,6 +36,18 @@ public final class Experiments {
    */
   public static <T> List<T> collect(Function<Experiment, List<T>> part) {
     return ALL.stream().map(part).flatMap(List::stream).toList();
+  }
+
+  /** The experiments that a value of {@link #KEY} selects, in registration order. */
+  static List<Experiment> named(List<String> names) {
+    return ALL.stream().filter(one -> names.contains(one.name())).toList();
+  }
+
+  /** All keys of a run in display order: the shared keys first, then those of each experiment. */
+  public static List<Setting<?>> runKeys() {
+    return Stream.of(RunKeys.shared(), List.<Setting<?>>of(KEY), collect(Experiment::keys))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static Setting<List<String>> key() {

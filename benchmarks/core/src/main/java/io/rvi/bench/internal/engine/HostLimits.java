@@ -14,15 +14,15 @@ public final class HostLimits {
 
   /** Whether each host of a run represents a zone. */
   public static boolean spansZones(RunConfig config) {
-    return Experiments.all().stream()
-        .anyMatch(one -> one.spansZones() && config.value(Experiments.KEY).contains(one.name()));
+    return Experiments.named(config.value(Experiments.KEY)).stream()
+        .anyMatch(Experiment::spansZones);
   }
 
   /**
    * Rejects a run that these hosts cannot execute. The error names the offending experiment or
    * cell.
    */
-  public static void check(RunConfig config, int hosts) {
+  static void check(RunConfig config, int hosts) {
     Plan plan = PlanDraft.plan(config).plan();
     List<String> possible =
         Experiments.all().stream().filter(Experiment::runsOnHosts).map(Experiment::name).toList();

@@ -89,10 +89,8 @@ public final class RunInputs {
     FleetRecord hosts = machines.hosts();
     if (hosts != null) {
       environment.set("hosts", Json.parse(RunFiles.write(hosts)));
-    } else if (Experiments.all().stream()
-        .anyMatch(
-            one ->
-                config.value(Experiments.KEY).contains(one.name()) && one.addsDistance(config))) {
+    } else if (Experiments.named(config.value(Experiments.KEY)).stream()
+        .anyMatch(one -> one.addsDistance(config))) {
       environment.set("linkOverhead", Json.parse(RunFiles.write(LinkOverhead.measure())));
     }
     writer.add(Section.ENV, "environment.json", Json.text(environment));

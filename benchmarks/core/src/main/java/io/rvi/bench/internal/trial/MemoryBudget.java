@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.fleet.Fleet;
@@ -37,7 +38,7 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
 
   private static final long SERVICE_BYTES = 300L << 20;
   private static final long BASELINE_NODE_BYTES = 64L << 20;
-  public static final long EMBEDDED_NODE_BYTES = 100L << 20;
+
   private static final Logger LOG = LoggerFactory.getLogger(MemoryBudget.class);
 
   /**
@@ -49,7 +50,7 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
     /** The memory that a cell's cluster needs. */
     public static Need of(ClusterSpec spec, Cell cell) {
       if (spec.topology() == Topology.EMBEDDED) {
-        return new Need(spec.nodes(), EMBEDDED_NODE_BYTES, 0, true);
+        return new Need(spec.nodes(), JvmSpec.EMBEDDED_NODE_BYTES, 0, true);
       }
       boolean hasService = cell.declaration().zooKeeper() || cell.has(Cell.Trait.CONTROLLERS);
       return new Need(

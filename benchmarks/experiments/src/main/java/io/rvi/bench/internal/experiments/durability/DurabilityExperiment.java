@@ -126,6 +126,16 @@ public final class DurabilityExperiment extends DurabilityReporter implements Ex
   }
 
   @Override
+  public Optional<Setting<List<Integer>>> ownReplicas() {
+    return Optional.of(REPLICAS);
+  }
+
+  @Override
+  public Optional<Setting<List<Flush>>> ownFlushes() {
+    return Optional.of(FLUSH);
+  }
+
+  @Override
   public Map<String, String> replacedKeys() {
     return Map.of("replicas", REPLICAS.key(), "flush", FLUSH.key());
   }

@@ -7,7 +7,6 @@ import io.rvi.bench.experiment.internal.audit.Audits;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Rules;
-import io.rvi.bench.report.FaultFiles;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.util.ArrayList;

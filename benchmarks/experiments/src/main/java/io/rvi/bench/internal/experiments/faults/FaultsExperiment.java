@@ -7,6 +7,7 @@ import io.rvi.bench.campaign.FaultTrialPlan;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.internal.FaultsKey;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
@@ -23,7 +24,6 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Volumes;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.fault.FaultSchedule;
-import io.rvi.bench.report.FaultFiles;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import java.nio.file.Path;
@@ -35,14 +35,6 @@ import java.util.List;
  * injects the fault schedule from the {@code faults} setting.
  */
 public final class FaultsExperiment extends FaultsReporter implements Experiment {
-  public static final Setting<String> FAULTS =
-      Setting.of(
-          "faults",
-          KeyChecks.grammar("a list of faults"),
-          "[]",
-          "Faults to inject under load, as a YAML list: [{fault: kill, at: 2s, for: 3s,"
-              + " aim: leader}].");
-
   @Override
   public String summary() {
     return "a fault schedule";
@@ -56,7 +48,7 @@ public final class FaultsExperiment extends FaultsReporter implements Experiment
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(FAULTS);
+    return List.of(FaultsKey.KEY);
   }
 
   @Override
@@ -72,7 +64,7 @@ public final class FaultsExperiment extends FaultsReporter implements Experiment
   @Override
   public void check(RunConfig config) {
     if (!config.faults().entries().isEmpty()) {
-      KeyChecks.limitAppends(config, name(), FAULTS, config.faultLoad());
+      KeyChecks.limitAppends(config, name(), FaultsKey.KEY, config.faultLoad());
     }
   }
 

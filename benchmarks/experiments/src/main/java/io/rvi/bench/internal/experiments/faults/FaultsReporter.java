@@ -12,7 +12,6 @@ import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.csv.Csv;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.lab.fault.FaultOutcome;
-import io.rvi.bench.report.FaultFiles;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;

@@ -105,6 +105,11 @@ public final class RateExperiment extends RateReporter implements Experiment {
   }
 
   @Override
+  public Optional<Setting<List<Integer>>> ownReplicas() {
+    return Optional.of(REPLICAS);
+  }
+
+  @Override
   public Map<String, String> replacedKeys() {
     return Map.of("replicas", REPLICAS.key(), "ratePerSecond", RATES.key(), "duration", TIME.key());
   }

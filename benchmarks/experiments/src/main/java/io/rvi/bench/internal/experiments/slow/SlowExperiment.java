@@ -113,6 +113,11 @@ public final class SlowExperiment extends SlowReporter implements Experiment {
   }
 
   @Override
+  public Optional<Setting<List<Integer>>> ownReplicas() {
+    return Optional.of(REPLICAS);
+  }
+
+  @Override
   public Map<String, String> replacedKeys() {
     return Map.of(
         "replicas", REPLICAS.key(), "ratePerSecond", "outageRatePerSecond", "duration", TIME.key());

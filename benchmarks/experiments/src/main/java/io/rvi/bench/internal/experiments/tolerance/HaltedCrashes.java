@@ -5,9 +5,9 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.SideBySide;
 import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.JvmSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -42,7 +42,7 @@ record HaltedCrashes(Shape shape, List<Cell> cells, int fork, LossSteps steps) {
   private String run(TrialContext context) throws InterruptedException {
     // Limit the number of running nodes, because a small heap cannot hold all clusters at once.
     int nodesMax =
-        (int) Math.max(1, Runtime.getRuntime().maxMemory() / MemoryBudget.EMBEDDED_NODE_BYTES);
+        (int) Math.max(1, Runtime.getRuntime().maxMemory() / JvmSpec.EMBEDDED_NODE_BYTES);
     Semaphore room = new Semaphore(nodesMax, true);
     List<Callable<CellFinding>> trials = new ArrayList<>();
     for (Cell cell : cells) {

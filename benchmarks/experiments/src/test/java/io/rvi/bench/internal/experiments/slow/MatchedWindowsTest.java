@@ -3,7 +3,6 @@ package io.rvi.bench.internal.experiments.slow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SlowFinding;
@@ -11,6 +10,7 @@ import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowFindings;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.judgements.RunVerdict;

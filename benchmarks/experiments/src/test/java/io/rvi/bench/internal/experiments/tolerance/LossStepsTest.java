@@ -3,9 +3,9 @@ package io.rvi.bench.internal.experiments.tolerance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.lab.Lab;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,6 @@ import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.Origin;
-import io.rvi.bench.config.RunConfigReader;
-import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.UserPaths;
@@ -14,6 +12,8 @@ import io.rvi.bench.config.internal.YamlNode;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.stored.plan.Loads;
@@ -256,7 +256,10 @@ public final class AttachConfig {
   }
 
   private static Setting<?> setting(String key) {
-    return RunKeys.all().stream().filter(one -> one.key().equals(key)).findAny().orElseThrow();
+    return Experiments.runKeys().stream()
+        .filter(one -> one.key().equals(key))
+        .findAny()
+        .orElseThrow();
   }
 
   private Assignment assignment(String key) {

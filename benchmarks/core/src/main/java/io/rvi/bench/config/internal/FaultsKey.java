@@ -1,10 +1,9 @@
-package io.rvi.bench.internal.experiments.faults;
+package io.rvi.bench.config.internal;
 
 import io.rvi.bench.config.Origin;
-import io.rvi.bench.config.internal.YamlNode;
-import io.rvi.bench.config.internal.YamlReader;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.fault.FaultSchedule;
+import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -14,8 +13,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the value of the {@code faults} setting. */
+/** Declares and parses the key {@code faults}, whose schedule is a part of every configuration. */
 public final class FaultsKey {
+  public static final Setting<String> KEY =
+      Setting.of(
+          "faults",
+          KeyChecks.grammar("a list of faults"),
+          "[]",
+          "Faults to inject under load, as a YAML list: [{fault: kill, at: 2s, for: 3s,"
+              + " aim: leader}].");
+
   private static final Duration LENGTH_MAX = Duration.ofDays(365);
 
   private FaultsKey() {}
@@ -25,7 +32,7 @@ public final class FaultsKey {
    * returns an empty schedule.
    */
   public static FaultSchedule read(String text, Origin origin, Problems problems) {
-    String key = FaultsExperiment.FAULTS.key();
+    String key = KEY.key();
     String tooLong = "a time is too large; the limit is " + LENGTH_MAX.toDays() + " days";
     try {
       FaultSchedule schedule = FaultSchedule.parse(plain(YamlReader.read(text), ""), 0);

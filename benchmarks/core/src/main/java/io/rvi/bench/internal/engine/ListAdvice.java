@@ -1,5 +1,6 @@
-package io.rvi.bench.config;
+package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.CellKeys;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.internal.input.ShellWords;
@@ -49,7 +50,7 @@ final class ListAdvice {
           + quoted("-P experiment=detection -P detectionTimes=" + String.join(",", values))
           + " to rvi run";
     }
-    boolean isOfBackend = !isAmong(key, RunKeys.all());
+    boolean isOfBackend = !isAmong(key, Experiments.runKeys());
     if (!isOfBackend && !isAmong(key, JMH_PARAMETERS) && !isAmong(key, OF_LATENCY)) {
       return "to compare several, run once with each, and then use \"rvi compare\"";
     }

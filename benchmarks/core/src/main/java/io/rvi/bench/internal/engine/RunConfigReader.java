@@ -1,6 +1,16 @@
-package io.rvi.bench.config;
+package io.rvi.bench.internal.engine;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.ConfigLayers;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.ParitySheet;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.internal.FaultsKey;
 import io.rvi.bench.config.internal.GivenValues;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
@@ -9,11 +19,6 @@ import io.rvi.bench.config.internal.Misfit;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
-import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.engine.HostLimits;
-import io.rvi.bench.internal.experiments.faults.FaultsExperiment;
-import io.rvi.bench.internal.experiments.faults.FaultsKey;
-import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.stored.Deviations;
@@ -48,7 +53,6 @@ import org.jspecify.annotations.Nullable;
 public final class RunConfigReader {
   private final List<LogBackend> given;
 
-  /** Creates a reader. */
   public RunConfigReader(Collection<LogBackend> backends) {
     this.given = List.copyOf(backends);
   }
@@ -72,14 +76,11 @@ public final class RunConfigReader {
   public RunConfig read(ConfigSources sources, @Nullable ConfigFile file, Consumer<String> notes) {
     Problems problems = new Problems();
     ConfigLayers layers =
-        new ConfigLayers(given, sources, file, Map.of(), List.of(), ListAdvice::of, problems);
+        new ConfigLayers(given, command(Map.of(), List.of()), sources, file, problems);
     layers.checkBackends(problems);
     layers.share(layers.value(RunKeys.BACKEND), problems);
     FaultSchedule faults =
-        FaultsKey.read(
-                layers.value(FaultsExperiment.FAULTS),
-                layers.origin(FaultsExperiment.FAULTS.key()),
-                problems)
+        FaultsKey.read(layers.value(FaultsKey.KEY), layers.origin(FaultsKey.KEY.key()), problems)
             .withSeed(layers.value(RunKeys.SEED));
     // Check combinations of values only if every value is valid by itself.
     problems.throwIfAny();
@@ -94,7 +95,8 @@ public final class RunConfigReader {
       OwnGrids.follow(layers, grid.replicas());
     }
     deviations.addAll(UnusedKeys.of(layers, selected(grid)));
-    if (OwnGrids.selects(layers, LatencyExperiment.class)) {
+    if (Experiments.named(layers.value(Experiments.KEY)).stream()
+        .anyMatch(one -> one.keys().contains(OneJvm.KEY))) {
       deviations.addAll(layers.lostShortcuts());
     }
     RunConfig config =
@@ -134,17 +136,10 @@ public final class RunConfigReader {
   public List<Assignment> readGiven(
       ConfigSources sources, List<Input> weakest, Consumer<Deviation> deviations) {
     Problems problems = new Problems();
-    ConfigLayers layers =
-        new ConfigLayers(
-            given,
-            sources,
-            sources.readFile(),
-            weakest,
-            true,
-            Map.of(),
-            List.of(),
-            GivenValues.ONLY_ONE,
-            problems);
+    ConfigLayers.Command command =
+        new ConfigLayers.Command(
+            Experiments.runKeys(), GivenValues.ONLY_ONE, any -> true, weakest, Map.of(), List.of());
+    ConfigLayers layers = new ConfigLayers(given, command, sources, sources.readFile(), problems);
     layers.share(layers.backends(), problems);
     problems.throwIfAny();
     // Such a command compares no backends.
@@ -154,6 +149,32 @@ public final class RunConfigReader {
     return layers.assignments(layers.backends()).stream()
         .filter(one -> one.origin().isUsers())
         .toList();
+  }
+
+  /**
+   * Describes a command that runs experiments.
+   *
+   * @param overridden the keys that JMH options override, each mapped to its option
+   * @param chosen the backends that a JMH option selects; empty if the sources select them
+   */
+  public static ConfigLayers.Command command(
+      Map<Setting<?>, String> overridden, Collection<String> chosen) {
+    return new ConfigLayers.Command(
+        Experiments.runKeys(),
+        ListAdvice::of,
+        layers ->
+            Experiments.all().stream()
+                .anyMatch(one -> one.recordsEveryAppend() && runs(layers, one)),
+        List.of(),
+        overridden,
+        chosen);
+  }
+
+  /** Whether an experiment is selected or, if it cannot be, is turned on by one of its keys. */
+  private static boolean runs(ConfigLayers layers, Experiment one) {
+    return one.isSelectable()
+        ? layers.value(Experiments.KEY).contains(one.name())
+        : one.keys().stream().anyMatch(key -> layers.isUsers(key));
   }
 
   /**
@@ -281,9 +302,8 @@ public final class RunConfigReader {
     List<Integer> further = config.value(RunKeys.FLUSH_REPLICAS);
     problems.check(() -> KeyChecks.requireAmongReplicas(config, RunKeys.FLUSH_REPLICAS, further));
     Duration load = config.value(RunKeys.WARMUP).plus(config.value(RunKeys.DURATION));
-    Experiments.all().stream()
-        .filter(
-            one -> one.recordsEveryAppend() && config.value(Experiments.KEY).contains(one.name()))
+    Experiments.named(config.value(Experiments.KEY)).stream()
+        .filter(Experiment::recordsEveryAppend)
         .limit(1)
         .forEach(
             one ->

@@ -1,4 +1,4 @@
-package io.rvi.bench.report;
+package io.rvi.bench.internal.experiments.faults;
 
 import io.rvi.bench.campaign.FaultStep;
 import io.rvi.bench.internal.stored.RunFiles;

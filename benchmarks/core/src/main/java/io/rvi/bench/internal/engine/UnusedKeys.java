@@ -1,7 +1,8 @@
-package io.rvi.bench.config;
+package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.internal.engine.Experiment;
-import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.ConfigLayers;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Service;
@@ -24,10 +25,7 @@ final class UnusedKeys {
 
   private UnusedKeys(ConfigLayers layers) {
     this.layers = layers;
-    this.selected =
-        Experiments.all().stream()
-            .filter(one -> layers.value(Experiments.KEY).contains(one.name()))
-            .toList();
+    this.selected = Experiments.named(layers.value(Experiments.KEY));
     layers.assignments(List.of()).forEach(one -> assignments.put(one.key(), one));
   }
 
