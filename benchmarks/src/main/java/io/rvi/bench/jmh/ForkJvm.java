@@ -1,12 +1,10 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.lab.internal.host.ToolRun;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The JVM that {@code -jvm} names. It runs the forks, and the nodes that the forks start on this
@@ -46,23 +44,13 @@ record ForkJvm(String name, String version, String vendor) {
   }
 
   private static List<String> ask(String program) throws InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder(program, "-XshowSettings:properties", "-version");
     try {
-      Path answer = Files.createTempFile("rvi-jvm", ".txt");
-      try {
-        Process process =
-            new ProcessBuilder(program, "-XshowSettings:properties", "-version")
-                .redirectErrorStream(true)
-                .redirectOutput(answer.toFile())
-                .start();
-        process.getOutputStream().close();
-        if (!process.waitFor(ANSWER_MAX_S, TimeUnit.SECONDS)) {
-          process.destroyForcibly();
-          throw refusal(program, "did not answer within " + ANSWER_MAX_S + " s");
-        }
-        return new String(Files.readAllBytes(answer), StandardCharsets.UTF_8).lines().toList();
-      } finally {
-        Files.delete(answer);
-      }
+      return ToolRun.toEnd(builder.redirectErrorStream(true), Duration.ofSeconds(ANSWER_MAX_S))
+          .orElseThrow(() -> refusal(program, "did not answer within " + ANSWER_MAX_S + " s"))
+          .output()
+          .lines()
+          .toList();
     } catch (IOException e) {
       throw refusal(program, "cannot be started: " + e.getMessage());
     }

@@ -1,13 +1,13 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.lab.internal.host.ToolRun;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Asks git which commit a program was built from, and whether its sources were modified. */
@@ -16,7 +16,7 @@ final class SourceCommit {
    * The timeout for a git query, which normally takes milliseconds. It keeps a hung query from
    * blocking the run.
    */
-  private static final int GIT_WAIT_S = 5;
+  private static final Duration GIT_WAIT_MAX = Duration.ofSeconds(5);
 
   private SourceCommit() {}
 
@@ -43,8 +43,7 @@ final class SourceCommit {
       return none();
     }
     // New bundles under results/ do not count as modified sources. If git fails, the sources count
-    // as modified, because nothing shows that they equal the commit. That includes the timeout when
-    // git's list of changes fills the pipe.
+    // as modified, because nothing shows that they equal the commit.
     boolean isClean =
         git(directory, "status", "--porcelain", "-unormal", "--", ":(top)", ":(top,exclude)results")
             .filter(String::isEmpty)
@@ -61,16 +60,10 @@ final class SourceCommit {
     // Without this option, killing git on a timeout could leave the user's index locked.
     ProcessBuilder builder = new ProcessBuilder("git", "--no-optional-locks");
     builder.command().addAll(List.of(arguments));
-    builder.directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
     try {
-      Process process = builder.start();
-      process.getOutputStream().close();
-      if (!process.waitFor(GIT_WAIT_S, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        return Optional.empty();
-      }
-      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return process.exitValue() == 0 ? Optional.of(text.strip()) : Optional.empty();
+      return ToolRun.toEnd(builder.directory(directory.toFile()), GIT_WAIT_MAX)
+          .filter(exit -> exit.code() == 0)
+          .map(exit -> exit.output().strip());
     } catch (IOException e) {
       return Optional.empty();
     } catch (InterruptedException e) {

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ public final class AgentSession implements AutoCloseable {
   private final HostSpec host;
   private final Process process;
   private final BufferedReader output;
-  private final CompletableFuture<String> errors;
+  private final ProcessOutput errors;
   private final StringBuilder loginOutput = new StringBuilder();
   private volatile List<ProcessHandle> proxies = List.of();
   private SetupStage reached = SetupStage.CONNECTION;
@@ -46,7 +47,7 @@ public final class AgentSession implements AutoCloseable {
     this.host = host;
     this.process = process;
     this.output = process.inputReader(StandardCharsets.UTF_8);
-    this.errors = ProcessOutput.all(process.getErrorStream());
+    this.errors = new ProcessOutput(process.getErrorStream());
   }
 
   /**
@@ -177,7 +178,7 @@ public final class AgentSession implements AutoCloseable {
                   .completeOnTimeout(null, LAST_WORDS_MAX_S, TimeUnit.SECONDS)
                   .join();
       abort();
-      String text = errors.copy().completeOnTimeout("", LAST_WORDS_MAX_S, TimeUnit.SECONDS).join();
+      String text = errors.text(Duration.ofSeconds(LAST_WORDS_MAX_S));
       ending = new Ending(loginOutput.toString(), text, exitCode);
     }
     return ending;

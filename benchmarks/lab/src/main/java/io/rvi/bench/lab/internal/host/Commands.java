@@ -2,12 +2,10 @@ package io.rvi.bench.lab.internal.host;
 
 import io.rvi.bench.lab.LabException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Runs the system commands that manage mounts, loop devices and network namespaces. */
 public final class Commands {
@@ -15,7 +13,7 @@ public final class Commands {
    * The timeout for a command. These commands take milliseconds, so one that times out is stuck in
    * the kernel.
    */
-  private static final long WAIT_SECONDS = 20;
+  private static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
   private static final List<Path> PLACES =
       List.of(
@@ -50,29 +48,19 @@ public final class Commands {
   public static String run(String... command) {
     command[0] = located(command[0]);
     String line = String.join(" ", command);
-    Process process;
     try {
-      process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      process.getOutputStream().close();
+      ToolRun.Exit exit =
+          ToolRun.toEnd(new ProcessBuilder(command).redirectErrorStream(true), WAIT_MAX)
+              .orElseThrow(() -> new LabException(line + " hangs"));
+      if (exit.code() != 0) {
+        throw new LabException(line + ": " + exit.output().strip());
+      }
+      return exit.output();
     } catch (IOException e) {
       throw new LabException("cannot run " + line + ": " + e.getMessage(), e);
-    }
-    try {
-      if (!process.waitFor(WAIT_SECONDS, TimeUnit.SECONDS)) {
-        throw new LabException(line + " hangs");
-      }
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (process.exitValue() != 0) {
-        throw new LabException(line + ": " + output.strip());
-      }
-      return output;
-    } catch (IOException e) {
-      throw new UncheckedIOException("output of " + line, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new LabException("interrupted while running " + line, e);
-    } finally {
-      process.destroyForcibly();
     }
   }
 }

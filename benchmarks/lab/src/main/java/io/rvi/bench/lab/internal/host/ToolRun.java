@@ -2,26 +2,44 @@ package io.rvi.bench.lab.internal.host;
 
 import io.rvi.bench.lab.internal.secret.Secrets;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** One run of a tool that the user has installed, such as Ansible or kubectl. */
+/**
+ * One run of another program, such as git, mount or kubectl. Both of its streams are read while it
+ * runs, so that a full pipe cannot block it. Closing the run kills the program.
+ */
 public final class ToolRun implements AutoCloseable {
-  /** The timeout is long because a tool may have to call a cloud API. */
-  private static final long WAIT_S = 120;
+  /** The limit of {@link #output}. It is long because a tool may have to call a cloud API. */
+  private static final Duration READ_MAX = Duration.ofMinutes(2);
+
+  /** How long a stream may stay open after the exit. */
+  private static final Duration STREAM_END_MAX = Duration.ofSeconds(5);
 
   private final String tool;
   private final Process process;
-  private final CompletableFuture<String> output;
-  private final CompletableFuture<String> errors;
+  private final ProcessOutput output;
+  private final ProcessOutput errors;
+
+  /** How a tool ended. {@code errors} is empty if its builder redirected that stream. */
+  public record Exit(int code, String output, String errors) {}
 
   /** Starts the tool with its standard input closed. */
   public ToolRun(ProcessBuilder builder) throws IOException {
     tool = builder.command().get(0);
     process = builder.start();
     process.getOutputStream().close();
-    output = ProcessOutput.all(process.getInputStream());
-    errors = ProcessOutput.all(process.getErrorStream());
+    output = new ProcessOutput(process.getInputStream());
+    errors = new ProcessOutput(process.getErrorStream());
+  }
+
+  /** Runs a tool to its end. Kills it and returns empty if it has not exited within the limit. */
+  public static Optional<Exit> toEnd(ProcessBuilder builder, Duration limit)
+      throws IOException, InterruptedException {
+    try (ToolRun run = new ToolRun(builder)) {
+      return run.await(limit);
+    }
   }
 
   /**
@@ -31,25 +49,30 @@ public final class ToolRun implements AutoCloseable {
    * @throws IllegalArgumentException with the tool's error output if it fails
    */
   public String output(String subject) throws InterruptedException {
-    String text = outputOfAnyExit(subject);
-    if (process.exitValue() != 0) {
-      throw new IllegalArgumentException(
-          tool
-              + " cannot read "
-              + subject
-              + "; it says: "
-              + Secrets.inSource(errors.join()).strip().replaceAll("\\s+", " "));
+    Exit exit = exit(subject);
+    if (exit.code() != 0) {
+      String said = Secrets.inSource(exit.errors()).strip().replaceAll("\\s+", " ");
+      throw new IllegalArgumentException(tool + " cannot read " + subject + "; it says: " + said);
     }
-    return text;
+    return exit.output();
   }
 
   /** Like {@link #output(String)}, but accepts any exit code. */
   public String outputOfAnyExit(String subject) throws InterruptedException {
-    if (!process.waitFor(WAIT_S, TimeUnit.SECONDS)) {
-      throw new IllegalArgumentException(
-          tool + " did not read " + subject + " in " + WAIT_S + " s");
+    return exit(subject).output();
+  }
+
+  private Exit exit(String subject) throws InterruptedException {
+    String late = tool + " did not read " + subject + " in " + READ_MAX.toSeconds() + " s";
+    return await(READ_MAX).orElseThrow(() -> new IllegalArgumentException(late));
+  }
+
+  private Optional<Exit> await(Duration limit) throws InterruptedException {
+    if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+      return Optional.empty();
     }
-    return output.join();
+    return Optional.of(
+        new Exit(process.exitValue(), output.text(STREAM_END_MAX), errors.text(STREAM_END_MAX)));
   }
 
   @Override
