@@ -120,7 +120,7 @@ public final class BundleIndex {
     }
     Path file = root.resolve(JSON_NAME);
     try {
-      JsonNode index = Json.parse(Files.readString(file).replaceFirst("^\uFEFF", ""));
+      JsonNode index = Json.parse(Files.readAllBytes(file));
       return Optional.of(Set.copyOf(index.path("bundles").findValuesAsString("id")));
     } catch (IOException e) {
       throw new BundleException("cannot read " + file + ": " + e.getMessage(), e);

@@ -1,6 +1,7 @@
 package io.rvi.bench.result;
 
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.util.DefaultIndenter;
@@ -61,19 +62,28 @@ public final class Json {
    * @throws IllegalArgumentException if the text is malformed; the message names the line
    */
   public static JsonNode parse(String text) {
+    return strictly(() -> MAPPER.readTree(text));
+  }
+
+  /**
+   * Like {@link #parse(String)}, for a file that an editor may have saved with a byte order mark.
+   */
+  public static JsonNode parse(byte[] bytes) {
+    return strictly(() -> MAPPER.readTree(bytes));
+  }
+
+  private static JsonNode strictly(Supplier<JsonNode> parser) {
     try {
-      JsonNode tree = MAPPER.readTree(text);
+      JsonNode tree = parser.get();
       if (tree.isMissingNode()) {
         throw new IllegalArgumentException("not JSON: empty");
       }
       return tree;
     } catch (JacksonException e) {
+      // An error of the decoder has no location.
+      String at = e.getLocation() == null ? "" : " at line " + e.getLocation().getLineNr();
       throw new IllegalArgumentException(
-          "not JSON at line "
-              + e.getLocation().getLineNr()
-              + ": "
-              + e.getOriginalMessage().lines().findFirst().orElse(""),
-          e);
+          "not JSON" + at + ": " + e.getOriginalMessage().lines().findFirst().orElse(""), e);
     }
   }
 

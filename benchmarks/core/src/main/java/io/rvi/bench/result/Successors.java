@@ -39,13 +39,10 @@ final class Successors {
     Path file = root.resolve(BundleIndex.JSON_NAME);
     Successors successors = new Successors();
     try {
-      String text =
-          Files.isRegularFile(file)
-              ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-              : "";
+      byte[] bytes = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
       // An index without superseded markers can be fully regenerated, so it is not validated.
-      if (text.contains(IndexEntry.SUCCESSOR)) {
-        JsonNode index = Json.parse(text.replaceFirst("^\uFEFF", ""));
+      if (hasMarkers(bytes)) {
+        JsonNode index = Json.parse(bytes);
         BundleSchemas.check(BundleIndex.JSON_NAME, index, BundleLayout.SCHEMA_VERSION);
         for (JsonNode node : index.path("bundles")) {
           IndexEntry entry = IndexEntry.of(node);
@@ -66,6 +63,16 @@ final class Successors {
               + "; repair it, or delete it and mark the superseded bundles again with rvi index",
           e);
     }
+  }
+
+  /**
+   * Searches an index that may be too damaged to decode. Zero bytes are skipped, because UTF-16
+   * puts one beside each letter of the marker.
+   */
+  private static boolean hasMarkers(byte[] index) {
+    return new String(index, StandardCharsets.US_ASCII)
+        .replace("\0", "")
+        .contains(IndexEntry.SUCCESSOR);
   }
 
   /**

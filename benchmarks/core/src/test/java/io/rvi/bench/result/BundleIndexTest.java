@@ -1,14 +1,19 @@
 package io.rvi.bench.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BundleIndexTest {
   @TempDir Path results;
@@ -57,6 +62,37 @@ final class BundleIndexTest {
     Files.writeString(readme, Files.readString(readme).replace(" (sealed report)", ""));
 
     assertThat(new BundleIndex(results).verify()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void shouldKeepTheMarkersOfAnIndexThatWindowsSaved(String charset) throws IOException {
+    Path index = indexWithMarker();
+    String original = Files.readString(index);
+    Files.writeString(index, "\uFEFF" + original.replace("\n", "\r\n"), Charset.forName(charset));
+
+    new BundleIndex(results).update();
+
+    assertThat(index).hasContent(original).content().contains(IndexEntry.SUCCESSOR);
+  }
+
+  @Test
+  void shouldRefuseAnIndexWithMarkersAndLatin1() throws IOException {
+    Path index = indexWithMarker();
+    Files.writeString(
+        index, Files.readString(index).replace("preview", "prévu"), StandardCharsets.ISO_8859_1);
+
+    assertThatThrownBy(() -> new BundleIndex(results).update())
+        .hasMessageContainingAll(index.toString(), "Invalid UTF-8", "repair it");
+  }
+
+  private Path indexWithMarker() throws IOException {
+    String first = write(1, Validity.DEGRADED, List.of("preview"));
+    String second = write(2, Validity.VALID, List.of());
+    new BundleIndex(results)
+        .supersede(
+            List.of(Bundle.open(results.resolve(first))), Bundle.open(results.resolve(second)));
+    return results.resolve("index.json");
   }
 
   private String write(int second, Validity validity, List<String> reasons) throws IOException {

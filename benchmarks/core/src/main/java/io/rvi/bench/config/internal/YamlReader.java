@@ -8,10 +8,6 @@ import io.rvi.bench.config.internal.YamlNode.Mapping;
 import io.rvi.bench.config.internal.YamlNode.Scalar;
 import io.rvi.bench.config.internal.YamlNode.Sequence;
 import io.rvi.bench.lab.internal.secret.Secrets;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -85,8 +81,8 @@ public final class YamlReader {
    * ConfigException} that names the file and the line.
    */
   public static List<Entry> entries(ConfigFile file) {
+    String text = file.text();
     try {
-      String text = decode(file.bytes());
       YamlNode root = read(text);
       if (root instanceof Empty) {
         return List.of();
@@ -118,24 +114,6 @@ public final class YamlReader {
     } catch (YamlEngineException e) {
       throw new IllegalArgumentException("not YAML: " + e.getMessage(), e);
     }
-  }
-
-  /**
-   * Decodes UTF-8, or UTF-16 with a byte order mark. Throws an {@link IllegalArgumentException} for
-   * invalid input.
-   */
-  public static String decode(byte[] bytes) {
-    ByteBuffer in = ByteBuffer.wrap(bytes);
-    boolean utf16 = bytes.length > 1 && (in.getChar(0) == 0xFEFF || in.getChar(0) == 0xFFFE);
-    Charset charset = utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-    CharBuffer out = CharBuffer.allocate(bytes.length);
-    boolean failed = charset.newDecoder().decode(in, out, true).isError();
-    String text = out.flip().toString();
-    if (failed) {
-      throw new IllegalArgumentException(
-          "line " + lineAfter(text) + " is not " + charset + "; save the file as UTF-8");
-    }
-    return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
   private static int lineAfter(String start) {

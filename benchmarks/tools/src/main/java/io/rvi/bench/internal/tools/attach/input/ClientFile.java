@@ -8,7 +8,6 @@ import io.rvi.bench.config.internal.YamlReader;
 import io.rvi.spi.attach.ClientConfig;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -56,20 +55,12 @@ final class ClientFile {
 
   private final Path path;
   private final String home;
-  private final byte[] bytes;
+  private final String content;
 
   ClientFile(Path path, String home) {
     this.path = path;
     this.home = home;
-    this.bytes = ConfigFile.read(path).bytes();
-  }
-
-  private String decoded() {
-    try {
-      return YamlReader.decode(bytes);
-    } catch (IllegalArgumentException notUnicode) {
-      return new String(bytes, StandardCharsets.ISO_8859_1);
-    }
+    this.content = ConfigFile.read(path).text();
   }
 
   /**
@@ -79,7 +70,7 @@ final class ClientFile {
   int lineOf(String key) {
     Pattern word =
         Pattern.compile("^(?!\\s*[#!]).*(?<![\\w.-])" + Pattern.quote(key) + "(?![\\w.-])");
-    List<String> lines = decoded().lines().toList();
+    List<String> lines = content.lines().toList();
     return 1
         + IntStream.range(0, lines.size())
             .filter(i -> word.matcher(lines.get(i)).find())
@@ -89,7 +80,7 @@ final class ClientFile {
 
   Content asProperties(List<Path> classPath) {
     ClientConfig client =
-        new ClientConfig(withServers(load(decoded())), Map.of(), Map.of(), classPath);
+        new ClientConfig(withServers(load(content)), Map.of(), Map.of(), classPath);
     return new Content(client, null, Map.of());
   }
 
@@ -122,7 +113,7 @@ final class ClientFile {
   private List<YamlNode.Entry> fields() {
     String line = "";
     try {
-      if (YamlReader.read(YamlReader.decode(bytes)) instanceof YamlNode.Mapping mapping) {
+      if (YamlReader.read(content) instanceof YamlNode.Mapping mapping) {
         return mapping.entries();
       }
     } catch (IllegalArgumentException e) {

@@ -11,8 +11,10 @@ import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.lab.Lab;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,11 +110,10 @@ final class TargetsFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "ISO-8859-1"})
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void shouldReadPropertiesAsEditorsSaveThem(String charset) throws IOException {
     write("trust.p12", "");
-    String mark = charset.startsWith("UTF") ? "\uFEFF" : "";
-    String text = mark + "bootstrap.servers = b:1 \r\nssl.truststore.location=trust.p12\r\nx=é\r\n";
+    String text = "\uFEFFbootstrap.servers = b:1 \r\nssl.truststore.location=trust.p12\r\nx=é\r\n";
     Files.writeString(directory.resolve("a.properties"), text, Charset.forName(charset));
 
     assertThat(read(ONE).targets().get(0).client().common())
@@ -121,6 +122,19 @@ final class TargetsFileTest {
                 "bootstrap.servers", "b:1",
                 "ssl.truststore.location", directory.resolve("trust.p12").toString(),
                 "x", "é"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"client, ISO-8859-1, 2", "client, UTF-8, 3", "driver, ISO-8859-1, 2"})
+  void shouldRefuseAFileWithLatin1WithoutQuotingIt(String field, String charset, int line)
+      throws IOException {
+    Path file = directory.resolve("saved");
+    Files.writeString(
+        file, "bootstrap.servers=b:1\r\nclient.id=plantedé\r\n", Charset.forName(charset));
+    Files.writeString(file, "# é\r\n", StandardCharsets.ISO_8859_1, StandardOpenOption.APPEND);
+
+    assertThatThrownBy(() -> read("targets: {a: {" + field + ": saved}}"))
+        .hasMessage("file " + file + ": line " + line + " is not UTF-8; save the file as UTF-8");
   }
 
   @ParameterizedTest
