@@ -3,7 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.ResultId;
@@ -56,7 +56,7 @@ final class BundleText {
   }
 
   private static String validity(Bundle bundle) throws BundleException {
-    return bundle.isComplete() ? MeaningFiles.standing(bundle) : "INCOMPLETE";
+    return bundle.isComplete() ? Upgrade.standing(bundle) : "INCOMPLETE";
   }
 
   /**

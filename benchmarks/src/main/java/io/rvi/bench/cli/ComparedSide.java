@@ -5,8 +5,8 @@ import io.rvi.bench.internal.documents.Caveats;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.internal.documents.report.SummaryEntry;
-import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Citing;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.PlainWords;
@@ -38,7 +38,7 @@ final class ComparedSide {
 
   ComparedSide(Bundle bundle) throws BundleException {
     this.basis = new FigureBasis(bundle);
-    this.rule = MeaningFiles.citingRule(bundle);
+    this.rule = Upgrade.citingRule(bundle);
     this.data = data(bundle);
   }
 

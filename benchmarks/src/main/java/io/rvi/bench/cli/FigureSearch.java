@@ -4,7 +4,7 @@ import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.report.Metrics;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.stored.Catalog;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.result.Bundle;
@@ -150,7 +150,7 @@ final class FigureSearch {
   }
 
   private void addMatches(Bundle bundle, String name, List<Match> matches) throws BundleException {
-    Meanings meanings = MeaningFiles.of(bundle);
+    Meanings meanings = Upgrade.meanings(bundle);
     FigureBasis wording = new FigureBasis(bundle);
     String names = String.join(" ", name, bundle.id(), BundleText.key(bundle));
     for (CitedFigure figure : bundle.figures()) {

@@ -14,7 +14,7 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.stored.Catalog;
 import io.rvi.bench.internal.stored.LocalPaths;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.tools.review.Answer;
 import io.rvi.bench.internal.tools.review.Requirements;
@@ -166,7 +166,7 @@ final class ReviewCommand implements Callable<Integer> {
         entries.add(entry);
       } else if (entry.bundle().validity() == Validity.INVALID && !entry.isPublished()) {
         terminal.say("note: left out " + BundleText.line(entry.bundle()));
-        MeaningFiles.problems(entry.bundle()).stream()
+        Upgrade.problems(entry.bundle()).stream()
             .filter(problem -> problem.severity() == Severity.UNSAFE)
             .forEach(
                 problem -> terminal.say("warning: that run found a violation: " + problem.text()));

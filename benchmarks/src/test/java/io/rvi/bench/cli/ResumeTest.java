@@ -12,7 +12,6 @@ import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.Interruptions.Interruption;
-import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.internal.host.Digests;
 import io.rvi.bench.report.Rederivation;
@@ -109,11 +108,11 @@ final class ResumeTest {
     shell.run(ExitCode.USAGE, resume(bundle));
     assertThat(shell.errors()).contains("its run has ended");
 
-    Files.writeString(bundle.resolve(MeaningFiles.PROBLEMS), "{\"version\":1,\"problems\":[]}");
+    Files.writeString(bundle.resolve(RunFiles.PROBLEMS), "{\"version\":1,\"problems\":[]}");
     assertThat(new Rederivation(Bundle.open(bundle)).verify())
         .singleElement()
         .asString()
-        .startsWith(MeaningFiles.PROBLEMS);
+        .startsWith(RunFiles.PROBLEMS);
   }
 
   /**

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rvi.bench.docs.Question;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Citing;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Problem;
@@ -120,7 +120,7 @@ final class PublishedFiguresTest {
    * repeating it until it is VALID would select its figures. Each problem must concern one cell.
    */
   private static List<String> problemsOfCells(Bundle bundle) throws BundleException {
-    List<Problem> problems = MeaningFiles.problems(bundle);
+    List<Problem> problems = Upgrade.problems(bundle);
     assertThat(problems)
         .isNotEmpty()
         .allMatch(one -> one.severity() == Severity.DEGRADED && !one.scope().cell().isEmpty());
@@ -276,7 +276,7 @@ final class PublishedFiguresTest {
     String key = id.substring(0, id.indexOf('#'));
     CitingRule rule = rules.get(key);
     if (rule == null) {
-      rule = MeaningFiles.citingRule(shelf.find(key));
+      rule = Upgrade.citingRule(shelf.find(key));
       rules.put(key, rule);
     }
     return rule.judge(figure(id));

@@ -44,4 +44,9 @@ public record SlowLevel(Kind kind, long millis, int followers) {
         };
     return followers > 1 ? name + "-x" + followers : name;
   }
+
+  /** The slowdown as a condition of a citation. */
+  public String condition() {
+    return "a slow follower (" + label() + ")";
+  }
 }

@@ -7,10 +7,9 @@ import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.judgements.StoredValues;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.StoredBasis;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Problem;
-import io.rvi.bench.internal.stored.meaning.Qualifiers;
-import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -24,7 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -115,53 +113,30 @@ public final class Rederivation {
         bundle.figures(path).forEach(figure -> stored.add(figure.id()));
       }
     }
-    Optional<Qualifiers> qualifiers = MeaningFiles.qualifiers(bundle);
-    if (qualifiers.isPresent() && !qualifiers.get().equals(report.qualifiers(stored::contains))) {
-      complaints.add(MeaningFiles.QUALIFIERS + DOES_NOT_FOLLOW);
+    if (bundle.has(RunFiles.QUALIFIERS)
+        && !MeaningFiles.qualifiers(bundle).equals(report.qualifiers(stored::contains))) {
+      complaints.add(RunFiles.QUALIFIERS + DOES_NOT_FOLLOW);
     }
-    if (!bundle.has(MeaningFiles.BASIS) && !bundle.has(MeaningFiles.PROBLEMS)) {
+    if (!bundle.has(RunFiles.BASIS) && !bundle.has(RunFiles.PROBLEMS)) {
       return;
     }
     Map<FigureId, Basis> bases = report.bases();
     bases.keySet().retainAll(stored);
-    Map<FigureId, Basis> held = MeaningFiles.bases(bundle);
-    if (!facts(held).equals(facts(bases)) || !haveSameUnits(held, bases)) {
-      complaints.add(MeaningFiles.BASIS + DOES_NOT_FOLLOW);
+    if (!agree(MeaningFiles.bases(bundle), bases)) {
+      complaints.add(RunFiles.BASIS + DOES_NOT_FOLLOW);
     }
-    if (!bundle.has(MeaningFiles.PROBLEMS)
+    if (!bundle.has(RunFiles.PROBLEMS)
         || !Problem.reasons(MeaningFiles.problems(bundle)).equals(bundle.reasons())) {
-      complaints.add(MeaningFiles.PROBLEMS + ": does not give the reasons in the manifest");
+      complaints.add(RunFiles.PROBLEMS + ": does not give the reasons in the manifest");
     }
   }
 
-  /**
-   * The parts of a figure's {@code Basis} that are compared. The descriptive text is excluded,
-   * because a later version may reword it.
-   */
-  private record Facts(Optional<Sample> sample, Basis.Subject subject) {
-    static Facts of(Basis basis) {
-      return new Facts(Optional.ofNullable(basis.sample()), basis.subject());
-    }
-  }
-
-  private static Map<FigureId, Facts> facts(Map<FigureId, Basis> bases) {
-    return bases.entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, one -> Facts.of(one.getValue())));
-  }
-
-  /**
-   * Whether the stored units match the derived ones, which matters because citations print the
-   * stored unit. Version 1 of {@code derived/basis.json} stores no units.
-   */
-  private static boolean haveSameUnits(Map<FigureId, Basis> held, Map<FigureId, Basis> derived) {
-    return derived.entrySet().stream()
-        .allMatch(
-            one -> {
-              Basis stored = held.get(one.getKey());
-              return stored == null
-                  || stored.unit() == null
-                  || stored.unit().equals(one.getValue().unit());
-            });
+  private static boolean agree(Map<FigureId, StoredBasis> held, Map<FigureId, Basis> derived) {
+    return held.keySet().equals(derived.keySet())
+        && held.entrySet().stream()
+            .allMatch(
+                one ->
+                    one.getValue().agreesWith(Objects.requireNonNull(derived.get(one.getKey()))));
   }
 
   private static boolean isSame(String name, String held, String derived) {

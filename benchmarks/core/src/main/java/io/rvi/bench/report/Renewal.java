@@ -4,6 +4,7 @@ import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -47,11 +48,11 @@ public final class Renewal {
     // basis.json stores each figure's meaning, sample and conditions. If a bundle has no such file,
     // keep inferring them, because the inference accounts for the known defects of the version that
     // wrote the bundle.
-    boolean hasBases = bundle.has(MeaningFiles.BASIS);
+    boolean hasBases = bundle.has(RunFiles.BASIS);
     Meanings meanings =
         hasBases
-            ? MeaningFiles.of(run.bases(), MeaningFiles.problems(bundle))
-            : MeaningFiles.of(bundle);
+            ? Upgrade.meanings(run.bases(), Upgrade.problems(bundle))
+            : Upgrade.meanings(bundle);
     // Render once as a dry run, so that the bundle stays untouched if the report cannot be
     // rendered.
     run.render(derived, standing, meanings);
@@ -60,7 +61,7 @@ public final class Renewal {
     if (hasBases) {
       MeaningFiles.writeBases(writer, run.bases());
     }
-    if (bundle.has(MeaningFiles.QUALIFIERS)) {
+    if (bundle.has(RunFiles.QUALIFIERS)) {
       MeaningFiles.writeQualifiers(writer, run.qualifiers(figure -> true));
     }
     // The report reads some tables from derived/, so the final report must be rendered after those

@@ -1,6 +1,6 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Citing;
 import io.rvi.bench.internal.stored.meaning.PlainWords;
@@ -29,7 +29,7 @@ final class CitationText {
   static String of(Bundle bundle, int lengthMax) throws BundleException {
     List<String> caveats =
         phrases(
-            MeaningFiles.problems(bundle).stream()
+            Upgrade.problems(bundle).stream()
                 .filter(problem -> problem.severity() != Severity.CONTRADICTED)
                 .map(Problem::label)
                 .toList());
@@ -111,7 +111,7 @@ final class CitationText {
   }
 
   private static String validity(Bundle bundle) throws BundleException {
-    return MeaningFiles.standing(bundle)
+    return Upgrade.standing(bundle)
         + (bundle.validity() == Validity.INVALID ? " (do not cite)" : "");
   }
 

@@ -1,17 +1,13 @@
 package io.rvi.bench.result;
 
 import io.rvi.bench.experiment.FigureUnit;
-import io.rvi.bench.internal.stored.Corrections;
-import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RecordedConditions;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.legacy.LegacyBases;
-import io.rvi.bench.internal.stored.legacy.LegacyRoles;
-import io.rvi.bench.internal.stored.legacy.LossConditions;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Citing;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.FigureConditions;
+import io.rvi.bench.internal.stored.meaning.FigureContext;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.MeasuredDesign;
 import io.rvi.bench.internal.stored.meaning.Sample;
@@ -20,11 +16,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Describes the sample, conditions and caveats behind each figure of a bundle. This class reads
@@ -38,18 +32,14 @@ public final class FigureBasis {
 
   private final CitingRule rule;
   private final RecordedConditions run;
-  private final LossConditions losses;
 
   /** Reads what the bundle stores about its figures. */
   public FigureBasis(Bundle bundle) throws BundleException {
     this.bundle = bundle;
-    rule = MeaningFiles.citingRule(bundle);
+    rule = Upgrade.citingRule(bundle);
     meanings = rule.meanings();
-    JsonNode plan =
-        bundle.has(RunFiles.PLAN) ? Json.parse(bundle.read(RunFiles.PLAN)) : Json.object();
-
     run = RecordedConditions.read(bundle);
-    losses = new LossConditions(plan);
+
     bundle.figures().forEach(figure -> figures.put(figure.id(), figure));
   }
 
@@ -79,8 +69,7 @@ public final class FigureBasis {
    * but are shown as disk losses.
    */
   public String unit(CitedFigure figure) {
-    return Objects.requireNonNullElseGet(
-        meanings.basis(figure).unit(), () -> LegacyBases.unit(figure));
+    return meanings.basis(figure).unit();
   }
 
   /**
@@ -94,20 +83,26 @@ public final class FigureBasis {
 
   /** Like {@link #text}, but gives a count with its total, such as {@code 3 of 5 trials}. */
   String textWithTotal(CitedFigure figure) {
-    Sample sample = run.of(figure.id(), meanings.basis(figure)).sample();
+    Basis basis = meanings.basis(figure);
     Optional<String> total =
-        LegacyRoles.total(figure.id())
-            .map(figures::get)
-            .filter(one -> one.value() != null)
+        beside(figure, basis.context().total())
             .map(CitedFigure::bareText)
             .or(
                 () ->
-                    Optional.ofNullable(sample)
+                    Optional.ofNullable(basis.sample())
                         .filter(any -> unit(figure).equals("pauses"))
                         .map(one -> Long.toString(one.outOf())));
     return total.isEmpty() || figure.value() == null
         ? text(figure)
         : figure.shortText("of " + total.get() + " " + unit(figure));
+  }
+
+  /** Finds another figure of the same experiment and cell, if it has a value. */
+  private Optional<CitedFigure> beside(CitedFigure figure, String metric) {
+    return Optional.of(metric)
+        .filter(name -> !name.isEmpty() && !name.equals(figure.id().metric()))
+        .map(name -> figures.get(new FigureId(figure.id().experiment(), figure.id().cell(), name)))
+        .filter(other -> other.value() != null);
   }
 
   /**
@@ -147,7 +142,7 @@ public final class FigureBasis {
       }
       // The meaning of a comparison or a baseline does not always name the delay that it was under.
       if (own.against() != null || design.system() == null) {
-        phrases.add(0, LegacyRoles.level(figure.id(), basis));
+        phrases.add(0, basis.context().level());
       }
     }
     if (basis.has(Basis.Trait.MEASURED) && CitingRule.isTime(figure)) {
@@ -169,7 +164,7 @@ public final class FigureBasis {
 
   /** Returns the correction of a figure that an earlier release derived wrongly. */
   public Optional<String> correction(CitedFigure figure) throws BundleException {
-    return Corrections.of(bundle, rule.rules(), figure);
+    return Upgrade.correction(bundle, rule.rules(), figure);
   }
 
   private String stated(ParityItem item, String backend) {
@@ -178,7 +173,7 @@ public final class FigureBasis {
 
   /** The load, topology and settings that the figure depends on, the most important first. */
   public List<String> conditions(CitedFigure figure) {
-    return run.withSettings(figure.id(), meanings.basis(figure).conditions());
+    return meanings.basis(figure).conditions();
   }
 
   /**
@@ -186,12 +181,12 @@ public final class FigureBasis {
    * The list is empty unless the figure is from a power loss or an unsafe setting.
    */
   List<String> ofLoss(CitedFigure figure) {
-    Basis basis = meanings.basis(figure);
-    FigureId id = figure.id();
-    List<String> phrases = new ArrayList<>(losses.of(basis));
-    LossConditions.served(basis)
-        .map(metric -> figures.get(new FigureId(id.experiment(), id.cell(), metric)))
-        .filter(served -> served.value() != null && !served.id().equals(id))
+    FigureContext context = meanings.basis(figure).context();
+    List<String> phrases = new ArrayList<>();
+    if (context.powerLoss() != null) {
+      phrases.addAll(context.powerLoss().phrases());
+    }
+    beside(figure, context.served())
         .ifPresent(served -> phrases.add("the log served again in " + textWithTotal(served)));
     return phrases;
   }

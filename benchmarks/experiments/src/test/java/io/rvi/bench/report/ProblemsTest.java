@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Problem;
@@ -87,7 +88,7 @@ final class ProblemsTest {
     Basis.Subject subject = basis(fault).subject();
     String cell = fault.id().cell();
     Meanings meanings =
-        MeaningFiles.of(
+        Upgrade.meanings(
             bases,
             List.of(
                 degraded(Problem.Scope.LOADS, "loads"),
@@ -105,8 +106,8 @@ final class ProblemsTest {
 
   @Test
   void shouldStoreTheSamplesThatWereInferredBefore() throws IOException {
-    Meanings inferred = MeaningFiles.of(stored);
-    Meanings read = MeaningFiles.of(with(degraded(Problem.Scope.RUN, "any")));
+    Meanings inferred = Upgrade.meanings(stored);
+    Meanings read = Upgrade.meanings(with(degraded(Problem.Scope.RUN, "any")));
 
     assertThat(stored.figures())
         .isNotEmpty()

@@ -8,7 +8,8 @@ import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.judgements.StoredValues;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
+import io.rvi.bench.internal.stored.legacy.Inferred;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
 import io.rvi.bench.result.Bundle;
@@ -74,10 +75,10 @@ final class RewordingTest {
   @Test
   void shouldStoreWhatWasParsedBeforeAndVerifyIt() throws IOException {
     Bundle bundle = current();
-    Qualifiers stored = MeaningFiles.qualifiers(bundle).orElseThrow();
+    Qualifiers stored = MeaningFiles.qualifiers(bundle);
     DecisionTable table = RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class);
     assertThat(stored.marks()).isNotEmpty();
-    assertThat(stored).isEqualTo(LegacyQualifiers.of(table, bundle.figures(), stored.coldJvms()));
+    assertThat(stored).isEqualTo(Inferred.qualifiers(table, bundle.figures(), stored.coldJvms()));
 
     Bundle edited =
         edit(
@@ -91,7 +92,7 @@ final class RewordingTest {
     assertThat(new Rederivation(edited).verify())
         .singleElement()
         .asString()
-        .startsWith(MeaningFiles.QUALIFIERS);
+        .startsWith(RunFiles.QUALIFIERS);
   }
 
   @Test
@@ -113,7 +114,7 @@ final class RewordingTest {
     Bundle bundle = SharedRuns.copy(STORED, temp);
     RunReport report = RunReport.of(bundle);
     Conditions.Standing standing = StoredReport.standing(bundle);
-    List<Problem> problems = MeaningFiles.problems(bundle);
+    List<Problem> problems = Upgrade.problems(bundle);
     BundleWriter writer = BundleWriter.reopen(bundle);
     report.write(writer, standing, problems);
     writer.close(bundle.validity(), bundle.reasons());

@@ -17,7 +17,6 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.analysis.RunReport;
-import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -156,7 +155,7 @@ final class SampleLosses {
         ReportData.of(
             derived,
             Samples.meanings(plan, figures, conditions),
-            StoredReport.inferred(derived.table(), figures, conditions),
+            Samples.qualifiers(derived.table(), figures, conditions),
             conditions,
             plan,
             "{}",

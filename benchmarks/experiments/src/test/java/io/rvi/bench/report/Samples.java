@@ -9,7 +9,6 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.Analyses;
-import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.documents.report.FirstScreen;
@@ -17,19 +16,17 @@ import io.rvi.bench.internal.experiments.latency.LatencyReporter;
 import io.rvi.bench.internal.experiments.tolerance.ToleranceFigures;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.legacy.LegacyBases;
-import io.rvi.bench.internal.stored.legacy.LegacyProblems;
+import io.rvi.bench.internal.stored.legacy.Inferred;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
@@ -81,7 +78,7 @@ final class Samples {
   }
 
   static ReportData data(DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
-    Qualifiers qualifiers = StoredReport.inferred(table, figures, conditions);
+    Qualifiers qualifiers = qualifiers(table, figures, conditions);
     return new ReportData(
         table,
         new FigureIndex(figures, qualifiers.pooled()),
@@ -111,10 +108,13 @@ final class Samples {
 
   /** The meanings that a reader infers for a bundle that has only this plan. */
   static Meanings meanings(String plan, List<CitedFigure> figures, Conditions conditions) {
-    LegacyBases bases =
-        new LegacyBases(
-            path -> path.equals(RunFiles.PLAN) ? Json.parse(plan) : Json.object(), figures);
-    return new Meanings(bases::of, LegacyProblems.of(conditions.standing().reasons()));
+    return Inferred.meanings(plan, figures, conditions.standing().reasons());
+  }
+
+  static Qualifiers qualifiers(
+      DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
+    return Inferred.qualifiers(
+        table, figures, conditions.value("optimizingCompiler").equals(Optional.of("false")));
   }
 
   /** The lines that a run prints at its end. */

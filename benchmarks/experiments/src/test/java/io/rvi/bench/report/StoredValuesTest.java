@@ -3,7 +3,7 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.internal.judgements.StoredValues;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
@@ -130,7 +130,7 @@ final class StoredValuesTest {
   void shouldAcceptABundleThatPredatesAFigure() throws IOException {
     Bundle bundle = SharedRuns.copy(Checkout.bundle(SharedRuns.DEFAULT), temp);
     List<CitedFigure> figures = bundle.figures(FigureFiles.CURVES_JSON_PATH);
-    assertThat(bundle.has(MeaningFiles.BASIS)).isFalse();
+    assertThat(bundle.has(RunFiles.BASIS)).isFalse();
 
     assertThat(verifyWith(bundle.directory(), figures.subList(1, figures.size()))).isEmpty();
   }
@@ -156,7 +156,7 @@ final class StoredValuesTest {
     assertThat(verifyWith(bundle.directory(), figures.subList(1, figures.size())))
         .singleElement()
         .asString()
-        .startsWith(MeaningFiles.BASIS);
+        .startsWith(RunFiles.BASIS);
   }
 
   private static List<String> verifyWith(Path directory, List<CitedFigure> curves)

@@ -24,6 +24,8 @@ import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.legacy.SampleLimits;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Problem;
@@ -152,7 +154,7 @@ public final class RunReport {
         .map(
             one ->
                 Optional.ofNullable(derived.get(one.id()))
-                    .map(again -> SampleLimits.add(one, again))
+                    .map(again -> SampleLimits.add(one, again.figure(), again.unstoredMarks()))
                     .orElse(one))
         .toList();
   }
@@ -162,7 +164,9 @@ public final class RunReport {
     if (stored.value() == null || storesAllLimits(run.plan())) {
       return stored;
     }
-    return find(stored.id()).map(again -> SampleLimits.add(stored, again)).orElse(stored);
+    return find(stored.id())
+        .map(again -> SampleLimits.add(stored, again.figure(), again.unstoredMarks()))
+        .orElse(stored);
   }
 
   /**
@@ -330,7 +334,7 @@ public final class RunReport {
     MeaningFiles.writeProblems(writer, problems);
     MeaningFiles.writeQualifiers(writer, qualifiers(figure -> true));
     for (Map.Entry<String, String> file :
-        render(derived, standing, MeaningFiles.of(bases, problems)).entrySet()) {
+        render(derived, standing, Upgrade.meanings(bases, problems)).entrySet()) {
       writer.add(io.rvi.bench.result.Section.REPORT, file.getKey(), file.getValue());
     }
   }

@@ -7,10 +7,9 @@ import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.stored.Deviations;
-import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
-import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.legacy.SampleLimits;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
@@ -52,8 +51,8 @@ public final class StoredReport {
     ReportData data =
         ReportData.of(
             new Derived(table, figures, List.of(), claims),
-            MeaningFiles.of(bundle),
-            MeaningFiles.qualifiers(bundle).orElseGet(() -> inferred(table, figures, conditions)),
+            Upgrade.meanings(bundle),
+            Upgrade.qualifiers(bundle),
             conditions,
             bundle.read(RunFiles.PLAN),
             bundle.read(Conditions.PARITY_PATH),
@@ -173,13 +172,6 @@ public final class StoredReport {
     return bundle.has(RunFiles.FINDINGS) && !RunReport.storesAllLimits(RunFiles.plan(bundle))
         ? report(bundle)
         : Optional.empty();
-  }
-
-  /** Infers the qualifiers (marks and caveats) for results that do not store them. */
-  public static Qualifiers inferred(
-      DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
-    return LegacyQualifiers.of(
-        table, figures, conditions.value("optimizingCompiler").equals(Optional.of("false")));
   }
 
   /** The bundle's identity and validity. */

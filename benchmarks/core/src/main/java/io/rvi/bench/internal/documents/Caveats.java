@@ -6,7 +6,6 @@ import io.rvi.bench.internal.documents.render.Block.Paragraph;
 import io.rvi.bench.internal.documents.render.Block.Style;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.meaning.Citing;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Problem;
@@ -28,12 +27,7 @@ import java.util.stream.Stream;
 public record Caveats(ReportData data) {
   /** Says whether and how one of the run's figures may be cited. */
   public Citing citing(CitedFigure figure) {
-    return new CitingRule(
-            data.meanings(),
-            data.rules(),
-            data.qualifiers(),
-            isInvalid(),
-            LegacyQualifiers.superseded(data.rules()))
+    return new CitingRule(data.meanings(), data.rules(), data.qualifiers(), isInvalid())
         .judge(figure);
   }
 

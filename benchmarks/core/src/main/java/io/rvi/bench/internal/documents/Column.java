@@ -28,6 +28,10 @@ public final class Column<R> {
   @Nullable String metric;
 
   String meaning = "";
+
+  /** The metric of the column that this one is a count out of; null if there is none. */
+  @Nullable String total;
+
   BiFunction<R, Measurement, Measurement> refine = (row, measurement) -> measurement;
   boolean isTotal;
   boolean isTheory;
@@ -98,6 +102,12 @@ public final class Column<R> {
    */
   public Column<R> measured(BiFunction<R, Measurement, Measurement> change) {
     refine = change;
+    return this;
+  }
+
+  /** Declares that this column counts a part of what another cited column of its row counts. */
+  public Column<R> outOf(String totalMetric) {
+    total = totalMetric;
     return this;
   }
 

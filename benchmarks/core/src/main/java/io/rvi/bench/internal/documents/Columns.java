@@ -98,6 +98,9 @@ public final class Columns<R> {
   private DescribedFigure describe(Column<R> column, R row, CitedFigure figure, Measurement how) {
     String meaning =
         column.meaning.replaceFirst("(?=\\.$)", Matcher.quoteReplacement(subject.apply(row)));
+    if (column.total != null) {
+      how.outOf(FigureId.parse(idPrefix.apply(row) + column.total).metric());
+    }
     if (column.isTheory) {
       return how.theory(figure, meaning);
     }

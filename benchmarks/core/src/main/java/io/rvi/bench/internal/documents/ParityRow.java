@@ -2,7 +2,6 @@ package io.rvi.bench.internal.documents;
 
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.lab.internal.backend.SyncLimit;
 import io.rvi.bench.report.Conditions;
 import io.rvi.spi.ParityItem;
@@ -123,18 +122,11 @@ public record ParityRow(
     return isInherent ? "no, by design" : "NO";
   }
 
-  /**
-   * Whether a run's backends differ in a setting that could have been equal. The answer normally
-   * comes from the bundle's parity file. Some older public methods, such as {@code Claims.of}, take
-   * no bundle, so for them the answer comes from the plan's list of differences.
-   */
+  /** Whether a run's backends differ in a setting that could have been equal. */
   public static boolean isAllowedToDiffer(RunData run, String key) {
-    return run.read(Conditions.PARITY_PATH, JsonNode.class)
-        .map(
-            sheet ->
-                sheet.properties().stream()
-                    .map(ParityRow::of)
-                    .anyMatch(row -> row.key.equals(key) && !row.isEqual && !row.isInherent))
-        .orElseGet(() -> LegacyQualifiers.differsIn(run.plan().differences(), key));
+    return run.read(Conditions.PARITY_PATH, JsonNode.class).stream()
+        .flatMap(JsonNode::propertyStream)
+        .map(ParityRow::of)
+        .anyMatch(row -> row.key.equals(key) && !row.isEqual && !row.isInherent);
   }
 }

@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.figures.PairedRatio.Series;
-import io.rvi.bench.internal.stored.legacy.LegacyPlans;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Repetitions;
@@ -57,7 +56,7 @@ public final class Pairing {
     boolean isAsked =
         Rules.of(plan).storesHalting()
             ? plan.load() != null && Objects.equals(plan.load().haltsNodes(), true)
-            : LegacyPlans.haltsNodes(plan);
+            : Rules.of(plan).haltsNodesInBrief() && plan.name().equals("brief");
     return isAsked
         && isInOneJvm(plan)
         && (Loads.lossRecords(plan.shape()) == 0 || Rules.of(plan).losesDisksOfHaltedNodes())

@@ -1,15 +1,19 @@
 package io.rvi.bench.internal.judgements;
 
-import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.NullNode;
@@ -42,6 +46,13 @@ public final class StoredValues {
    * warning labels in these sentences are therefore compared as values.
    */
   private static final Set<String> EVIDENCE = Set.of("marks", "seen", "stamp");
+
+  private static final Pattern MARK_OR_NUMBER =
+      Pattern.compile(
+          Stream.of(Mark.values())
+              .map(mark -> mark.name().replace("_", "[ _]"))
+              .sorted(Comparator.comparingInt(String::length).reversed())
+              .collect(Collectors.joining("|", "", "|PREVIEW|(?<!\\w)-?\\d+(\\.\\d+)?")));
 
   private static final Pattern CSV_FIELD =
       Pattern.compile("\\G((?:\"[^\"]*+\")++|[^,\"\r\n]*+)(,|\r\n)");
@@ -77,7 +88,8 @@ public final class StoredValues {
       return node.valueStream().map(element -> values(field, element)).toList();
     }
     if (node.isString() && EVIDENCE.contains(field)) {
-      List<String> found = LegacyQualifiers.evidence(node.asString());
+      List<String> found =
+          MARK_OR_NUMBER.matcher(node.asString()).results().map(MatchResult::group).toList();
       // The field "seen" says what was observed when a claim was tested. Keep its order, because
       // only a number's position tells which backend the number belongs to.
       return field.equals("seen") ? found : found.stream().sorted().toList();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public final class Integrity {
   /** The files, besides the manifest, that are read to summarize a bundle in a list. */
-  private static final Set<String> SUMMARY = Set.of("config/resolved.json", MeaningFiles.PROBLEMS);
+  private static final Set<String> SUMMARY = Set.of("config/resolved.json", RunFiles.PROBLEMS);
 
   private Integrity() {}
 

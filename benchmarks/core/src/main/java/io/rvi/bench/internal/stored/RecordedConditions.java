@@ -2,13 +2,13 @@ package io.rvi.bench.internal.stored;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Replication;
-import io.rvi.bench.internal.stored.legacy.LegacyRoles;
-import io.rvi.bench.internal.stored.legacy.LegacyWording;
+import io.rvi.bench.internal.stored.legacy.Implementations;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.FigureConditions;
+import io.rvi.bench.internal.stored.meaning.FigureContext;
+import io.rvi.bench.internal.stored.meaning.FigureContext.Role;
 import io.rvi.bench.internal.stored.meaning.MeasuredDesign;
 import io.rvi.bench.internal.stored.meaning.MeasuredSystem;
-import io.rvi.bench.internal.stored.meaning.SettingWords;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.Bundle;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -43,11 +42,7 @@ public record RecordedConditions(
     boolean isRemote = environment.has("hosts") || bundle.has(RunFiles.ATTACH);
     return new RecordedConditions(
         isRemote ? "" : environment.at("/machine/processorModel").asString(""),
-        read(bundle, RunFiles.PLAN).findParents("backend").stream()
-            .filter(node -> node.has("topology"))
-            .distinct()
-            .map(node -> RunFiles.read(node.toString(), Cell.class))
-            .toList(),
+        RunFiles.cells(read(bundle, RunFiles.PLAN)),
         (item, backend) -> parity.path(item.key()).path(backend).asString(""));
   }
 
@@ -62,12 +57,11 @@ public record RecordedConditions(
     // A baseline has group commit even if its backend has none.
     Optional<MeasuredDesign> baseline =
         own.map(one -> one.baseline(cell.map(Cell::flush).orElse(one.flush())));
-    boolean isBaseline = basis.subject().cells().isEmpty() || LegacyRoles.isBaseline(id);
+    FigureContext context = basis.context();
     return new FigureConditions(
-        (isBaseline ? baseline : own).orElse(null),
-        LegacyRoles.isAgainstBaseline(id)
-            ? baseline.orElse(null)
-            : cell.flatMap(one -> other(one, id, basis)).orElse(null),
+        (context.role() == Role.BASELINE ? baseline : own).orElse(null),
+        (context.role() == Role.AGAINST_BASELINE ? baseline : design(context.against()))
+            .orElse(null),
         processor,
         basis.load(),
         basis.sample());
@@ -75,51 +69,17 @@ public record RecordedConditions(
 
   /** Returns the system that ran under a backend's name. */
   public MeasuredSystem system(String backend) {
-    String stated = parity.apply(ParityItem.IMPLEMENTATION, backend);
-    return Implementations.system(
-        backend,
-        stated.isEmpty()
-            ? LegacyWording.byTransport(parity.apply(ParityItem.TRANSPORT, backend))
-            : stated);
-  }
-
-  /**
-   * Returns a figure's stored conditions, with the settings named where they were only counted.
-   * Variants of a cell share its name, so the count stays if the variants differ.
-   */
-  public List<String> withSettings(FigureId id, List<String> stored) {
-    List<List<String>> settings =
-        cells.stream()
-            .filter(cell -> cell.name().equals(id.cell()))
-            .map(SettingWords::of)
-            .distinct()
-            .toList();
-    return stored.stream()
-        .flatMap(
-            one ->
-                settings.size() == 1 && LegacyWording.countsSettings(one)
-                    ? settings.get(0).stream()
-                    : Stream.of(one))
-        .toList();
+    return Implementations.system(backend, item -> parity.apply(item, backend));
   }
 
   private Optional<Cell> cell(String name) {
     return cells.stream().filter(one -> one.name().equals(name)).findFirst();
   }
 
-  /** JMH and the earliest bundles do not store the other cell, so only the id names it. */
-  private Optional<MeasuredDesign> other(Cell own, FigureId id, Basis basis) {
-    Optional<Cell> stored =
-        basis.subject().cells().stream()
-            .filter(name -> !name.equals(own.name()))
-            .flatMap(name -> cell(name).stream())
-            .findFirst();
-    if (stored.isPresent() || LegacyRoles.isAgainstItself(id, own.backend())) {
-      return Optional.of(design(stored.orElse(own)));
-    }
-    // If a JMH command varied min ISR, the id does not say which value the other backend had.
-    return cells.stream()
-        .filter(one -> LegacyRoles.isAgainst(id, own, one))
+  /** Returns what the named cells have in common. They differ at most in min ISR. */
+  private Optional<MeasuredDesign> design(List<String> names) {
+    return names.stream()
+        .flatMap(name -> cell(name).stream())
         .map(this::design)
         .reduce((one, other) -> one.equals(other) ? one : one.withoutMinIsr());
   }

@@ -1,9 +1,11 @@
 package io.rvi.bench.internal.stored;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
+import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.util.DefaultPrettyPrinter;
@@ -30,6 +32,15 @@ public final class RunFiles {
 
   /** The path of the file with the trials of a fault schedule and their verdicts. */
   public static final String FAULT_TRIALS = "derived/faults.json";
+
+  /** The path of the file that says what each figure is, and how it was measured. */
+  public static final String BASIS = "derived/basis.json";
+
+  /** The path of the run's problems. */
+  public static final String PROBLEMS = "derived/problems.json";
+
+  /** The path of the facts that limit the figures, such as whether the run was a preview. */
+  public static final String QUALIFIERS = "derived/qualifiers.json";
 
   /** The path of the decision table, which lists all cells. */
   public static final String TABLE = "derived/decision-table.json";
@@ -107,6 +118,15 @@ public final class RunFiles {
   /** Reads the plan of a bundle. The bundle caches the result. */
   public static Plan plan(Bundle bundle) throws BundleException {
     return bundle.read(PLAN, Plan.class, RunFiles::toPlan);
+  }
+
+  /** Returns every distinct cell of a stored plan, including those of its experiments. */
+  public static List<Cell> cells(JsonNode plan) {
+    return plan.findParents("backend").stream()
+        .filter(node -> node.has("topology"))
+        .distinct()
+        .map(node -> convert(node, Cell.class))
+        .toList();
   }
 
   private static Plan toPlan(JsonNode root) {

@@ -2,6 +2,7 @@ package io.rvi.bench.experiment.internal.marks;
 
 import io.rvi.bench.stats.Mark;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A mark with its evidence.
@@ -25,5 +26,15 @@ public record Warning(Mark mark, String detail) {
   /** The warnings as they are printed. */
   public static List<String> texts(List<Warning> warnings) {
     return warnings.stream().map(Warning::text).toList();
+  }
+
+  /** Returns the distinct marks of stored {@link #texts}. A mark's label never changes. */
+  public static List<Mark> marks(List<String> texts) {
+    return texts.stream()
+        .flatMap(
+            text ->
+                Stream.of(Mark.values()).filter(mark -> text.split(":", 2)[0].equals(mark.label())))
+        .distinct()
+        .toList();
   }
 }

@@ -9,6 +9,7 @@ import io.rvi.bench.internal.figures.description.Measurement.Condition;
 import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.FigureContext;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.meaning.SettingWords;
 import io.rvi.bench.internal.stored.plan.Layouts;
@@ -120,7 +121,8 @@ public final class BasisBuilder {
             how.experiment,
             List.copyOf(how.cells),
             how.part,
-            Stream.of(Basis.Trait.values()).filter(has).toList()));
+            Stream.of(Basis.Trait.values()).filter(has).toList()),
+        new FigureContext(how.role, how.against, how.total, how.served, how.level, how.powerLoss));
   }
 
   private boolean isSpeed(String unit) {

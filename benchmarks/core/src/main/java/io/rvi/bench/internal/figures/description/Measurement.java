@@ -6,6 +6,8 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.FigureContext.PowerLoss;
+import io.rvi.bench.internal.stored.meaning.FigureContext.Role;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.result.CitedFigure;
@@ -34,6 +36,12 @@ public final class Measurement {
   final List<String> caveats = new ArrayList<>();
   Function<RunData, String> load = run -> "";
   String part = "";
+  Role role = Role.CLUSTER;
+  List<String> against = List.of();
+  String total = "";
+  String served = "";
+  String level = "";
+  @Nullable PowerLoss powerLoss;
 
   /**
    * The number of trials or repetitions that were run. A figure that is a total covers all of them.
@@ -157,7 +165,42 @@ public final class Measurement {
    */
   public Measurement asBaseline() {
     cells.clear();
-    return onClusters(0);
+    return as(Role.BASELINE).onClusters(0);
+  }
+
+  /** Records that the figures are relative to the cell's baseline. */
+  public Measurement againstBaseline() {
+    return as(Role.AGAINST_BASELINE);
+  }
+
+  /** Sets which part the baseline has in the figures. The cell's problems still apply to them. */
+  public Measurement as(Role taken) {
+    role = taken;
+    return this;
+  }
+
+  /** Records that the figure is a count out of another metric of the same cell. */
+  public Measurement outOf(String metric) {
+    total = metric;
+    return this;
+  }
+
+  /** Names the metric of the same cell that counts the trials after which the log served again. */
+  public Measurement servedIn(String metric) {
+    served = metric;
+    return this;
+  }
+
+  /** Describes the delay or slowdown, in an experiment that has several. */
+  public Measurement atLevel(String words) {
+    level = words;
+    return this;
+  }
+
+  /** Records that the trials simulated a power loss. */
+  public Measurement after(PowerLoss simulated) {
+    powerLoss = simulated;
+    return this;
   }
 
   /** Sets what the figures count. Citations show this text instead of the unit. */
@@ -251,9 +294,17 @@ public final class Measurement {
     return this;
   }
 
-  /** Records that the figures also depend on these cells. */
-  public Measurement comparing(List<String> others) {
-    others.stream().filter(other -> !cells.contains(other)).forEach(cells::add);
+  /** Records that the figures are relative to another cell, and therefore also depend on it. */
+  public Measurement comparing(String other) {
+    if (!cells.contains(other)) {
+      cells.add(other);
+    }
+    return against(other);
+  }
+
+  /** Records that the figures are relative to a cell whose problems do not apply to them. */
+  public Measurement against(String other) {
+    against = List.of(other);
     return this;
   }
 

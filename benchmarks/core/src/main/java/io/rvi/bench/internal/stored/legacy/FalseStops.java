@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
  * was still open when the observation ended. Such a gap is shorter than the failure detection time,
  * whereas a stop was only concluded after a wait of seconds.
  */
-public final class FalseStops {
+final class FalseStops {
   private static final int LONG_DETECTIONS = 3;
 
   private FalseStops() {}
 
   /** Whether a figure reports a stop, which may be a false one. */
-  public static boolean mayAffect(CitedFigure figure, Rules rules) {
+  static boolean mayAffect(CitedFigure figure, Rules rules) {
     Double value = figure.value();
     if (rules.closesLastGap() || !figure.id().experiment().equals("outage") || value == null) {
       return false;
@@ -34,7 +34,7 @@ public final class FalseStops {
   }
 
   /** Returns the correction of a figure that a false stop {@link #mayAffect}, if it needs one. */
-  public static Optional<String> correction(CitedFigure figure, List<OutageFinding> clusters) {
+  static Optional<String> correction(CitedFigure figure, List<OutageFinding> clusters) {
     double value = Objects.requireNonNull(figure.value());
     List<Seen> all = gaps(clusters, figure.id().cell(), figure.id().metric().split("\\.", 2)[0]);
     long wrong = all.stream().filter(Seen::isFalseStop).count();

@@ -13,6 +13,7 @@ import static io.rvi.bench.internal.stored.legacy.LegacyIds.isOfLoad;
 import static io.rvi.bench.internal.stored.legacy.LegacyIds.isOutageTrial;
 import static io.rvi.bench.internal.stored.legacy.LegacyIds.isSpeed;
 
+import io.rvi.bench.internal.stored.StoredBasis;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.result.CitedFigure;
@@ -35,10 +36,10 @@ import tools.jackson.databind.JsonNode;
  * Infers the basis of a figure (how it was measured) for older bundles, which do not store it. The
  * sources are the figure's id, unit and note, and the bundle's plan and other files.
  */
-public final class LegacyBases {
+final class LegacyBases {
 
   /** The bundle files that this class reads. */
-  public static final List<String> FILES =
+  static final List<String> FILES =
       List.of(
           "plan.json",
           "config/resolved.json",
@@ -62,7 +63,7 @@ public final class LegacyBases {
    * Creates an instance for a bundle's figures. {@code files} returns the bundle's JSON file at a
    * given path, or an empty object if the file is absent.
    */
-  public LegacyBases(Function<String, JsonNode> files, List<CitedFigure> figures) {
+  LegacyBases(Function<String, JsonNode> files, List<CitedFigure> figures) {
     plan = files.apply("plan.json");
     plannedCells = plan.findParents("backend");
     config = files.apply("config/resolved.json");
@@ -74,7 +75,7 @@ public final class LegacyBases {
   }
 
   /** Infers the basis of one of the bundle's figures. */
-  public Basis of(CitedFigure figure) {
+  StoredBasis of(CitedFigure figure) {
     FigureId id = figure.id();
     List<String> caveats = new ArrayList<>();
     caveats.add(isCold && isSpeed(figure) ? "cold JVMs" : "");
@@ -84,7 +85,7 @@ public final class LegacyBases {
             ? "distorted by any preallocation"
             : "");
     caveats.removeIf(String::isEmpty);
-    return new Basis(
+    return new StoredBasis(
         "",
         null,
         sample(figure),
@@ -394,7 +395,7 @@ public final class LegacyBases {
    * Returns the unit of a figure whose basis has none. Counts of disk losses are stored with the
    * unit {@code crashes}, which this method corrects.
    */
-  public static String unit(CitedFigure figure) {
+  static String unit(CitedFigure figure) {
     return figure.unit().equals("crashes") && figure.id().metric().startsWith("permanent-loss")
         ? "disk losses"
         : figure.unit();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Parses the stored reasons why a bundle is not valid. An example is {@code rate, isr-n3-none-1024:
  * SENDER LATE: in 9 loads}, in which the words in capitals are a mark (a kind of warning).
  */
-public final class LegacyProblems {
+final class LegacyProblems {
   private static final Pattern FORM =
       Pattern.compile(
           "(.*?)([a-z0-9]+-n\\d+(?:-m\\d+)?-[a-z]+-\\d+)(?:-([a-z-]+))?[^:]*: (?:([a-z-]+): )?([^:]+)");
@@ -26,12 +26,12 @@ public final class LegacyProblems {
   private LegacyProblems() {}
 
   /** Parses each stored reason into a problem. */
-  public static List<Problem> of(List<String> reasons) {
+  static List<Problem> of(List<String> reasons) {
     return reasons.stream().map(LegacyProblems::of).toList();
   }
 
   /** Earlier releases let slow consumers cast doubt on the same cell's stalls too. */
-  public static Problem narrowed(Problem stored) {
+  static Problem narrowed(Problem stored) {
     return stored.label().equals("consumers fell behind or missed records")
         ? new Problem(
             stored.severity(),

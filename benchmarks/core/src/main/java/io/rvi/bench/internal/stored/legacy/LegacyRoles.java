@@ -1,19 +1,29 @@
 package io.rvi.bench.internal.stored.legacy;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.FigureContext;
+import io.rvi.bench.internal.stored.meaning.FigureContext.PowerLoss;
+import io.rvi.bench.internal.stored.meaning.FigureContext.Role;
 import io.rvi.bench.result.FigureId;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
- * The relations between figures, which {@code basis.json} does not store up to version 2. They are
- * looked up by metric, which is safe because a released metric never changes its meaning.
+ * Infers the {@link FigureContext} of a figure whose bundle does not store it. It is looked up by
+ * metric, which is safe because a released metric never changes its meaning.
  */
-public final class LegacyRoles {
+final class LegacyRoles {
   /** Maps each count to the metric of its total. */
   private static final Map<Pattern, String> TOTALS =
       Map.of(
@@ -46,41 +56,76 @@ public final class LegacyRoles {
   private static final Map<String, String> LEVELS =
       Map.of("slow", "a slow follower (#)", "distance", "added round trip #");
 
-  private LegacyRoles() {}
+  private final List<Cell> cells;
+  private final PowerLoss powerLoss;
 
-  /** Describes the delay that a figure was measured under, or returns an empty string. */
-  public static String level(FigureId id, Basis basis) {
-    String level = basis.subject().part().replace("-matched", "");
-    if (id.metric().matches(".*-matched\\.p50\\.against-\\w+(-flush-\\w+)?(\\.within-run)?")) {
-      level += ", only the first design with raised limits";
+  /** Reads the cells and the write-back from a plan of any version. */
+  LegacyRoles(JsonNode plan) {
+    cells = RunFiles.cells(plan);
+    JsonNode writeBack = plan.at("/durability/writeBack");
+    powerLoss =
+        new PowerLoss(
+            writeBack.isObject()
+                ? new WriteBack(
+                    Duration.parse(writeBack.path("period").asString()),
+                    writeBack.path("simulated").asBoolean(false))
+                : null);
+  }
+
+  /** Returns the planned cells of this name. They differ only in their settings. */
+  List<Cell> variants(String name) {
+    return cells.stream().filter(cell -> cell.name().equals(name)).toList();
+  }
+
+  FigureContext context(FigureId id, Basis.Subject subject) {
+    Optional<DurabilityEvent> event =
+        Stream.of(DurabilityEvent.values())
+            .filter(one -> one.label().equals(subject.part()))
+            .filter(one -> subject.experiment().equals("durability"))
+            .findFirst();
+    Role role = role(id, subject);
+    return new FigureContext(
+        role,
+        role == Role.CLUSTER ? against(id, subject) : List.of(),
+        total(id),
+        event.map(one -> one.label() + ".served").orElse(""),
+        level(id, subject),
+        event.filter(DurabilityEvent::takesPower).isPresent() ? powerLoss : null);
+  }
+
+  private static Role role(FigureId id, Basis.Subject subject) {
+    if (subject.cells().isEmpty() || JMH_BASELINE.matcher(key(id)).matches()) {
+      return Role.BASELINE;
     }
-    return level.isEmpty() ? "" : LEVELS.getOrDefault(id.experiment(), "").replace("#", level);
+    return AGAINST_BASELINE.matcher(key(id)).matches() ? Role.AGAINST_BASELINE : Role.CLUSTER;
   }
 
-  /** Returns the figure that says what a count is out of, if that metric has one. */
-  public static Optional<FigureId> total(FigureId count) {
-    for (Map.Entry<Pattern, String> total : TOTALS.entrySet()) {
-      Matcher metric = total.getKey().matcher(key(count));
-      if (metric.matches()) {
-        StringBuilder name = new StringBuilder();
-        metric.appendReplacement(name, total.getValue());
-        return Optional.of(new FigureId(count.experiment(), count.cell(), name.toString()));
-      }
+  /** JMH and the earliest bundles do not store the other cell, so only the id names it. */
+  private List<String> against(FigureId id, Basis.Subject subject) {
+    Stream<String> others = subject.cells().stream().filter(name -> !name.equals(id.cell()));
+    List<Cell> planned = variants(id.cell());
+    if (planned.isEmpty()) {
+      // An existing cluster is in no plan. Nor is a theoretical cell, which has no ratios.
+      return id.experiment().equals("attach") ? others.toList() : List.of();
     }
-    return Optional.empty();
-  }
-
-  /** Whether a figure is a baseline's, although JMH stores it as a figure of the backend. */
-  public static boolean isBaseline(FigureId id) {
-    return JMH_BASELINE.matcher(key(id)).matches();
-  }
-
-  public static boolean isAgainstBaseline(FigureId id) {
-    return AGAINST_BASELINE.matcher(key(id)).matches();
+    Cell own = planned.get(0);
+    Optional<String> stored = others.filter(name -> !variants(name).isEmpty()).findFirst();
+    // A cell with matched windows has the name of the same cell as it was configured.
+    boolean isAgainstItself =
+        (id.metric() + ".").contains("-matched.p50.against-" + own.backend() + ".");
+    if (stored.isPresent() || isAgainstItself) {
+      return List.of(stored.orElse(own.name()));
+    }
+    // If a JMH command varied min ISR, the id does not say which value the other backend had.
+    return cells.stream()
+        .filter(one -> isAgainst(id, own, one))
+        .map(Cell::name)
+        .distinct()
+        .toList();
   }
 
   /** Whether a figure of {@code own} is a ratio to {@code other}, a cell of another backend. */
-  public static boolean isAgainst(FigureId id, Cell own, Cell other) {
+  private static boolean isAgainst(FigureId id, Cell own, Cell other) {
     String flush =
         other.flush() == own.flush()
             ? ""
@@ -91,9 +136,24 @@ public final class LegacyRoles {
         && (id.metric() + ".").contains(".against-" + other.backend() + flush + ".");
   }
 
-  /** Whether a ratio compares a cell with matched windows to the same cell as it was configured. */
-  public static boolean isAgainstItself(FigureId id, String backend) {
-    return (id.metric() + ".").contains("-matched.p50.against-" + backend + ".");
+  private static String total(FigureId count) {
+    for (Map.Entry<Pattern, String> total : TOTALS.entrySet()) {
+      Matcher metric = total.getKey().matcher(key(count));
+      if (metric.matches()) {
+        StringBuilder name = new StringBuilder();
+        metric.appendReplacement(name, total.getValue());
+        return name.toString();
+      }
+    }
+    return "";
+  }
+
+  private static String level(FigureId id, Basis.Subject subject) {
+    String level = subject.part().replace("-matched", "");
+    if (id.metric().matches(".*-matched\\.p50\\.against-\\w+(-flush-\\w+)?(\\.within-run)?")) {
+      level += ", only the first design with raised limits";
+    }
+    return level.isEmpty() ? "" : LEVELS.getOrDefault(id.experiment(), "").replace("#", level);
   }
 
   private static String key(FigureId id) {

@@ -1,15 +1,18 @@
 package io.rvi.bench.internal.stored.legacy;
 
-import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.stored.meaning.SettingWords;
 import io.rvi.bench.result.FigureId;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Rewords what earlier releases stored about a figure, so that all citations use the same terms.
  */
-public final class LegacyWording {
+final class LegacyWording {
   private static final Map<String, String> TERMS =
       Map.ofEntries(
           Map.entry(", flush none", ", without fsync"),
@@ -58,38 +61,36 @@ public final class LegacyWording {
    * Returns a backend's stored description of its implementation, with Raft's transport if an
    * earlier release left it out.
    */
-  public static String implementation(String stored) {
+  static String implementation(String stored) {
     return BEFORE_TCP.matcher(stored).replaceFirst("$0, on gRPC");
   }
 
   /** Describes a backend of the earliest bundles, which store only its transport. */
-  public static String byTransport(String transport) {
+  static String byTransport(String transport) {
     return transport.startsWith("gRPC over TCP, by Ratis") ? "Ratis, on gRPC" : "";
   }
 
-  /** Returns a copy of a figure's stored basis in the current terminology. */
-  public static Basis of(FigureId id, Basis stored) {
-    return new Basis(
-        meaning(id, reword(stored.meaning())),
-        stored.unit(),
-        stored.sample(),
-        reword(stored.cell()),
-        reword(stored.load()),
-        stored.conditions().stream()
-            .filter(one -> !DEFAULTS.contains(one))
-            .map(one -> reword(", " + one).substring(", ".length()))
-            .map(one -> LENGTH.matcher(one).replaceFirst("$1 s of load"))
-            .toList(),
-        stored.caveats(),
-        stored.subject());
+  /**
+   * Rewords a figure's conditions, and names the settings where they were only counted. The
+   * variants of a cell share its name, so the count stays if their settings differ.
+   */
+  static List<String> conditions(List<String> stored, List<Cell> variants) {
+    List<List<String>> settings = variants.stream().map(SettingWords::of).distinct().toList();
+    return stored.stream()
+        .filter(one -> !DEFAULTS.contains(one))
+        .map(one -> reword(", " + one).substring(", ".length()))
+        .map(one -> LENGTH.matcher(one).replaceFirst("$1 s of load"))
+        .flatMap(
+            one ->
+                settings.size() == 1 && one.matches("\\d+ custom settings")
+                    ? settings.get(0).stream()
+                    : Stream.of(one))
+        .toList();
   }
 
-  /** Whether a stored condition only counts a cell's settings, instead of naming them. */
-  public static boolean countsSettings(String condition) {
-    return condition.matches("\\d+ custom settings");
-  }
-
-  private static String meaning(FigureId id, String stored) {
+  /** Rewords the sentence that says what a figure is. */
+  static String meaning(FigureId id, String sentence) {
+    String stored = reword(sentence);
     if (stored.equals(VERDICT)) {
       return "The ratio of two append latencies ("
           + LegacyIds.group(id)
@@ -122,7 +123,8 @@ public final class LegacyWording {
         + (", sized for " + crashes + (crashes.equals("1") ? " crash)." : " crashes)."));
   }
 
-  private static String reword(String stored) {
+  /** Replaces the terms that earlier releases used. */
+  static String reword(String stored) {
     String text = stored;
     for (Map.Entry<String, String> term : TERMS.entrySet()) {
       text = text.replace(term.getKey(), term.getValue());

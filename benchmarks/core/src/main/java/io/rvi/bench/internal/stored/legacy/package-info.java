@@ -1,7 +1,8 @@
 /**
- * Infers the meaning of figures and problems from their ids and wording, for older bundles that do
- * not store it. The package describes only what earlier versions wrote, so new experiments and
- * messages need no change here. Start with {@code LegacyBases}.
+ * Brings what older bundles store up to date, in memory. It infers the meaning of figures and
+ * problems from their ids and wording where a bundle does not store it. The package describes only
+ * what earlier releases wrote, so new experiments and messages need no change here. Start with
+ * {@code Upgrade}.
  */
 @NullMarked
 package io.rvi.bench.internal.stored.legacy;

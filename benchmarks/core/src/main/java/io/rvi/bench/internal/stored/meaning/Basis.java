@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * What a figure is, and how it was measured.
  *
  * @param meaning one sentence that describes the figure; empty in bundles that store none
- * @param unit the unit as written in a citation; null in bundles that store none
+ * @param unit the unit as written in a citation
  * @param sample the observations; null if there is no value, or the value is theoretical or a
  *     setting
  * @param cell a description of the cell; empty if the plan has no such cell
@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record Basis(
     String meaning,
-    @Nullable String unit,
+    String unit,
     @Nullable Sample sample,
     String cell,
     String load,
     List<String> conditions,
     List<String> caveats,
-    Subject subject) {
+    Subject subject,
+    FigureContext context) {
   /** The stored condition of nodes that shared the client's JVM. */
   public static final String ONE_JVM = "one JVM (not citable)";
 

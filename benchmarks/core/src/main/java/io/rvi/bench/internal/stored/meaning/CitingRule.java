@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.stored.meaning;
 
+import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
@@ -8,22 +9,14 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Decides which figures of a run may be cited. Every table, chart, citation and review asks this
  * rule, for runs and for JMH benchmarks alike. A count needs only one trial. A time needs five
  * measurements on at least two clusters, warm JVMs of their own, spare CPU time, and all replicas.
- *
- * @param isSuperseded whether a figure comes from a method that later runs replaced
  */
-public record CitingRule(
-    Meanings meanings,
-    Rules rules,
-    Qualifiers qualifiers,
-    boolean isInvalid,
-    Predicate<CitedFigure> isSuperseded) {
+public record CitingRule(Meanings meanings, Rules rules, Qualifiers qualifiers, boolean isInvalid) {
 
   /** The minimum number of repetitions, forks or trials for a time to be citable. */
   public static final int MEASUREMENTS_MIN = 5;
@@ -64,11 +57,20 @@ public record CitingRule(
     if (isSpeed && !hasColdJvms && !rules.marksFigures()) {
       reasons.add(Uncitable.UNVERIFIED_WARM_UP);
     }
-    if (isSuperseded.test(figure)) {
+    if (isSuperseded(basis.subject())) {
       reasons.add(Uncitable.SUPERSEDED);
     }
     return citing(
         figure.marks(), reasons, meanings.caveats(figure, one -> !isStated(one, reasons)));
+  }
+
+  /**
+   * Whether a figure comes from a method that later runs replaced. A follower's power loss once
+   * raced with the leader's crash, so chance decided what was lost.
+   */
+  private boolean isSuperseded(Basis.Subject subject) {
+    return !rules.ordersFailures()
+        && subject.part().equals(DurabilityEvent.ACKER_WITH_LAGGARDS.label());
   }
 
   /** Judges a figure that is in no bundle. */

@@ -151,6 +151,7 @@ public abstract class DeploymentReporter implements Analysis {
         .means("Records acknowledged before the last failure.");
     c.show("lost", row -> sum(row, AckAudit::lost))
         .cite("lost")
+        .outOf("at-risk")
         .means("Acknowledged records lost in node and zone failures.");
     return c;
   }
@@ -243,7 +244,7 @@ public abstract class DeploymentReporter implements Analysis {
                       other.latency(LoadFinding::p50).marks())),
               row.medians(),
               other.medians(),
-              forks -> loads(row).comparing(List.of(name)));
+              forks -> loads(row).comparing(name));
         }
       }
     }

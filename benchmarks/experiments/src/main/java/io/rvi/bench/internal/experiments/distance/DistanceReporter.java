@@ -148,12 +148,17 @@ public abstract class DistanceReporter implements Analysis {
         .atRate(row.run().plan().shape().ratePerSecond())
         .with(Basis.Trait.OWN_MARKS)
         .part(distance.label())
+        .atLevel(level(distance))
         .without(Measurement.Condition.WORKLOAD, Measurement.Condition.LINK_DELAY)
         .under(
             (distance.delaysAll() ? "links" : "one follower's links")
                 + " delayed by "
                 + distance.linkDelay()
                 + " each way");
+  }
+
+  private static String level(Distance distance) {
+    return "added round trip " + distance.label();
   }
 
   private static Measurement how(DistanceFigures row, long forks) {
@@ -249,6 +254,9 @@ public abstract class DistanceReporter implements Analysis {
   }
 
   private static void addDesigns(RatioTable table, DistanceFigures row, DistanceFigures other) {
+    boolean isUneven = row.windows() == Windows.MATCHED && other.windows() != Windows.MATCHED;
+    String level =
+        level(row.distance()) + (isUneven ? ", only the first design with raised limits" : "");
     table.add(
         new RatioTable.Terms(
             row.design().ratio(row.distance(), other.design()).toString(),
@@ -263,7 +271,7 @@ public abstract class DistanceReporter implements Analysis {
             Mark.union(row.p50().marks(), other.p50().marks())),
         row.medians(),
         other.medians(),
-        forks -> how(row, forks).comparing(List.of(other.cell().name())));
+        forks -> how(row, forks).comparing(other.cell().name()).atLevel(level));
   }
 
   private static CitedFigure cited(WindowShare share) {
@@ -275,7 +283,7 @@ public abstract class DistanceReporter implements Analysis {
   private static DescribedFigure described(WindowShare share) {
     String ahead = share.ahead().cell().name();
     return how(share.behind(), share.figure().forks())
-        .comparing(List.of(ahead))
+        .comparing(ahead)
         .statistic(
             cited(share),
             "The share of the lead of "

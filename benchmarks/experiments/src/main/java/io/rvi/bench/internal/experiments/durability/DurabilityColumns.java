@@ -53,6 +53,7 @@ final class DurabilityColumns {
     c.show("lost", Row::lost)
         .csv("lost")
         .cite("lost", "records")
+        .outOf("acked")
         .means("Acknowledged records that the checker found missing or replaced.");
 
     seconds(c, run, "mean", DoubleSummaryStatistics::getAverage).wide();
@@ -60,10 +61,12 @@ final class DurabilityColumns {
     c.csv("lost_most", Row::lostMost);
     c.csv("losing_trials", Row::losing)
         .cite("losing", "trials")
+        .outOf("trials")
         .means("Trials that lost an acknowledged record.");
     c.show("by payload", Row::countedLost)
         .csv("counted_lost")
         .cite("lost.by-payload", "records")
+        .outOf("acked")
         .means("Acknowledged records lost, counted independently by their payloads.");
     c.show("by nodes", Row::nodesCountLost)
         .csv("nodes_count_lost")
@@ -91,15 +94,18 @@ final class DurabilityColumns {
     c.show("unavailable", Row::unavailable)
         .csv("unavailable")
         .cite("unavailable", "records")
+        .outOf("acked")
         .means("Acknowledged records that were on a disk but not served.");
     c.show("served", Row::served)
         .csv("served")
         .cite("served", "trials")
+        .outOf("trials")
         .means("Trials in which the whole log was readable afterwards.")
         .text(row -> row.served() + " of " + row.trials());
     c.show("appends again", Row::resumed)
         .csv("resumed")
         .cite("resumed", "trials")
+        .outOf("trials")
         .means("Trials in which appends were acknowledged again.")
         .text(row -> row.resumed() + " of " + row.trials())
         .wide();
@@ -120,10 +126,12 @@ final class DurabilityColumns {
     c.show("erased", row -> overErased(run, row, LongStream::sum))
         .csv("erased")
         .cite("erased", "records")
+        .outOf("acked")
         .means(
             "Acknowledged records that the power loss erased from its victims' disks, at least.");
     c.csv("erasing_trials", row -> overErased(run, row, all -> all.filter(n -> n > 0).count()))
         .cite("erasing", "trials")
+        .outOf("trials")
         .means("Trials in which the power loss erased acknowledged records from a victim's disk.");
   }
 
@@ -155,10 +163,12 @@ final class DurabilityColumns {
   private static void addResumption(Columns<Row> c, RunData run) {
     c.show("without intact", row -> ifTried(row, row.servedWithoutRest()))
         .cite("resumed.without-intact", "trials")
+        .outOf("trials")
         .means("Trials in which writes resumed while the intact replicas were still down.")
         .wide();
     c.csv("resumed_with_intact", row -> ifTried(row, row.resumed() - row.servedWithoutRest()))
         .cite("resumed.with-intact", "trials")
+        .outOf("trials")
         .means("Trials in which writes stopped until the intact replicas were back.");
     c.show("after restart", row -> afterRestart(run, row))
         .csv("after_restart_p50_ms")

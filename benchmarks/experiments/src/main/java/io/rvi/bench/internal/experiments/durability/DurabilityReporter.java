@@ -22,6 +22,7 @@ import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.FigureContext.PowerLoss;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.internal.stored.plan.Scenarios;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -99,11 +101,18 @@ public abstract class DurabilityReporter implements Analysis {
   public List<DescribedFigure> figures(RunData run) {
     return DurabilityColumns.events(run)
         .described(
-            rows(run).stream().filter(row -> row.trials() > 0).toList(),
-            row ->
-                Measurement.ofTrials("durability", row.cell(), row.trials())
-                    .part(row.event().label())
-                    .under(Measurement.Condition.FAILURE_DETECTION));
+            rows(run).stream().filter(row -> row.trials() > 0).toList(), row -> how(run, row));
+  }
+
+  private static Measurement how(RunData run, DurabilityTable.Row row) {
+    Measurement how =
+        Measurement.ofTrials("durability", row.cell(), row.trials())
+            .part(row.event().label())
+            .servedIn(row.event().label() + ".served")
+            .under(Measurement.Condition.FAILURE_DETECTION);
+    return row.event().takesPower()
+        ? how.after(new PowerLoss(Objects.requireNonNull(run.plan().durability()).writeBack()))
+        : how;
   }
 
   @Override

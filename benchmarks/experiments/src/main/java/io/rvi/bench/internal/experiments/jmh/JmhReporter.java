@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -214,7 +215,9 @@ public abstract class JmhReporter implements Analysis {
             .part(score.entry().name())
             .load(run -> ParameterWords.load(combination))
             .under("JMH " + combination.name())
+            .as(score.main().role())
             .with(Basis.Trait.OWN_MARKS);
+    Optional.ofNullable(score.main().against()).ifPresent(how::against);
     // Add these conditions before the parameters, because a citation that is too long drops its
     // last conditions.
     asked.conditions().forEach(how::under);

@@ -3,14 +3,17 @@ package io.rvi.bench.internal.experiments.jmh;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.documents.EndToEnd;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.FigureContext.Role;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One of the figures that a benchmark is designed to measure.
  *
  * @param meaning describes the figure, worded as the start of a sentence
+ * @param against the cell that a ratio between backends is relative to; null for other figures
  */
-record MainFigure(String name, Kind kind, String meaning) {
+record MainFigure(String name, Kind kind, String meaning, Role role, @Nullable String against) {
 
   /**
    * The kind of figure. It determines how values are combined, and whether higher or lower is
@@ -43,7 +46,8 @@ record MainFigure(String name, Kind kind, String meaning) {
 
   static final MainFigure P50 = of("p50", Kind.LATENCY, "Median latency");
   static final MainFigure P99 = of("p99", Kind.TAIL, "p99 latency");
-  static final MainFigure BASELINE_P99 = of("floor.p99", Kind.TAIL, "p99 latency of the baseline");
+  static final MainFigure BASELINE_P99 =
+      ofBaseline("floor.p99", Kind.TAIL, "p99 latency of the baseline");
   static final MainFigure MEAN = of("mean", Kind.LATENCY, "Mean time of an operation");
   static final MainFigure THROUGHPUT = of("throughput", Kind.RATE, "Throughput");
   static final MainFigure RECORDS = of("records", Kind.RATE, "Records read");
@@ -66,15 +70,15 @@ record MainFigure(String name, Kind kind, String meaning) {
           of("p99.9", Kind.TAIL, "p99.9 latency"),
           of(EndToEnd.P50, Kind.LATENCY, "Median time until a consumer had a record"),
           of(EndToEnd.P99, Kind.TAIL, "p99 of the time until a consumer had a record"),
-          of("floor.p50", Kind.LATENCY, "Median latency of the baseline"),
+          ofBaseline("floor.p50", Kind.LATENCY, "Median latency of the baseline"),
           BASELINE_P99,
-          of("p50.ratio", Kind.LATENCY, "Median latency relative to the baseline"),
-          of("p99.ratio", Kind.TAIL, "p99 latency relative to the baseline"),
+          againstBaseline("p50.ratio", Kind.LATENCY, "Median latency relative to the baseline"),
+          againstBaseline("p99.ratio", Kind.TAIL, "p99 latency relative to the baseline"),
           of("achieved", Kind.RATE, "Operations completed per second under the open loop"),
           of("failed", Kind.TOTAL, "Operations that failed"),
           of("rate", Kind.RATE, "Appends committed per second with a full pipeline"),
-          of("floor.rate", Kind.RATE, "Throughput of the baseline"),
-          of("rate.ratio", Kind.RATE, "Throughput relative to the baseline"),
+          ofBaseline("floor.rate", Kind.RATE, "Throughput of the baseline"),
+          againstBaseline("rate.ratio", Kind.RATE, "Throughput relative to the baseline"),
           CRASHES,
           DISK_LOSSES,
           DISK_LOSSES_IN_SYNC,
@@ -86,7 +90,15 @@ record MainFigure(String name, Kind kind, String meaning) {
           of("followerOutage", Kind.OUTAGE, "Write stall after a follower crash"));
 
   private static MainFigure of(String name, Kind kind, String meaning) {
-    return new MainFigure(name, kind, meaning);
+    return new MainFigure(name, kind, meaning, Role.CLUSTER, null);
+  }
+
+  private static MainFigure ofBaseline(String name, Kind kind, String meaning) {
+    return new MainFigure(name, kind, meaning, Role.BASELINE, null);
+  }
+
+  private static MainFigure againstBaseline(String name, Kind kind, String meaning) {
+    return new MainFigure(name, kind, meaning, Role.AGAINST_BASELINE, null);
   }
 
   static MainFigure against(Cell cell, Cell other) {
@@ -94,6 +106,8 @@ record MainFigure(String name, Kind kind, String meaning) {
     return new MainFigure(
         Labels.against(cell, other),
         Kind.LATENCY,
-        "Median latency relative to " + other.backend() + flush);
+        "Median latency relative to " + other.backend() + flush,
+        Role.CLUSTER,
+        other.name());
   }
 }

@@ -77,6 +77,7 @@ final class BaselineSection {
       }
       figures.add(
           how(run, row)
+              .againstBaseline()
               .statistic(
                   overhead(row), "Append latency minus the baseline's (" + row.statistic() + ")."));
     }
@@ -131,6 +132,7 @@ final class BaselineSection {
         ? LatencyReporter.loads(row.cell(), made)
         : Measurement.ofTrials("slow", row.cell(), made)
             .part(level.label())
+            .atLevel(level.condition())
             .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
             .with(Basis.Trait.SPEED)
             .under(Measurement.Condition.FAILURE_DETECTION);

@@ -87,7 +87,7 @@ final class FsyncCosts {
             cost ->
                 LatencyReporter.loads(
                         cost.with().cell(), cost.added().figure().forks(), cost.level())
-                    .comparing(List.of(cost.without().cell()))
+                    .comparing(cost.without().cell())
                     .statistic(cost.citedAdded(), MEANING))
         .toList();
   }

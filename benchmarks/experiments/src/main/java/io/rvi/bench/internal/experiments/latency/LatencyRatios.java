@@ -17,6 +17,7 @@ import io.rvi.bench.internal.figures.PairedRatio.Series;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
@@ -193,8 +194,7 @@ final class LatencyRatios {
         Pairing.medians(run.findings(), load.cell().name(), level),
         Pairing.medians(run.findings(), other.cell().name(), level),
         forks ->
-            LatencyReporter.loads(load.cell().name(), forks, level)
-                .comparing(List.of(other.cell().name())));
+            LatencyReporter.loads(load.cell().name(), forks, level).comparing(other.cell().name()));
   }
 
   private static List<Mark> marks(Load load, Load other) {
@@ -212,7 +212,7 @@ final class LatencyRatios {
               p50.marks()),
           Pairing.medians(run.findings(), cell),
           baseline(BaselineSpecs.name(BaselineSpecs.under(cell), run.plan().shape())),
-          forks -> how(cell, cell, forks));
+          forks -> LatencyReporter.loads(cell.name(), forks).againstBaseline());
     }
   }
 
@@ -247,7 +247,7 @@ final class LatencyRatios {
             what,
             "a majority",
             "Median latency of the baseline when it waits for all followers, over that for a majority ("
-                + what
+                + ("all of " + spec.replicas() + ", " + Figures.flush(spec.flush()) + ", " + links)
                 + "); "
                 + jitter
                 + ".",
@@ -265,7 +265,7 @@ final class LatencyRatios {
   }
 
   private static Measurement how(Cell cell, Cell other, int forks) {
-    return LatencyReporter.loads(cell.name(), forks).comparing(List.of(other.name()));
+    return LatencyReporter.loads(cell.name(), forks).comparing(other.name());
   }
 
   private List<Series> baseline(String name) {

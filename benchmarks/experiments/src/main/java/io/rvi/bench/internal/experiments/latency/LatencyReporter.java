@@ -180,6 +180,7 @@ public abstract class LatencyReporter implements Analysis {
                 Figures.cite("floor" + cell + "floor.response.p50", load.floorP50()),
                 BaselineSection.baselineMeaning("p50")),
         how.get()
+            .againstBaseline()
             .statistic(
                 Figures.cite("floor" + cell + P50 + ".ratio", load.floorRatio()),
                 "Median append latency as a multiple of the baseline's."));

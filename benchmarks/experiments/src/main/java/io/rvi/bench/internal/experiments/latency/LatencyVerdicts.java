@@ -234,8 +234,11 @@ public final class LatencyVerdicts {
   }
 
   private static Measurement how(Ratio ratio) {
-    return LatencyReporter.loads(ratio.cell(), ratio.forks())
-        .comparing(cells(FigureId.parse(ratio.id())));
+    Measurement how = LatencyReporter.loads(ratio.cell(), ratio.forks());
+    cells(FigureId.parse(ratio.id())).stream()
+        .filter(cell -> !cell.equals(ratio.cell()))
+        .forEach(how::comparing);
+    return how;
   }
 
   private Figure figure(Ratio ratio, DecisionTable table) {

@@ -61,6 +61,7 @@ public final class OutageColumns {
     c.show("> 3 detections", Row::longOnes)
         .csv("above_3_detections")
         .cite("above-3-detections", "trials")
+        .outOf("trials")
         .means("Trials whose outage exceeded three failure detection times.");
     c.show("recovered", Row::back)
         .csv("back_p50_ms")

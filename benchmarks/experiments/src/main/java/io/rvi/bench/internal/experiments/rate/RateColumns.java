@@ -10,11 +10,11 @@ import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RateTable.Row;
 import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.TrialRow;
 import io.rvi.bench.internal.stored.csv.Csv;
-import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.plan.RateGroups;
 import io.rvi.bench.load.Outcome;
 import java.util.List;
@@ -44,10 +44,12 @@ final class RateColumns {
     c.show("held", Row::held)
         .csv("held")
         .citeAs("held", count(Row::held, "trials"))
+        .outOf("trials")
         .means("Trials that kept up with this rate within the p99 bound.")
         .text(RateColumns::held);
     c.csv("missed", Row::missed)
         .citeAs("missed", count(Row::missed, "trials"))
+        .outOf("trials")
         .means("Trials that did not reach this rate.");
     c.csv("bracket", row -> bracket(row, table));
     c.show("achieved", Row::achieved)
@@ -68,7 +70,7 @@ final class RateColumns {
     }
     c.show("marks", row -> String.join("; ", row.marks()))
         .csv("marks")
-        .text(row -> Figures.markNames(LegacyQualifiers.marks(row.marks())))
+        .text(row -> Figures.markNames(Warning.marks(row.marks())))
         .wide();
     c.show("remark", Row::remark).csv("remark");
     return c;

@@ -86,8 +86,9 @@ public final class SlowRatios {
         series(run, other, level),
         forks ->
             Measurement.ofTrials(SlowReporter.NAME, cell.name(), forks)
-                .comparing(List.of(other.name()))
+                .comparing(other.name())
                 .part(level.label())
+                .atLevel(level.condition())
                 .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
                 .with(Basis.Trait.SPEED)
                 .under(Measurement.Condition.FAILURE_DETECTION));

@@ -140,6 +140,7 @@ public abstract class SlowReporter implements Analysis {
   private static Measurement how(RunData run, SlowTable.Row row) {
     return Measurement.ofTrials(NAME, row.cell(), row.trials())
         .part(row.level().label())
+        .atLevel(row.level().condition())
         .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
         .with(Basis.Trait.SPEED)
         .under(Measurement.Condition.FAILURE_DETECTION);

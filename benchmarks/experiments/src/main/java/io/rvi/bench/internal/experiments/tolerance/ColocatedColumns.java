@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.documents.Column;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.CrashCounts;
@@ -85,14 +86,14 @@ final class ColocatedColumns {
         .means(
             "Machines that can fail while writes continue, with ZooKeeper on the replicas' machines.");
     c.show("trials", row -> row.crashes().size()).number();
-    records(c, "lost", "lost.measured", AckAudit::lost);
+    records(c, "lost", "lost.measured", AckAudit::lost).outOf("at-risk.measured");
     records(c, "at risk", "at-risk.measured", AckAudit::atRisk);
     return c;
   }
 
-  private static void records(
+  private static Column<Row> records(
       Columns<Row> c, String title, String metric, ToLongFunction<AckAudit> count) {
-    c.show(title, row -> row.total(count))
+    return c.show(title, row -> row.total(count))
         .citeAs(metric, row -> row.figure(row.total(count), "records", row.crashes().size()))
         .means("Acknowledged records " + title + " in machine failures.");
   }

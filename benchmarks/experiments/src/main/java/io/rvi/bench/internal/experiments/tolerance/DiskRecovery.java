@@ -11,6 +11,7 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -81,23 +82,30 @@ public enum DiskRecovery {
     if (trials.isEmpty()) {
       return List.of();
     }
-    Measurement how =
-        Measurement.ofTrials(ToleranceFigures.NAME, cell.name(), trials.size())
-            .under(
-                Measurement.Condition.FAILURE_DETECTION,
-                Measurement.Condition.SERVICE_KEPT_RUNNING);
+    Supplier<Measurement> how =
+        () ->
+            Measurement.ofTrials(ToleranceFigures.NAME, cell.name(), trials.size())
+                .under(
+                    Measurement.Condition.FAILURE_DETECTION,
+                    Measurement.Condition.SERVICE_KEPT_RUNNING);
     String id = ToleranceFigures.NAME + "/" + cell.name() + "/";
     long served = trials.stream().filter(one -> one.served() && one.lost() == 0).count();
     long lost = trials.stream().mapToLong(Revival::lost).sum();
     return List.of(
-        how.total(
-            Figures.cite(id + tried(), Figure.of(trials.size(), "trials", 1)),
-            "Trials in which " + scenario + "."),
-        how.total(
-            Figures.cite(id + served(), Figure.of((double) served, "trials", 1)),
-            "Trials in which the cluster " + success + " after " + scenario + "."),
-        how.total(
-            Figures.cite(id + lost(), Figure.of((double) lost, "records", 1)),
-            "Acknowledged records missing from the log that was served after " + scenario + "."));
+        how.get()
+            .total(
+                Figures.cite(id + tried(), Figure.of(trials.size(), "trials", 1)),
+                "Trials in which " + scenario + "."),
+        how.get()
+            .outOf(tried())
+            .total(
+                Figures.cite(id + served(), Figure.of((double) served, "trials", 1)),
+                "Trials in which the cluster " + success + " after " + scenario + "."),
+        how.get()
+            .total(
+                Figures.cite(id + lost(), Figure.of((double) lost, "records", 1)),
+                "Acknowledged records missing from the log that was served after "
+                    + scenario
+                    + "."));
   }
 }

@@ -62,12 +62,13 @@ public final class ToleranceFigures {
           figures);
     }
     Measurement how = crashes.get();
+    Measurement ofChecked = crashes.get().outOf("acked.checked");
     figures.add(
-        how.total(
+        ofChecked.total(
             Figures.cite(prefix + "acked.lost", records(faults.lost(), faults)),
             "Acknowledged records that crash trials lost."));
     figures.add(
-        how.total(
+        ofChecked.total(
             Figures.cite(prefix + "acked.duplicated", records(faults.duplicated(), faults)),
             "Acknowledged records that crash trials duplicated."));
     figures.add(

@@ -27,8 +27,8 @@ import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.judgements.RunVerdict;
-import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
@@ -409,7 +409,7 @@ final class DesignsReportTest {
     Conditions.Standing standing =
         new Conditions.Standing("id", "0123456789abcdef", Validity.VALID, List.of());
     Map<String, String> files =
-        report.render(report.derive(), standing, MeaningFiles.of(report.bases(), List.of()));
+        report.render(report.derive(), standing, Upgrade.meanings(report.bases(), List.of()));
     return Jsoup.parse(Objects.requireNonNull(files.get(ReportFiles.HTML))).text();
   }
 

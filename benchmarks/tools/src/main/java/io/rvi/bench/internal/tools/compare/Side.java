@@ -10,8 +10,8 @@ import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.ForkValues;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.tools.attach.report.AttachReporter;
@@ -42,7 +42,7 @@ final class Side {
             StoredReport.figuresOrStored(bundle).stream()
                 .filter(one -> !isAttached || one.id().experiment().equals(AttachReporter.NAME))
                 .toList());
-    this.meanings = MeaningFiles.of(bundle);
+    this.meanings = Upgrade.meanings(bundle);
     if (bundle.has(RunFiles.FINDINGS)) {
       Plan plan = RunFiles.plan(bundle);
       Findings findings = RunFiles.read(bundle, RunFiles.FINDINGS, Findings.class);

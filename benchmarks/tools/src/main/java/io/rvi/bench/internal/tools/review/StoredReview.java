@@ -9,8 +9,8 @@ import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.Catalog;
 import io.rvi.bench.internal.stored.Integrity;
-import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
@@ -72,9 +72,8 @@ public final class StoredReview {
     ReportData data =
         ReportData.of(
             new Derived(table, figures, List.of(), Map.of()),
-            MeaningFiles.of(bundle),
-            MeaningFiles.qualifiers(bundle)
-                .orElseGet(() -> StoredReport.inferred(table, figures, conditions)),
+            Upgrade.meanings(bundle),
+            Upgrade.qualifiers(bundle),
             conditions,
             bundle.read(RunFiles.PLAN),
             bundle.read(Conditions.PARITY_PATH),

@@ -8,8 +8,9 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.FigureContext;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
 import io.rvi.bench.internal.stored.meaning.Severity;
@@ -136,7 +137,9 @@ final class MadeUpRun {
   MadeUpRun under(String load) {
     FigureId id = figures.get(figures.size() - 1).id();
     Basis.Subject subject = new Basis.Subject(id.experiment(), List.of(id.cell()), "", List.of());
-    bases.put(id, new Basis("", null, null, id.cell(), load, List.of(), List.of(), subject));
+    FigureContext context =
+        new FigureContext(FigureContext.Role.CLUSTER, List.of(), "", "", "", null);
+    bases.put(id, new Basis("", "", null, id.cell(), load, List.of(), List.of(), subject, context));
     return this;
   }
 
@@ -161,7 +164,7 @@ final class MadeUpRun {
         new ReportData(
             new DecisionTable("made up", List.of(), cells.stream().map(MadeUpRun::row).toList()),
             new FigureIndex(figures, pooled),
-            MeaningFiles.of(bases, problems),
+            Upgrade.meanings(bases, problems),
             new Qualifiers(Qualifiers.VERSION, false, false, 0, Map.of(), pooled),
             "",
             new Conditions(

@@ -168,7 +168,7 @@ record LatencyTables(List<Measured> targets) {
     return Stream.concat(
             columns().described(rows(), LatencyTables::how).stream(),
             ratioColumns(ratios)
-                .described(ratios, one -> how(one.over()).comparing(List.of(one.under().name())))
+                .described(ratios, one -> how(one.over()).comparing(one.under().name()))
                 .stream())
         .toList();
   }

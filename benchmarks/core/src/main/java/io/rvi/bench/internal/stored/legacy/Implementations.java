@@ -1,7 +1,8 @@
-package io.rvi.bench.internal.stored;
+package io.rvi.bench.internal.stored.legacy;
 
-import io.rvi.bench.internal.stored.legacy.LegacyWording;
 import io.rvi.bench.internal.stored.meaning.MeasuredSystem;
+import io.rvi.spi.ParityItem;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -14,9 +15,13 @@ public final class Implementations {
 
   private Implementations() {}
 
-  /** Returns the system that a description names. The description may be empty. */
-  public static MeasuredSystem system(String backend, String statement) {
-    String stated = LegacyWording.implementation(statement.replace(UNSTATED, ""));
+  /** Returns the system that ran under a backend's name, from what the backend stated of itself. */
+  public static MeasuredSystem system(String backend, Function<ParityItem, String> parity) {
+    String statement = parity.apply(ParityItem.IMPLEMENTATION);
+    String stated =
+        statement.isEmpty()
+            ? LegacyWording.byTransport(parity.apply(ParityItem.TRANSPORT))
+            : LegacyWording.implementation(statement.replace(UNSTATED, ""));
     String product = TRANSPORT.matcher(stated.split(":", 2)[0]).replaceFirst("");
     // A JMH command that varies the transport stores both descriptions in one.
     String transport =

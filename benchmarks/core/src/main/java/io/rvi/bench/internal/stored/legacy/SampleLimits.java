@@ -1,7 +1,6 @@
-package io.rvi.bench.internal.analysis;
+package io.rvi.bench.internal.stored.legacy;
 
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
@@ -14,12 +13,12 @@ import java.util.List;
  * Rules}, but bundles store them only from version 11 on. Before version 20, some pooled
  * percentiles were also stored without the mark {@code CPU_STARVED}.
  */
-final class SampleLimits {
+public final class SampleLimits {
 
   private SampleLimits() {}
 
   /** Returns a derived figure without these attributes, as earlier rules versions store it. */
-  static CitedFigure remove(CitedFigure derived) {
+  public static CitedFigure remove(CitedFigure derived) {
     Figure unmarked = derived.figure().withoutMarks(List.of(Mark.SHORT_STEPS));
     return new CitedFigure(derived.id(), unmarked.withIntervalKind(IntervalKind.CONFIDENCE));
   }
@@ -27,15 +26,15 @@ final class SampleLimits {
   /**
    * Returns a stored figure with these attributes copied from a new derivation of the same figure.
    */
-  static CitedFigure add(CitedFigure stored, DescribedFigure again) {
-    CitedFigure derived = again.figure();
+  public static CitedFigure add(CitedFigure stored, CitedFigure derived, List<Mark> unstored) {
     List<Mark> marks = derived.marks().stream().filter(mark -> mark == Mark.SHORT_STEPS).toList();
-    Figure limited = stored.figure().withMarks(marks).withMarks(again.unstoredMarks());
+    Figure limited = stored.figure().withMarks(marks).withMarks(unstored);
     return new CitedFigure(
         stored.id(), limited.withIntervalKind(derived.intervalKind()), derived.likeControl());
   }
 
-  static CitedFigure withoutMarks(CitedFigure derived, List<Mark> unstored) {
+  /** Returns a derived figure without the marks that the rules of its run did not store. */
+  public static CitedFigure withoutMarks(CitedFigure derived, List<Mark> unstored) {
     return derived.with(derived.figure().withoutMarks(unstored));
   }
 }

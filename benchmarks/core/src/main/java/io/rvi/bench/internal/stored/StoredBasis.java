@@ -1,0 +1,46 @@
+package io.rvi.bench.internal.stored;
+
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Sample;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link Basis} as any version of {@code basis.json} has it.
+ *
+ * @param unit null in version 1
+ */
+public record StoredBasis(
+    String meaning,
+    @Nullable String unit,
+    @Nullable Sample sample,
+    String cell,
+    String load,
+    List<String> conditions,
+    List<String> caveats,
+    Basis.Subject subject) {
+
+  /** Returns what the current version stores of a basis. */
+  static StoredBasis of(Basis basis) {
+    return new StoredBasis(
+        basis.meaning(),
+        basis.unit(),
+        basis.sample(),
+        basis.cell(),
+        basis.load(),
+        basis.conditions(),
+        basis.caveats(),
+        basis.subject());
+  }
+
+  /**
+   * Whether every stored fact equals the derived one. Descriptions are not compared, because a
+   * later release may reword them. The unit is a fact, because citations print it.
+   */
+  public boolean agreesWith(Basis derived) {
+    return Objects.equals(sample, derived.sample())
+        && subject.equals(derived.subject())
+        && (unit == null || unit.equals(derived.unit()));
+  }
+}
