@@ -77,6 +77,15 @@ final class SampleLimitsTest {
   }
 
   @Test
+  void shouldStillSayThatTheSweepsReusedClusters() throws IOException {
+    String note = "a trial took over the cluster or the JVMs of a latency repetition";
+
+    assertThat(bundle.read("report/" + ReportFiles.HTML)).contains(note);
+    assertThat(SharedRuns.rendered(SharedRuns.HEADLINE, ReportFiles.HTML)).contains(note);
+    assertThat(SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.HTML)).doesNotContain(note);
+  }
+
+  @Test
   void shouldStateTheLimitsInTheReport() throws IOException {
     assertThat(
             SharedRuns.rendered(SharedRuns.HEADLINE, ReportFiles.MARKDOWN)

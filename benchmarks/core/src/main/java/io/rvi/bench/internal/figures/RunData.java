@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data that a run recorded.
  *
+ * @param plan the plan as a bundle gives it, which is without its steps
  * @param directory the directory of the run's bundle; null if only the plan and findings are known
  * @param checking the bundle that checks each file against its manifest before the file is read;
  *     null if files are not checked

@@ -9,7 +9,6 @@ import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RungVerdict;
-import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.EndToEnd;
@@ -28,6 +27,7 @@ import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.RateGroups;
+import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.FigureId;
@@ -38,7 +38,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Judges and reports latency against offered rate, and the highest rate sustained. */
@@ -184,13 +183,18 @@ public abstract class RateReporter implements Analysis {
     return figures;
   }
 
+  /**
+   * Whether a sweep could take over the JVMs of a latency repetition. This follows from the cells,
+   * because a stored plan is read without its steps.
+   */
   private static boolean followsLatency(Plan run) {
     SharedClusters sharing = new SharedClusters(run);
+    Repetitions repetitions = Repetitions.of(run);
     List<Cell> swept = run.rate() == null ? List.of() : run.rate().cells();
-    return run.steps().stream()
-        .flatMap(
-            step -> step instanceof Step.LoadStep load ? load.cells().stream() : Stream.empty())
-        .anyMatch(loaded -> swept.stream().anyMatch(cell -> sharing.hosts(loaded, cell)));
+    return repetitions.sharesClusters()
+        && run.cells().stream()
+            .filter(repetitions::loads)
+            .anyMatch(loaded -> swept.stream().anyMatch(cell -> sharing.hosts(loaded, cell)));
   }
 
   private static Measurement bounded(RateTable table, String cell) {
