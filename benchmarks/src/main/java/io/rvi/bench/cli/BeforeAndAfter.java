@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import static io.rvi.bench.report.TextTable.Align.LEFT;
+import static io.rvi.bench.report.TextTable.Align.RIGHT;
+
 import io.rvi.bench.internal.documents.report.SummaryEntry;
 import io.rvi.bench.internal.stored.meaning.PlainWords;
 import io.rvi.bench.internal.tools.compare.BundlePair;
@@ -47,7 +50,7 @@ final class BeforeAndAfter {
 
   /** Returns the table, in which each measure heads the rows of its designs, and its marks. */
   List<String> text() {
-    TextTable table = new TextTable(List.of(false, true, true, false));
+    TextTable table = new TextTable(List.of(LEFT, RIGHT, RIGHT, LEFT));
     table.add(List.of("", "Before (A)", "After (B)", "B/A"));
     for (Line line : lines) {
       table.add(List.of(design(line), first.text(line.before), after(line), ratio(line)));

@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import static io.rvi.bench.report.TextTable.Align.LEFT;
+
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.internal.stored.Catalog;
@@ -96,7 +98,7 @@ final class BundleList {
   void print(Terminal terminal) {
     groups.forEach(
         (group, rows) -> {
-          TextTable table = new TextTable(Collections.nCopies(4, false));
+          TextTable table = new TextTable(Collections.nCopies(4, LEFT));
           rows.stream()
               .sorted(
                   Comparator.comparing((Row row) -> row.entry().name())

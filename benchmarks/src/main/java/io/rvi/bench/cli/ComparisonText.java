@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import static io.rvi.bench.report.TextTable.Align.LEFT;
+
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.meaning.UnitScale;
@@ -13,6 +15,7 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Comparison;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -301,7 +304,7 @@ final class ComparisonText {
   }
 
   private List<String> table(List<Row> rows) {
-    TextTable table = new TextTable(List.of(false, false, false, false));
+    TextTable table = new TextTable(Collections.nCopies(4, LEFT));
     for (Row row : rows) {
       Double ratio = row.ratio();
       String without = factor(row).isEmpty() ? "units differ" : "";

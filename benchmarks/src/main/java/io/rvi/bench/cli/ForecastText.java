@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import static io.rvi.bench.report.TextTable.Align.LEFT;
+import static io.rvi.bench.report.TextTable.Align.RIGHT;
+
 import io.rvi.bench.config.ScenarioFile;
 import io.rvi.bench.config.internal.OpenEnds.Figure;
 import io.rvi.bench.config.internal.OpenEnds.Mark;
@@ -122,7 +125,8 @@ final class ForecastText {
     List<Column> columns = new ArrayList<>(COLUMNS);
     columns.removeIf(column -> fitted != null && column.isLatency());
     columns.removeIf(column -> column.isCapacity() && forecasts.stream().allMatch(isAssumed));
-    TextTable table = new TextTable(columns.stream().map(Column::isNumber).toList());
+    TextTable table =
+        new TextTable(columns.stream().map(one -> one.isNumber() ? RIGHT : LEFT).toList());
     table.add(columns.stream().map(Column::title).toList());
     for (Forecast row : forecasts) {
       table.add(
@@ -161,7 +165,7 @@ final class ForecastText {
   }
 
   private static List<String> latencies(FittedLatency fitted, List<Mark> marks, String overload) {
-    TextTable table = new TextTable(List.of(true, false, true, true, true, true, false));
+    TextTable table = new TextTable(List.of(RIGHT, LEFT, RIGHT, RIGHT, RIGHT, RIGHT, LEFT));
     table.add(
         List.of("n", "backend", "p50 ms", "p99 ms", "p50 overhead", "p99 overhead", "measured in"));
     for (FittedLatency.Row row : fitted.latencies()) {

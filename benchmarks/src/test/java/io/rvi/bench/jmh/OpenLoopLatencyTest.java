@@ -71,30 +71,15 @@ final class OpenLoopLatencyTest {
     Percentile failed = new Percentile(0.99, 1, isFailed, true, 1_000);
     OutcomeCounts none = new OutcomeCounts(Map.of());
     LoadFinding load =
-        new LoadFinding(
-            100,
-            90,
-            fast,
-            failed,
-            fast,
-            1,
-            1,
-            none,
-            isSaturated,
-            false,
-            false,
-            0,
-            none,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+        LoadFinding.builder(fast, failed, fast)
+            .targetPerSecond(100)
+            .achievedPerSecond(90)
+            .serviceP50Ns(1)
+            .latenessP99Ns(1)
+            .counts(none)
+            .saturated(isSaturated)
+            .throughputCounts(none)
+            .build();
 
     assertThatThrownBy(() -> JmhAudit.requireFigures(load)).hasMessageContaining(why);
   }
@@ -104,9 +89,14 @@ final class OpenLoopLatencyTest {
     Percentile fast = new Percentile(0.5, 1, false, true, 1_000);
     OutcomeCounts none = new OutcomeCounts(Map.of());
     LoadFinding load =
-        new LoadFinding(
-                100, 99, fast, fast, fast, 1, 1, none, false, false, false, 0, none, null, null,
-                null, null, null, null, null, null, null, null)
+        LoadFinding.builder(fast, fast, fast)
+            .targetPerSecond(100)
+            .achievedPerSecond(99)
+            .serviceP50Ns(1)
+            .latenessP99Ns(1)
+            .counts(none)
+            .throughputCounts(none)
+            .build()
             .stoppedBy(new LoadFinding.Refusal(ErrorCode.STORAGE, "the disk is full", false));
 
     assertThatThrownBy(() -> JmhAudit.requireFigures(load))

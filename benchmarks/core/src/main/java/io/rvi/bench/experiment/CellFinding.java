@@ -38,4 +38,14 @@ public record CellFinding(
   public @Nullable LoadFinding load(LoadLevel level) {
     return level == LoadLevel.BASE ? load : highRateLoad;
   }
+
+  /** A finding of a repetition that ran only loads. */
+  public static CellFinding ofLoads(
+      String cell,
+      int fork,
+      @Nullable LoadFinding load,
+      @Nullable LoadFinding highRateLoad,
+      @Nullable String failure) {
+    return new CellFinding(cell, fork, load, null, null, failure, highRateLoad);
+  }
 }

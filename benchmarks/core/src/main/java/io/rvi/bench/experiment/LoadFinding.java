@@ -10,6 +10,7 @@ import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -111,56 +112,35 @@ public record LoadFinding(
     ownNs = ownNs == null ? null : List.copyOf(ownNs);
   }
 
-  /** A finding without a refusal. */
-  public LoadFinding(
-      double targetPerSecond,
-      double achievedPerSecond,
-      Percentile p50,
-      Percentile p99,
-      Percentile p999,
-      long serviceP50Ns,
-      long latenessP99Ns,
-      OutcomeCounts counts,
-      boolean saturated,
-      boolean senderLate,
-      boolean unsteady,
-      double throughputPerSecond,
-      OutcomeCounts throughputCounts,
-      @Nullable LoadConditions conditions,
-      @Nullable LoadBytes bytes,
-      @Nullable List<Long> ownNs,
-      @Nullable WarmUpCurve warmUp,
-      @Nullable WarmUpCurve throughputWarmUp,
-      @Nullable LoadFinding endToEnd,
-      @Nullable SlowestTimes slowest,
-      @Nullable Audit audit,
-      @Nullable Audit throughputAudit,
-      @Nullable Slices slices) {
-    this(
-        targetPerSecond,
-        achievedPerSecond,
-        p50,
-        p99,
-        p999,
-        serviceP50Ns,
-        latenessP99Ns,
-        counts,
-        saturated,
-        senderLate,
-        unsteady,
-        throughputPerSecond,
-        throughputCounts,
-        conditions,
-        bytes,
-        ownNs,
-        warmUp,
-        throughputWarmUp,
-        endToEnd,
-        slowest,
-        audit,
-        throughputAudit,
-        slices,
-        null);
+  /** Starts a finding in which every other number is zero, and nothing else is recorded. */
+  public static Builder builder(Percentile p50, Percentile p99, Percentile p999) {
+    return new Builder(p50, p99, p999);
+  }
+
+  /** Starts a changed copy of this finding. */
+  public Builder toBuilder() {
+    return builder(p50, p99, p999)
+        .targetPerSecond(targetPerSecond)
+        .achievedPerSecond(achievedPerSecond)
+        .serviceP50Ns(serviceP50Ns)
+        .latenessP99Ns(latenessP99Ns)
+        .counts(counts)
+        .saturated(saturated)
+        .senderLate(senderLate)
+        .unsteady(unsteady)
+        .throughputPerSecond(throughputPerSecond)
+        .throughputCounts(throughputCounts)
+        .conditions(conditions)
+        .bytes(bytes)
+        .ownNs(ownNs)
+        .warmUp(warmUp)
+        .throughputWarmUp(throughputWarmUp)
+        .endToEnd(endToEnd)
+        .slowest(slowest)
+        .audit(audit)
+        .throughputAudit(throughputAudit)
+        .slices(slices)
+        .refusal(refusal);
   }
 
   /** The refusal that stopped the open loop, if any. */
@@ -173,31 +153,12 @@ public record LoadFinding(
    * late that happened, and has no slices from which a ratio could be formed.
    */
   public LoadFinding stoppedBy(Refusal why) {
-    return new LoadFinding(
-        targetPerSecond,
-        achievedPerSecond,
-        p50,
-        p99,
-        p999,
-        serviceP50Ns,
-        latenessP99Ns,
-        counts,
-        true,
-        senderLate,
-        unsteady,
-        throughputPerSecond,
-        throughputCounts,
-        conditions,
-        bytes,
-        ownNs,
-        warmUp,
-        throughputWarmUp,
-        endToEnd == null ? null : endToEnd.stoppedBy(why),
-        slowest,
-        audit,
-        throughputAudit,
-        null,
-        why);
+    return toBuilder()
+        .saturated(true)
+        .endToEnd(endToEnd == null ? null : endToEnd.stoppedBy(why))
+        .slices(null)
+        .refusal(why)
+        .build();
   }
 
   /** The marks of one of this load's percentiles, such as {@code marks(p99())}. */
@@ -212,5 +173,173 @@ public record LoadFinding(
   public List<Mark> throughputMarks() {
     return Mark.union(
         ConditionMarks.ofWarmUp(throughputWarmUp), AuditMarks.ofFigures(throughputAudit));
+  }
+
+  /** Sets the components of a finding by name. */
+  public static final class Builder {
+    private final Percentile p50;
+    private final Percentile p99;
+    private final Percentile p999;
+    private double targetPerSecond;
+    private double achievedPerSecond;
+    private long serviceP50Ns;
+    private long latenessP99Ns;
+    private OutcomeCounts counts = new OutcomeCounts(Map.of());
+    private boolean saturated;
+    private boolean senderLate;
+    private boolean unsteady;
+    private double throughputPerSecond;
+    private OutcomeCounts throughputCounts = new OutcomeCounts(Map.of());
+    private @Nullable LoadConditions conditions;
+    private @Nullable LoadBytes bytes;
+    private @Nullable List<Long> ownNs;
+    private @Nullable WarmUpCurve warmUp;
+    private @Nullable WarmUpCurve throughputWarmUp;
+    private @Nullable LoadFinding endToEnd;
+    private @Nullable SlowestTimes slowest;
+    private @Nullable Audit audit;
+    private @Nullable Audit throughputAudit;
+    private @Nullable Slices slices;
+    private @Nullable Refusal refusal;
+
+    private Builder(Percentile p50, Percentile p99, Percentile p999) {
+      this.p50 = p50;
+      this.p99 = p99;
+      this.p999 = p999;
+    }
+
+    public Builder targetPerSecond(double value) {
+      targetPerSecond = value;
+      return this;
+    }
+
+    public Builder achievedPerSecond(double value) {
+      achievedPerSecond = value;
+      return this;
+    }
+
+    public Builder serviceP50Ns(long value) {
+      serviceP50Ns = value;
+      return this;
+    }
+
+    public Builder latenessP99Ns(long value) {
+      latenessP99Ns = value;
+      return this;
+    }
+
+    public Builder counts(OutcomeCounts value) {
+      counts = value;
+      return this;
+    }
+
+    public Builder saturated(boolean value) {
+      saturated = value;
+      return this;
+    }
+
+    public Builder senderLate(boolean value) {
+      senderLate = value;
+      return this;
+    }
+
+    public Builder unsteady(boolean value) {
+      unsteady = value;
+      return this;
+    }
+
+    public Builder throughputPerSecond(double value) {
+      throughputPerSecond = value;
+      return this;
+    }
+
+    public Builder throughputCounts(OutcomeCounts value) {
+      throughputCounts = value;
+      return this;
+    }
+
+    public Builder conditions(@Nullable LoadConditions value) {
+      conditions = value;
+      return this;
+    }
+
+    public Builder bytes(@Nullable LoadBytes value) {
+      bytes = value;
+      return this;
+    }
+
+    public Builder ownNs(@Nullable List<Long> value) {
+      ownNs = value;
+      return this;
+    }
+
+    public Builder warmUp(@Nullable WarmUpCurve value) {
+      warmUp = value;
+      return this;
+    }
+
+    public Builder throughputWarmUp(@Nullable WarmUpCurve value) {
+      throughputWarmUp = value;
+      return this;
+    }
+
+    public Builder endToEnd(@Nullable LoadFinding value) {
+      endToEnd = value;
+      return this;
+    }
+
+    public Builder slowest(@Nullable SlowestTimes value) {
+      slowest = value;
+      return this;
+    }
+
+    public Builder audit(@Nullable Audit value) {
+      audit = value;
+      return this;
+    }
+
+    public Builder throughputAudit(@Nullable Audit value) {
+      throughputAudit = value;
+      return this;
+    }
+
+    public Builder slices(@Nullable Slices value) {
+      slices = value;
+      return this;
+    }
+
+    public Builder refusal(@Nullable Refusal value) {
+      refusal = value;
+      return this;
+    }
+
+    /** Returns the finding. */
+    public LoadFinding build() {
+      return new LoadFinding(
+          targetPerSecond,
+          achievedPerSecond,
+          p50,
+          p99,
+          p999,
+          serviceP50Ns,
+          latenessP99Ns,
+          counts,
+          saturated,
+          senderLate,
+          unsteady,
+          throughputPerSecond,
+          throughputCounts,
+          conditions,
+          bytes,
+          ownNs,
+          warmUp,
+          throughputWarmUp,
+          endToEnd,
+          slowest,
+          audit,
+          throughputAudit,
+          slices,
+          refusal);
+    }
   }
 }

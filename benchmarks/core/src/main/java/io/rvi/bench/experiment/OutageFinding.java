@@ -81,7 +81,12 @@ public record OutageFinding(
       long levelNs,
       @Nullable Long epochSeenNs,
       @Nullable Long leaderSeenNs,
-      @Nullable Long lookEveryMaxNs) {}
+      @Nullable Long lookEveryMaxNs) {
+    /** The times of a trial in which the election was not watched. */
+    public static Times unwatched(long injectedNs, long effectiveNs, long healedNs, long levelNs) {
+      return new Times(injectedNs, effectiveNs, healedNs, levelNs, null, null, null);
+    }
+  }
 
   /**
    * The longest gap between acknowledgements after an event.

@@ -7,16 +7,17 @@ import java.util.List;
 /** Lays out cells in left- or right-aligned columns, two spaces apart. */
 public final class TextTable {
 
+  /** Where a column's text stands. */
+  public enum Align {
+    LEFT,
+    RIGHT
+  }
+
   private final List<Boolean> flushRight;
   private final List<List<String>> rows = new ArrayList<>();
 
-  /**
-   * Creates an empty table.
-   *
-   * @param flushRight for each column, whether it is right-aligned
-   */
-  public TextTable(List<Boolean> flushRight) {
-    this.flushRight = List.copyOf(flushRight);
+  public TextTable(List<Align> columns) {
+    flushRight = columns.stream().map(Align.RIGHT::equals).toList();
   }
 
   /**

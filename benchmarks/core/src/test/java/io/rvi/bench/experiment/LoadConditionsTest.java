@@ -26,30 +26,16 @@ final class LoadConditionsTest {
     Percentile p50 = new Percentile(0.5, 2_000_000, false, true, 3_000);
     OutcomeCounts none = new OutcomeCounts(Map.of());
     LoadFinding load =
-        new LoadFinding(
-            500,
-            500,
-            p50,
-            p50,
-            p50,
-            1,
-            1_489_000,
-            none,
-            false,
-            senderLate,
-            false,
-            0,
-            none,
-            conditions,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+        LoadFinding.builder(p50, p50, p50)
+            .targetPerSecond(500)
+            .achievedPerSecond(500)
+            .serviceP50Ns(1)
+            .latenessP99Ns(1_489_000)
+            .counts(none)
+            .senderLate(senderLate)
+            .throughputCounts(none)
+            .conditions(conditions)
+            .build();
     return new CellFinding("isr-n3-none-1024", fork, load, null, null, null);
   }
 

@@ -41,30 +41,20 @@ public final class SampleLoads {
         new Percentile(0.99, 10 * MEDIAN_NS, false, true, 3_000, 10 * MEDIAN_NS - p99LateNs);
     Percentile p999 = new Percentile(0.999, 20 * MEDIAN_NS, false, false, 3_000, 10 * MEDIAN_NS);
     OutcomeCounts counts = new OutcomeCounts(Map.of(Outcome.COMMITTED, 3_000L));
-    return new LoadFinding(
-        500,
-        500,
-        p50,
-        p99,
-        p999,
-        MEDIAN_NS,
-        p99LateNs,
-        counts,
-        false,
-        p50.senderLate() || p99.senderLate(),
-        drifted,
-        12_345,
-        counts,
-        conditions,
-        null,
-        null,
-        curve(true),
-        curve(true),
-        null,
-        null,
-        null,
-        null,
-        null);
+    return LoadFinding.builder(p50, p99, p999)
+        .targetPerSecond(500)
+        .achievedPerSecond(500)
+        .serviceP50Ns(MEDIAN_NS)
+        .latenessP99Ns(p99LateNs)
+        .counts(counts)
+        .senderLate(p50.senderLate() || p99.senderLate())
+        .unsteady(drifted)
+        .throughputPerSecond(12_345)
+        .throughputCounts(counts)
+        .conditions(conditions)
+        .warmUp(curve(true))
+        .throughputWarmUp(curve(true))
+        .build();
   }
 
   private static WarmUpCurve curve(boolean steady) {
@@ -74,30 +64,16 @@ public final class SampleLoads {
 
   /** Builds a finding from the result of an open loop, without a throughput load. */
   public static LoadFinding of(LoadResult load) {
-    return new LoadFinding(
-        load.plan().arrivals().ratePerSecond(),
-        load.achievedPerSecond(),
-        load.percentile(0.5),
-        load.percentile(0.99),
-        load.percentile(0.999),
-        load.service(Outcome.COMMITTED).getValueAtPercentile(50),
-        load.latenessNs(0.99),
-        load.counts(),
-        load.saturated(),
-        load.senderLate(),
-        !load.steady(),
-        0,
-        new OutcomeCounts(Map.of()),
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
+    return LoadFinding.builder(load.percentile(0.5), load.percentile(0.99), load.percentile(0.999))
+        .targetPerSecond(load.plan().arrivals().ratePerSecond())
+        .achievedPerSecond(load.achievedPerSecond())
+        .serviceP50Ns(load.service(Outcome.COMMITTED).getValueAtPercentile(50))
+        .latenessP99Ns(load.latenessNs(0.99))
+        .counts(load.counts())
+        .saturated(load.saturated())
+        .senderLate(load.senderLate())
+        .unsteady(!load.steady())
+        .build();
   }
 
   /** Returns a copy of a finding in which the named record components are replaced. */

@@ -31,9 +31,14 @@ final class BaselineRatioTest {
     for (int fork = 0; fork < forks; fork++) {
       Percentile p50 = new Percentile(0.5, 2_000_000 + fork * 100_000L, false, true, 3_000);
       LoadFinding load =
-          new LoadFinding(
-              500, 500, p50, p50, p50, 1, 1, none, false, false, false, 0, none, null, null, null,
-              null, null, null, null, null, null, null);
+          LoadFinding.builder(p50, p50, p50)
+              .targetPerSecond(500)
+              .achievedPerSecond(500)
+              .serviceP50Ns(1)
+              .latenessP99Ns(1)
+              .counts(none)
+              .throughputCounts(none)
+              .build();
       cells.add(new CellFinding(CELL.name(), fork, load, null, null, null));
       baselines.add(
           new FloorFinding(

@@ -195,9 +195,14 @@ final class BaselineTableTest {
     OutcomeCounts none = new OutcomeCounts(Map.of());
     Percentile p50 = new Percentile(0.5, 25_000_000, false, true, 3_000);
     LoadFinding load =
-        new LoadFinding(
-            500, 500, p50, p50, p50, 1, 1, none, false, false, false, 0, none, null, null, null,
-            null, null, null, null, null, null, null);
+        LoadFinding.builder(p50, p50, p50)
+            .targetPerSecond(500)
+            .achievedPerSecond(500)
+            .serviceP50Ns(1)
+            .latenessP99Ns(1)
+            .counts(none)
+            .throughputCounts(none)
+            .build();
     return new Findings(
         List.of(new CellFinding(ISR.name(), 0, load, null, null, null)),
         List.of(baseline),

@@ -30,30 +30,13 @@ final class ProcessorTableTest {
     LoadConditions conditions =
         new LoadConditions(watchedNs, true, 0.0, 0.0, 0L, List.of(), processors, null, null, null);
     LoadFinding load =
-        new LoadFinding(
-            250,
-            250,
-            p50,
-            p50,
-            p50,
-            0,
-            0,
-            counts,
-            false,
-            false,
-            false,
-            0,
-            counts,
-            conditions,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+        LoadFinding.builder(p50, p50, p50)
+            .targetPerSecond(250)
+            .achievedPerSecond(250)
+            .counts(counts)
+            .throughputCounts(counts)
+            .conditions(conditions)
+            .build();
     return new CellFinding(CELL.name(), fork, load, null, null, null);
   }
 

@@ -44,9 +44,12 @@ final class LatencyVerdictsTest {
       long ns = (long) (medianMs.applyAsDouble(fork) * 1e6);
       Percentile both = new Percentile(0.5, ns, false, true, 5_000);
       LoadFinding load =
-          new LoadFinding(
-              100, 100, both, both, both, 0, 0, none, false, false, false, 0, none, null, null,
-              null, null, null, null, null, null, null, null);
+          LoadFinding.builder(both, both, both)
+              .targetPerSecond(100)
+              .achievedPerSecond(100)
+              .counts(none)
+              .throughputCounts(none)
+              .build();
       findings.add(new CellFinding(cell(backend).name(), fork, load, null, null, null));
     }
     return findings;

@@ -30,6 +30,16 @@ public record Percentile(
     this(quantile, valueNs, atLeast, carried, samples, null);
   }
 
+  /** A percentile that has enough samples, and falls among operations that succeeded. */
+  public static Percentile measured(double quantile, long valueNs, long samples, long serviceNs) {
+    return new Percentile(quantile, valueNs, false, true, samples, serviceNs);
+  }
+
+  /** A percentile of no operations. */
+  public static Percentile unmeasured(double quantile) {
+    return new Percentile(quantile, 0, false, false, 0);
+  }
+
   /** Formats as {@code 1.234 ms}, {@code >= 10000.000 ms}, or {@code n/a} with too few samples. */
   public String text() {
     return carried

@@ -44,7 +44,11 @@ public record Outlook(
    * @param tightest the bottleneck that determines {@code rateMax}: leader, link or disk
    */
   public record Latency(
-      @Nullable Double p50Ms, @Nullable Double p99Ms, double rateMax, String tightest) {}
+      @Nullable Double p50Ms, @Nullable Double p99Ms, double rateMax, String tightest) {
+    public static Latency overloaded(double rateMax, String tightest) {
+      return new Latency(null, null, rateMax, tightest);
+    }
+  }
 
   /**
    * Write unavailability, as fractions of time.

@@ -58,8 +58,7 @@ public final class RunProgress implements AutoCloseable {
    * be redrawn there, so each heartbeat starts a new one, and is marked as a comment.
    */
   public static RunProgress besideLog(Terminal terminal) {
-    Terminal plain = new Terminal(terminal.out(), terminal.err(), false, false, terminal.columns());
-    return new RunProgress(plain, System.lineSeparator() + "# ");
+    return new RunProgress(terminal.withoutEffects(), System.lineSeparator() + "# ");
   }
 
   private void tick() {

@@ -82,4 +82,9 @@ public record Terminal(
   public void complain(String line) {
     err.println((hasColour ? "\u001b[1;31merror:\u001b[0m " : "error: ") + line);
   }
+
+  /** Returns this terminal without colours and redrawn lines. */
+  Terminal withoutEffects() {
+    return new Terminal(out, err, false, false, columns);
+  }
 }

@@ -128,7 +128,10 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
       return Figure.missing("ms", "needs both the latency and its baseline");
     }
     int forks = Math.min(latency.forks(), baseline.forks());
-    return new Figure(total - bare, "ms", null, null, latency.atLeast(), forks, latency.remark())
-        .withMarks(latency.marks());
+    Figure difference =
+        latency.atLeast()
+            ? Figure.atLeast(total - bare, "ms", forks)
+            : Figure.of(total - bare, "ms", forks);
+    return difference.withRemark(latency.remark()).withMarks(latency.marks());
   }
 }

@@ -96,7 +96,7 @@ public final class PooledPercentile {
     }
     Figure figure = figure(responses, valueNs, rules.areEnough(loads), rules.seed(), remark);
     boolean isLate =
-        new Percentile(quantile, valueNs, false, true, operations, services.at(once)).senderLate();
+        Percentile.measured(quantile, valueNs, operations, services.at(once)).senderLate();
     return Optional.of(
         responses.isExact && services.isExact
             ? figure.withMarks(marks).withMarks(isLate ? List.of(Mark.SENDER_LATE) : List.of())
@@ -110,7 +110,7 @@ public final class PooledPercentile {
   public static List<List<Mark>> marksOfEach(double quantile, List<LoadFinding> loads) {
     // This placeholder has no service time, which rules out the first mark, and it counts as having
     // too few samples, which rules out the second.
-    Percentile punctual = new Percentile(quantile, 0, false, false, 0);
+    Percentile punctual = Percentile.unmeasured(quantile);
     return loads.stream().map(load -> load.marks(punctual)).toList();
   }
 

@@ -8,13 +8,10 @@ import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.OperationsFile;
 import io.rvi.bench.load.Outcome;
-import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Rounds;
 import io.rvi.bench.load.SlowestTimes;
-import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +35,13 @@ public final class LoadFindings {
   record Beside(
       @Nullable LoadConditions conditions,
       Slices.@Nullable Cpu cpu,
-      @Nullable LoadFinding endToEnd) {}
+      @Nullable LoadFinding endToEnd) {
+    static final Beside NOTHING = onlyConsumers(null);
+
+    static Beside onlyConsumers(@Nullable LoadFinding endToEnd) {
+      return new Beside(null, null, endToEnd);
+    }
+  }
 
   /** Returns the load's slices, or null if the load is not sliced. */
   static @Nullable Slices slices(@Nullable Slicing how, Rounds rounds, Slices.@Nullable Cpu cpu) {
@@ -67,28 +70,15 @@ public final class LoadFindings {
   static LoadFinding endToEnd(
       Rounds all, OpenLoopPlan whole, @Nullable Slicing slicing, boolean keepsSlowest, Path file)
       throws IOException {
-    return of(
-        all, written(all, whole, file), slicing, keepsSlowest, null, new Beside(null, null, null));
+    return of(all, written(all, whole, file), slicing, keepsSlowest, Beside.NOTHING);
   }
 
   /**
    * Builds the finding of a load that was interleaved with others and ran on nodes that rvi cannot
    * monitor. Also writes the load's operations to a file.
    */
-  public static LoadFinding paired(
-      Rounds all,
-      OpenLoopPlan whole,
-      @Nullable WarmUpCurve warmUp,
-      @Nullable LoadFinding endToEnd,
-      Path file)
-      throws IOException {
-    return of(
-        all,
-        written(all, whole, file),
-        new Slicing(0, 1),
-        true,
-        warmUp,
-        new Beside(null, null, endToEnd));
+  public static LoadFinding paired(Rounds all, OpenLoopPlan whole, Path file) throws IOException {
+    return of(all, written(all, whole, file), new Slicing(0, 1), true, Beside.NOTHING);
   }
 
   private static LoadResult written(Rounds all, OpenLoopPlan whole, Path file) throws IOException {
@@ -99,39 +89,24 @@ public final class LoadFindings {
 
   /** Builds the finding of some rounds, which {@code load} joins. */
   static LoadFinding of(Rounds all, LoadResult load, OpenLoad.Storage storage, Beside beside) {
-    return of(all, load, storage.slicing(), storage.keepsSlowest(), null, beside);
+    return of(all, load, storage.slicing(), storage.keepsSlowest(), beside);
   }
 
   private static LoadFinding of(
-      Rounds all,
-      LoadResult load,
-      @Nullable Slicing slicing,
-      boolean keepsSlowest,
-      @Nullable WarmUpCurve warmUp,
-      Beside beside) {
-    return new LoadFinding(
-        load.plan().arrivals().ratePerSecond(),
-        all.achievedPerSecond(),
-        load.percentile(0.5),
-        load.percentile(0.99),
-        load.percentile(0.999),
-        load.service(Outcome.COMMITTED).getValueAtPercentile(50),
-        load.latenessNs(0.99),
-        load.counts(),
-        all.saturated(),
-        load.senderLate(),
-        !load.steady(),
-        0,
-        new OutcomeCounts(Map.of()),
-        beside.conditions(),
-        null,
-        null,
-        warmUp,
-        null,
-        beside.endToEnd(),
-        keepsSlowest ? slowest(load) : null,
-        null,
-        null,
-        slices(slicing, all, beside.cpu()));
+      Rounds all, LoadResult load, @Nullable Slicing slicing, boolean keepsSlowest, Beside beside) {
+    return LoadFinding.builder(load.percentile(0.5), load.percentile(0.99), load.percentile(0.999))
+        .targetPerSecond(load.plan().arrivals().ratePerSecond())
+        .achievedPerSecond(all.achievedPerSecond())
+        .serviceP50Ns(load.service(Outcome.COMMITTED).getValueAtPercentile(50))
+        .latenessP99Ns(load.latenessNs(0.99))
+        .counts(load.counts())
+        .saturated(all.saturated())
+        .senderLate(load.senderLate())
+        .unsteady(!load.steady())
+        .conditions(beside.conditions())
+        .endToEnd(beside.endToEnd())
+        .slowest(keepsSlowest ? slowest(load) : null)
+        .slices(slices(slicing, all, beside.cpu()))
+        .build();
   }
 }

@@ -3,7 +3,6 @@ package io.rvi.bench.internal.trial;
 import io.rvi.api.LogException;
 import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RawFiles;
 import io.rvi.bench.experiment.Shape;
@@ -316,13 +315,7 @@ public final class LoadTrial implements AutoCloseable {
    * @throws TrialException when a load committed nothing
    */
   public LoadFinding finish(
-      RawFiles raw,
-      Step step,
-      String name,
-      LoadWatch.Place pauseLogs,
-      WarmUpCurve warmUp,
-      @Nullable WarmUpCurve throughputWarmUp,
-      @Nullable LoadBytes bytes)
+      RawFiles raw, Step step, String name, LoadWatch.Place pauseLogs, WarmUpCurve warmUp)
       throws TrialException, IOException, InterruptedException {
     LoadFinding load = withRefusal(open.finish(storage(raw, step, name), pauseLogs));
     Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
@@ -338,33 +331,18 @@ public final class LoadTrial implements AutoCloseable {
       throw nothingCommitted(
           "the load at full speed", new OutcomeCounts(counts), throughputRefusal, throughputError);
     }
-    return new LoadFinding(
-        load.targetPerSecond(),
-        load.achievedPerSecond(),
-        load.p50(),
-        load.p99(),
-        load.p999(),
-        load.serviceP50Ns(),
-        load.latenessP99Ns(),
-        load.counts(),
-        load.saturated(),
-        load.senderLate(),
-        load.unsteady(),
-        throughput,
-        new OutcomeCounts(counts),
-        load.conditions(),
-        bytes,
-        ownNs,
-        warmUp,
-        throughputWarmUp,
-        load.endToEnd(),
-        load.slowest(),
-        readLatencyBack(),
-        saturations.isEmpty() ? null : throughputAudit.readBack(),
-        load.slices(),
-        load.openLoopRefusal()
-            .or(() -> throughputRefusal.map(error -> refusal(error, true)))
-            .orElse(null));
+    return load.toBuilder()
+        .throughputPerSecond(throughput)
+        .throughputCounts(new OutcomeCounts(counts))
+        .ownNs(ownNs)
+        .warmUp(warmUp)
+        .audit(readLatencyBack())
+        .throughputAudit(saturations.isEmpty() ? null : throughputAudit.readBack())
+        .refusal(
+            load.openLoopRefusal()
+                .or(() -> throughputRefusal.map(error -> refusal(error, true)))
+                .orElse(null))
+        .build();
   }
 
   /**

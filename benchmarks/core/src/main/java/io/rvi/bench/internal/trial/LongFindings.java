@@ -6,14 +6,12 @@ import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.samples.IntervalTimes;
 import io.rvi.bench.load.LoadResult;
-import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.internal.ShortRounds;
 import io.rvi.bench.stats.SampleSize;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +34,7 @@ record LongFindings(
 
   /** Returns the finding of the consumers' times. */
   LoadFinding of(IntervalTimes receipts) {
-    return of(receipts, new LoadFindings.Beside(null, null, null), null);
+    return of(receipts, LoadFindings.Beside.NOTHING, null);
   }
 
   /** Returns a finding whose rate counts the committed operations, whenever they ended. */
@@ -55,36 +53,28 @@ record LongFindings(
     List<Percentile> all = Stream.of(0.5, 0.99, 0.999).map(at -> percentile(times, at)).toList();
     double due = Math.min(shape.ratePerSecond(), times.intended() / seconds(times));
     IntervalTimes.Interval whole = times.whole();
-    return new LoadFinding(
-        shape.ratePerSecond(),
-        achieved,
-        all.get(0),
-        all.get(1),
-        all.get(2),
-        (whole.service().getTotalCount() > 0 ? whole.service() : whole.response())
-            .getValueAtPercentile(50),
-        times.latenessNs(0.99),
-        times.counts(),
-        judged < LoadResult.SATURATED_BELOW * due,
-        all.stream().anyMatch(Percentile::senderLate),
-        !times.isSteady(),
-        0,
-        new OutcomeCounts(Map.of()),
-        beside.conditions(),
-        null,
-        null,
-        null,
-        null,
-        beside.endToEnd(),
-        null,
-        audit,
-        null,
-        slicing == null
-            ? null
-            : new Slices(
-                slicing.set(),
-                times.parts(intervalsPerRound).stream().map(IntervalTimes::slice).toList(),
-                beside.cpu()));
+    return LoadFinding.builder(all.get(0), all.get(1), all.get(2))
+        .targetPerSecond(shape.ratePerSecond())
+        .achievedPerSecond(achieved)
+        .serviceP50Ns(
+            (whole.service().getTotalCount() > 0 ? whole.service() : whole.response())
+                .getValueAtPercentile(50))
+        .latenessP99Ns(times.latenessNs(0.99))
+        .counts(times.counts())
+        .saturated(judged < LoadResult.SATURATED_BELOW * due)
+        .senderLate(all.stream().anyMatch(Percentile::senderLate))
+        .unsteady(!times.isSteady())
+        .conditions(beside.conditions())
+        .endToEnd(beside.endToEnd())
+        .audit(audit)
+        .slices(
+            slicing == null
+                ? null
+                : new Slices(
+                    slicing.set(),
+                    times.parts(intervalsPerRound).stream().map(IntervalTimes::slice).toList(),
+                    beside.cpu()))
+        .build();
   }
 
   private static double seconds(IntervalTimes times) {

@@ -255,7 +255,7 @@ final class LongLoad implements OpenLoad {
     LoadFinding received =
         clients.layout().consumers() == 0 ? null : findings.of(IntervalTimes.receipts(file));
     if (!isComplete) {
-      return findings.of(appends, new LoadFindings.Beside(null, null, received), checked);
+      return findings.of(appends, LoadFindings.Beside.onlyConsumers(received), checked);
     }
     LoadConditions conditions =
         watch.conditions(

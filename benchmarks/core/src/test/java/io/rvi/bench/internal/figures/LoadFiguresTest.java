@@ -91,9 +91,16 @@ final class LoadFiguresTest {
     OutcomeCounts none = new OutcomeCounts(Map.of());
     LoadFinding.Refusal refusal = new LoadFinding.Refusal(ErrorCode.STORAGE, "full", atFullSpeed);
     LoadFinding measured =
-        new LoadFinding(
-            100, 100, time, time, time, 1, 1, none, false, false, false, 5_000, none, null, null,
-            null, null, null, null, null, null, null, null, refusal);
+        LoadFinding.builder(time, time, time)
+            .targetPerSecond(100)
+            .achievedPerSecond(100)
+            .serviceP50Ns(1)
+            .latenessP99Ns(1)
+            .counts(none)
+            .throughputPerSecond(5_000)
+            .throughputCounts(none)
+            .refusal(refusal)
+            .build();
     List<LoadFinding> loads = List.of(atFullSpeed ? measured : measured.stoppedBy(refusal));
 
     assertThat(FROM_FIVE.percentile(loads, LoadFinding::p50).value()).isEqualTo(p50Ms);

@@ -81,30 +81,14 @@ final class LinkClaimsTest {
             ? null
             : new LoadConditions(1, true, 0.0, 0.0, leaderMoves, List.of(), null, null, null, null);
     LoadFinding load =
-        new LoadFinding(
-            5,
-            5,
-            p50,
-            p99,
-            p99,
-            0,
-            0,
-            COUNTS,
-            saturated,
-            false,
-            false,
-            0,
-            COUNTS,
-            conditions,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+        LoadFinding.builder(p50, p99, p99)
+            .targetPerSecond(5)
+            .achievedPerSecond(5)
+            .counts(COUNTS)
+            .saturated(saturated)
+            .throughputCounts(COUNTS)
+            .conditions(conditions)
+            .build();
     return new CellFinding(cell.name(), fork, load, null, null, null);
   }
 

@@ -44,30 +44,14 @@ final class ShareClaimTest {
       Cell cell, int fork, double p50Ms, boolean isUnsteady, LoadConditions conditions) {
     Percentile p50 = new Percentile(0.5, (long) (p50Ms * 1e6), false, true, 5_000);
     LoadFinding load =
-        new LoadFinding(
-            5,
-            5,
-            p50,
-            p50,
-            p50,
-            0,
-            0,
-            COUNTS,
-            false,
-            false,
-            isUnsteady,
-            0,
-            COUNTS,
-            conditions,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+        LoadFinding.builder(p50, p50, p50)
+            .targetPerSecond(5)
+            .achievedPerSecond(5)
+            .counts(COUNTS)
+            .unsteady(isUnsteady)
+            .throughputCounts(COUNTS)
+            .conditions(conditions)
+            .build();
     return new CellFinding(cell.name(), fork, load, null, null, null);
   }
 

@@ -33,9 +33,13 @@ final class ThroughputClaimTest {
 
   private static CellFinding finding(Cell cell, double perSecond) {
     LoadFinding load =
-        new LoadFinding(
-            5, 5, ONE_MS, ONE_MS, ONE_MS, 0, 0, COUNTS, false, false, false, perSecond, COUNTS,
-            null, null, null, null, null, null, null, null, null, null);
+        LoadFinding.builder(ONE_MS, ONE_MS, ONE_MS)
+            .targetPerSecond(5)
+            .achievedPerSecond(5)
+            .counts(COUNTS)
+            .throughputPerSecond(perSecond)
+            .throughputCounts(COUNTS)
+            .build();
     return new CellFinding(cell.name(), 0, load, null, null, null);
   }
 

@@ -34,7 +34,7 @@ public final class AppendLatency {
     double rateMax = Math.min(leaderMax, Math.min(linkMax, diskMax));
     String tightest = rateMax == leaderMax ? "leader" : rateMax == linkMax ? "link" : "disk";
     if (load.ratePerSecond() >= rateMax) {
-      return new Latency(null, null, rateMax, tightest);
+      return Latency.overloaded(rateMax, tightest);
     }
     DiscreteDistribution persisted = fsync;
     double queued = new LeaderQueue(delays.serviceS()).waitConstantS(load.ratePerSecond());

@@ -8,7 +8,19 @@ import java.util.List;
 public record Table(String caption, List<Heading> headings, List<Row> rows) implements Block {
 
   /** A column heading. Wide columns are omitted in a terminal. */
-  public record Heading(String title, boolean isNumber, boolean isWide) {}
+  public record Heading(String title, boolean isNumber, boolean isWide) {
+    public static Heading text(String title) {
+      return new Heading(title, false, false);
+    }
+
+    public static Heading number(String title) {
+      return new Heading(title, true, false);
+    }
+
+    public static Heading wideText(String title) {
+      return new Heading(title, false, true);
+    }
+  }
 
   /**
    * One row.
@@ -40,11 +52,11 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
   public static Table ofFigures(String caption, List<CitedFigure> figures) {
     List<Heading> headings =
         List.of(
-            new Heading("id", false, false),
-            new Heading("value", true, false),
-            new Heading("interval", false, false),
-            new Heading("n", true, false),
-            new Heading("note", false, false));
+            Heading.text("id"),
+            Heading.number("value"),
+            Heading.text("interval"),
+            Heading.number("n"),
+            Heading.text("note"));
     return new Table(caption, headings, figures.stream().map(Table::row).toList());
   }
 

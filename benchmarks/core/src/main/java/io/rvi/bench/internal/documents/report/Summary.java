@@ -86,8 +86,7 @@ public final class Summary {
   private static Set<Uncitable> against(CitedFigure figure, Set<String> cellsInOneJvm) {
     boolean isPreview = figure.forks() < CitingRule.MEASUREMENTS_MIN;
     boolean isInOneJvm = cellsInOneJvm.contains(figure.id().cell());
-    return CitingRule.judge(figure, new CitingRule.Setup(false, isPreview, isInOneJvm, false))
-        .reasons();
+    return CitingRule.judge(figure, CitingRule.Setup.validAndWarm(isPreview, isInOneJvm)).reasons();
   }
 
   /** Returns a summary of every replica count that withholds no number. */
@@ -142,14 +141,13 @@ public final class Summary {
         Groups.by(withFsyncFirst(run.designs()), one -> one.name(run.designs()));
     boolean showsSizes = Design.varies(run.designs(), Design::replicas);
     List<Table.Heading> headings = new ArrayList<>();
-    headings.add(new Table.Heading(showsSizes ? "" : run.designs().get(0).size(), false, false));
+    headings.add(Table.Heading.text(showsSizes ? "" : run.designs().get(0).size()));
     if (showsSizes) {
-      headings.add(new Table.Heading("Replicas", true, false));
+      headings.add(Table.Heading.number("Replicas"));
     }
     columns.forEach(
-        column ->
-            headings.add(new Table.Heading(column.get(0).heading(run.designs()), true, false)));
-    headings.add(new Table.Heading("Sample", false, true));
+        column -> headings.add(Table.Heading.number(column.get(0).heading(run.designs()))));
+    headings.add(Table.Heading.wideText("Sample"));
     List<Table.Row> rows = new ArrayList<>();
     for (List<Reading> metric : Groups.by(tabled, one -> List.of(one.metric(), one.name()))) {
       String name = metric.get(0).name();

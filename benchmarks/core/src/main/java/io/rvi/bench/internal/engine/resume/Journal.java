@@ -60,7 +60,19 @@ public final class Journal implements AutoCloseable {
       String time,
       Map<String, String> files,
       @Nullable Findings trial,
-      @Nullable Interruption interruption) {}
+      @Nullable Interruption interruption) {
+    static Entry ofFiles(Map<String, String> files) {
+      return new Entry(Instant.now().toString(), files, null, null);
+    }
+
+    static Entry ofTrial(Map<String, String> files, Findings trial) {
+      return new Entry(Instant.now().toString(), files, trial, null);
+    }
+
+    static Entry ofInterruption(Interruption interruption) {
+      return new Entry(Instant.now().toString(), Map.of(), null, interruption);
+    }
+  }
 
   private Journal(Path bundle, JournalFile file, Start start) {
     this.bundle = bundle;
@@ -119,7 +131,7 @@ public final class Journal implements AutoCloseable {
       // The bundle is in the same directory, so this makes both names durable.
       Directories.syncParent(path(bundle));
       journal.file.append(journal.start);
-      journal.append(journal.kept.keepNew(bundle), null, null);
+      journal.append(Entry.ofFiles(journal.kept.keepNew(bundle)));
       return journal;
     } catch (IOException | RuntimeException e) {
       journal.delete();
@@ -183,10 +195,7 @@ public final class Journal implements AutoCloseable {
     Optional.ofNullable(entry.interruption()).ifPresent(interruptions::add);
   }
 
-  private void append(
-      Map<String, String> files, @Nullable Findings trial, @Nullable Interruption interruption)
-      throws IOException {
-    Entry entry = new Entry(Instant.now().toString(), files, trial, interruption);
+  private void append(Entry entry) throws IOException {
     file.append(entry);
     apply(entry);
   }
@@ -213,7 +222,7 @@ public final class Journal implements AutoCloseable {
 
   /** Records the next trial as finished, with the files that it wrote. */
   public void finish(Findings added) throws IOException {
-    append(kept.keepNew(bundle), added, null);
+    append(Entry.ofTrial(kept.keepNew(bundle), added));
   }
 
   /**
@@ -267,9 +276,9 @@ public final class Journal implements AutoCloseable {
             : before.incompleteness();
     String repeated = isDone ? null : trials.get(finished.size()).description();
     append(
-        Map.of(),
-        null,
-        new Interruption(lastProgress, Instant.now().toString(), cause, finished.size(), repeated));
+        Entry.ofInterruption(
+            new Interruption(
+                lastProgress, Instant.now().toString(), cause, finished.size(), repeated)));
     if (before.isComplete()) {
       Path copy =
           BundleWriter.create(

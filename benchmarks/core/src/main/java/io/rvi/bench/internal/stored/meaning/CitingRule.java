@@ -31,7 +31,11 @@ public record CitingRule(Meanings meanings, Rules rules, Qualifiers qualifiers, 
   private static final Set<String> TIMES = Set.of("ns", "us", "ms", "s", "records/s", "ops/s", "x");
 
   /** How a figure was measured, for a table that is printed before or without a bundle. */
-  public record Setup(boolean isInvalid, boolean isPreview, boolean isInOneJvm, boolean isCold) {}
+  public record Setup(boolean isInvalid, boolean isPreview, boolean isInOneJvm, boolean isCold) {
+    public static Setup validAndWarm(boolean isPreview, boolean isInOneJvm) {
+      return new Setup(false, isPreview, isInOneJvm, false);
+    }
+  }
 
   /** Judges a figure of a bundle. */
   public Citing judge(CitedFigure figure) {

@@ -49,29 +49,13 @@ final class MissedRateTest {
                 Outcome.COMMITTED, 10_000 - skipped - failed,
                 Outcome.OVERFLOWED, skipped,
                 Outcome.NOT_COMMITTED, failed));
-    return new LoadFinding(
-        1_000,
-        600,
-        time,
-        time,
-        time,
-        serviceMs * MS,
-        lateMs * MS,
-        counts,
-        true,
-        false,
-        false,
-        0,
-        new OutcomeCounts(Map.of()),
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
+    return LoadFinding.builder(time, time, time)
+        .targetPerSecond(1_000)
+        .achievedPerSecond(600)
+        .serviceP50Ns(serviceMs * MS)
+        .latenessP99Ns(lateMs * MS)
+        .counts(counts)
+        .saturated(true)
+        .build();
   }
 }

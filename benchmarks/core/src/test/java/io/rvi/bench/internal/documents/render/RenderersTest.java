@@ -31,7 +31,7 @@ final class RenderersTest {
     Table.Row row = new Table.Row("", List.of(new Table.Cell(text, List.of(FIGURE.id()), text)));
     BarPlot plot = new BarPlot(List.of(text), text);
     plot.add(text, text, text, FIGURE);
-    Table table = new Table(text, List.of(new Table.Heading(text, false, false)), List.of(row));
+    Table table = new Table(text, List.of(Table.Heading.text(text)), List.of(row));
     Section section =
         new Section(
             "id",

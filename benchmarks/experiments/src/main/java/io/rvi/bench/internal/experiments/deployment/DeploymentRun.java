@@ -147,9 +147,7 @@ final class DeploymentRun implements PairedGroup.Member {
             new Step.CellStep(cell, place.fork()),
             DeploymentFinding.STEADY,
             name -> context.file(place, DeploymentFinding.STEADY + "." + name),
-            Objects.requireNonNull(curve),
-            null,
-            null);
+            Objects.requireNonNull(curve));
   }
 
   private void pause() throws StartException, TrialException, IOException, InterruptedException {

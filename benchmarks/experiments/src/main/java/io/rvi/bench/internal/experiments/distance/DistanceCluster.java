@@ -229,9 +229,7 @@ final class DistanceCluster implements LoadTarget {
                   new Step.CellStep(place.cell(), place.fork()),
                   file,
                   name -> context.file(place, file + "." + name),
-                  Objects.requireNonNull(curve),
-                  null,
-                  null);
+                  Objects.requireNonNull(curve));
       loads.add(new DistanceFinding.Load(topic.distance(), found));
     }
   }

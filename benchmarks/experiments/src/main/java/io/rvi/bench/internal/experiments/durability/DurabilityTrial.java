@@ -204,7 +204,11 @@ final class DurabilityTrial {
    * null if writes did not resume.
    */
   private record Resumption(
-      @Nullable Boolean withoutRest, @Nullable Long outageMs, @Nullable Long afterRestartMs) {}
+      @Nullable Boolean withoutRest, @Nullable Long outageMs, @Nullable Long afterRestartMs) {
+    static Resumption never(@Nullable Boolean withoutRest) {
+      return new Resumption(withoutRest, null, null);
+    }
+  }
 
   private void requireLevel() throws TrialException {
     Clusters.awaitCaughtUp(cluster, TOPIC, LEVEL_MAX, "before " + event.label());
@@ -265,7 +269,7 @@ final class DurabilityTrial {
     }
     remarkLeader("with all replicas back");
     if (ackNs == null) {
-      return new Resumption(withoutRest, null, null);
+      return Resumption.never(withoutRest);
     }
     remark(new Health(cluster, TOPIC).await(resumeMax).orElse(""));
     return new Resumption(

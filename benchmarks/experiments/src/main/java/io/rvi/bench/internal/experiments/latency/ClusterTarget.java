@@ -488,9 +488,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   private void finish(CellTopic topic, LoadLevel level)
       throws TrialException, IOException, InterruptedException {
     Step place = new Step.CellStep(topic.cell(), fork);
-    boolean isBase = level == LoadLevel.BASE;
-    loads.put(
-        new Load(topic.cell(), level),
+    LoadFinding found =
         topic
             .trial(level)
             .finish(
@@ -498,9 +496,15 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
                 place,
                 LatencyReporter.file(level),
                 name -> context.raw().file(place, LatencyReporter.pauseLogs(level) + name),
-                Objects.requireNonNull(latencyCurves.get(level)),
-                isBase ? throughputCurve : null,
-                isBase ? topic.bytes().asLoadBytes(topic.cell().recordBytes()) : null));
+                Objects.requireNonNull(latencyCurves.get(level)));
+    if (level == LoadLevel.BASE) {
+      found =
+          found.toBuilder()
+              .throughputWarmUp(throughputCurve)
+              .bytes(topic.bytes().asLoadBytes(topic.cell().recordBytes()))
+              .build();
+    }
+    loads.put(new Load(topic.cell(), level), found);
   }
 
   /** Stores what a topic's loads have measured so far. Any thread may call this. */
@@ -509,14 +513,12 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     for (LoadLevel level : LoadLevel.of(plan)) {
       keepUnfinished(topic, level).ifPresent(load -> found.put(level, load));
     }
-    return new CellFinding(
+    return CellFinding.ofLoads(
         topic.cell().name(),
         fork,
         found.get(LoadLevel.BASE),
-        null,
-        null,
-        "interrupted",
-        found.get(LoadLevel.HIGH));
+        found.get(LoadLevel.HIGH),
+        "interrupted");
   }
 
   private Optional<LoadFinding> keepUnfinished(CellTopic topic, LoadLevel level)
@@ -559,7 +561,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     for (Cell cell : cells) {
       LoadFinding base = kept(new Load(cell, LoadLevel.BASE), failure);
       LoadFinding high = kept(new Load(cell, LoadLevel.HIGH), failure);
-      found.add(new CellFinding(cell.name(), fork, base, null, null, failure, high));
+      found.add(CellFinding.ofLoads(cell.name(), fork, base, high, failure));
     }
   }
 

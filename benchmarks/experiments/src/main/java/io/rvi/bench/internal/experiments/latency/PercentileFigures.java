@@ -127,7 +127,7 @@ final class PercentileFigures {
       long ns = times.valueNs(quantile);
       valuesNs.add(ns);
       Percentile percentile =
-          new Percentile(quantile, ns, false, true, times.intended(), times.serviceNs(quantile));
+          Percentile.measured(quantile, ns, times.intended(), times.serviceNs(quantile));
       marks.add(loads.get(i).marks(percentile));
     }
     Figure median = new LoadFigures(plan).median(valuesNs, ns -> ns / 1e6, "ms");

@@ -288,7 +288,7 @@ public final class OutageCluster implements AutoCloseable {
         "",
         reason,
         false,
-        new OutageFinding.Times(injectedNs, nowNs, nowNs, nowNs, null, null, null),
+        OutageFinding.Times.unwatched(injectedNs, nowNs, nowNs, nowNs),
         null,
         setup);
   }
@@ -334,7 +334,7 @@ public final class OutageCluster implements AutoCloseable {
     boolean hasResumed = recovery == Recovery.RESUMED;
     long untilNs = hasResumed ? endNs : loop.elapsedNs();
     OutageFinding.Times times =
-        new OutageFinding.Times(injectedNs, levelNs, untilNs, untilNs, null, null, null);
+        OutageFinding.Times.unwatched(injectedNs, levelNs, untilNs, untilNs);
     Proof proof = new Proof(landed, String.join("; ", evidence));
     return finding(
         OutageEvent.ROLLING_RESTART,
@@ -383,7 +383,7 @@ public final class OutageCluster implements AutoCloseable {
   private record Watched(@Nullable LeaderWatch watch) implements AutoCloseable {
     OutageFinding.Times times(long injectedNs, long effectiveNs, long healedNs, long levelNs) {
       return watch == null
-          ? new OutageFinding.Times(injectedNs, effectiveNs, healedNs, levelNs, null, null, null)
+          ? OutageFinding.Times.unwatched(injectedNs, effectiveNs, healedNs, levelNs)
           : new OutageFinding.Times(
               injectedNs,
               effectiveNs,

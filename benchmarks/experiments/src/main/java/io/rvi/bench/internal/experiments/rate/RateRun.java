@@ -152,9 +152,7 @@ final class RateRun {
               step,
               prefix,
               name -> context.raw().file(step, prefix + "." + name),
-              curve,
-              null,
-              null);
+              curve);
       rungs.add(new RateFinding.Rung(rate, isStep, load));
       if (!ended) {
         throw new TrialException("appends at " + rate + "/s never ended", null);

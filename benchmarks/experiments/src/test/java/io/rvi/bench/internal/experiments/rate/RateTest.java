@@ -228,30 +228,18 @@ final class RateTest {
   private static RateFinding.Rung rung(int rate, RungVerdict verdict) {
     long p99Ns = verdict == RungVerdict.HELD ? 10 * ONE_MS_NS : 90 * ONE_MS_NS;
     LoadFinding load =
-        new LoadFinding(
-            rate,
-            rate,
-            new Percentile(0.5, ONE_MS_NS, false, true, 9_000),
-            new Percentile(0.99, p99Ns, false, true, 9_000),
-            new Percentile(0.999, p99Ns, false, false, 9_000),
-            ONE_MS_NS,
-            1_000,
-            NONE,
-            verdict == RungVerdict.MISSED,
-            false,
-            false,
-            0,
-            NONE,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+        LoadFinding.builder(
+                new Percentile(0.5, ONE_MS_NS, false, true, 9_000),
+                new Percentile(0.99, p99Ns, false, true, 9_000),
+                new Percentile(0.999, p99Ns, false, false, 9_000))
+            .targetPerSecond(rate)
+            .achievedPerSecond(rate)
+            .serviceP50Ns(ONE_MS_NS)
+            .latenessP99Ns(1_000)
+            .counts(NONE)
+            .saturated(verdict == RungVerdict.MISSED)
+            .throughputCounts(NONE)
+            .build();
     return new RateFinding.Rung(rate, false, load);
   }
 

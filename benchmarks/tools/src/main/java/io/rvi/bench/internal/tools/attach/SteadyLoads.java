@@ -103,18 +103,14 @@ final class SteadyLoads {
             one.receipts().isEmpty()
                 ? null
                 : LoadFindings.paired(
-                    new Rounds(one.receipts()),
-                    whole,
-                    null,
-                    null,
-                    file(site, Layouts.END_TO_END_FILE));
+                    new Rounds(one.receipts()), whole, file(site, Layouts.END_TO_END_FILE));
         site.loads.add(
             LoadFindings.paired(
-                new Rounds(one.appends()),
-                whole,
-                curve,
-                received,
-                file(site, TargetFindings.OPERATIONS)));
+                    new Rounds(one.appends()), whole, file(site, TargetFindings.OPERATIONS))
+                .toBuilder()
+                .warmUp(curve)
+                .endToEnd(received)
+                .build());
       }
     }
   }
@@ -254,9 +250,7 @@ final class SteadyLoads {
               TargetFindings.path(
                   topic.site.name(), 0, Rung.file(rate) + TargetFindings.OPERATIONS));
       return new Rung(
-          rate,
-          false,
-          LoadFindings.paired(new Rounds(List.of(result.get())), plan, null, null, file));
+          rate, false, LoadFindings.paired(new Rounds(List.of(result.get())), plan, file));
     }
   }
 
