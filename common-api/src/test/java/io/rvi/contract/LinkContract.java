@@ -7,7 +7,7 @@ import io.rvi.api.Appended;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.contract.internal.LinkedCluster;
+import io.rvi.contract.hooks.LinkedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

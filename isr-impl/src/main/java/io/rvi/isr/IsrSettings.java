@@ -1,20 +1,20 @@
 package io.rvi.isr;
 
 import io.rvi.api.Flush;
+import io.rvi.common.RetentionLimits;
 import io.rvi.isr.log.LogSettings;
 import io.rvi.isr.log.Retention;
 import io.rvi.isr.node.NodeSettings;
-import io.rvi.isr.protocol.ControllerConfig;
 import io.rvi.isr.protocol.FetchRequest;
 import io.rvi.isr.protocol.ReplicaConfig;
 import io.rvi.isr.protocol.ReplicationRules;
 import io.rvi.isr.protocol.TruncationStrategy;
+import io.rvi.isr.protocol.controller.ControllerConfig;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
-import io.rvi.spi.internal.RetentionLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

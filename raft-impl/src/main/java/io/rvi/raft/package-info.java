@@ -7,11 +7,9 @@
  * once. The partition's state machine keeps what would be expensive to look up in the log: the log
  * index of each offset, and what each producer has already appended.
  *
- * <p>The subpackages are {@code node} (the server), {@code client}, {@code machine} (replicated
- * state), {@code wire} (messages), {@code link} (connections to nodes), {@code transport} (the
- * transport between nodes), {@code storage} (direct access to Ratis's log files), {@code tuning}
- * (reflective access to Ratis), {@code config} (settings) and {@code metrics} (disables Ratis's
- * metrics). Read {@link io.rvi.raft.node.RaftNode} first.
+ * <p>{@code raft-impl/README.md} lists the subpackages in dependency order. Read {@link
+ * io.rvi.raft.node.RaftNode} first for the server, and {@link io.rvi.raft.client.RaftLogClient} for
+ * the client.
  */
 @NullMarked
 package io.rvi.raft;

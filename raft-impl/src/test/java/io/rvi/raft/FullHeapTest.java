@@ -12,7 +12,7 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
-import io.rvi.raft.node.internal.LogHeap;
+import io.rvi.raft.replica.LogHeap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,7 @@ import static io.rvi.raft.ScriptedGroup.entries;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.raft.node.TestGroups;
+import io.rvi.raft.replica.TestGroups;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;

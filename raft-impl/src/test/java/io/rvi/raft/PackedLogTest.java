@@ -2,7 +2,7 @@ package io.rvi.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.raft.tuning.internal.EntryReader;
+import io.rvi.raft.ratis.EntryReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,9 +5,9 @@ import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.raft.ratis.EntryReader;
+import io.rvi.raft.ratis.ReplicaCaches;
 import io.rvi.raft.storage.SegmentFile;
-import io.rvi.raft.tuning.internal.EntryReader;
-import io.rvi.raft.tuning.internal.ReplicaCaches;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

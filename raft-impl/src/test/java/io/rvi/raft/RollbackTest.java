@@ -10,7 +10,7 @@ import io.rvi.api.TopicDescription;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
 import io.rvi.raft.node.ObservedNodes;
-import io.rvi.raft.node.StoredGroups;
+import io.rvi.raft.storage.StoredGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

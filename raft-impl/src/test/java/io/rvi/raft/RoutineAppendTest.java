@@ -3,7 +3,7 @@ package io.rvi.raft;
 import static io.rvi.raft.ScriptedGroup.entries;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.raft.tuning.internal.RoutineAppends;
+import io.rvi.raft.ratis.RoutineAppends;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;

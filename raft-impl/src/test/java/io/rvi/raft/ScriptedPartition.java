@@ -3,10 +3,10 @@ package io.rvi.raft;
 import static io.rvi.raft.Waits.await;
 
 import io.rvi.raft.machine.PartitionMachine;
+import io.rvi.raft.ratis.DiscardedEntries;
+import io.rvi.raft.ratis.ReplicaCaches;
 import io.rvi.raft.storage.SegmentFile;
-import io.rvi.raft.storage.internal.SnapshotStore;
-import io.rvi.raft.tuning.internal.DiscardedEntries;
-import io.rvi.raft.tuning.internal.ReplicaCaches;
+import io.rvi.raft.storage.SnapshotStore;
 import io.rvi.raft.wire.AppendRequest;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.rvi.raft;
 
-import io.rvi.raft.transport.internal.tcp.TcpServer;
+import io.rvi.raft.transport.TcpServer;
 import org.apache.ratis.util.CodeInjectionForTesting;
 
 /** Lets a test see, delay or fail the requests that the nodes in this JVM send to each other. */

@@ -4,12 +4,12 @@ import static io.rvi.raft.ScriptedGroup.entries;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.raft.fence.SnapshotMessages;
 import io.rvi.raft.machine.PartitionMachine;
+import io.rvi.raft.ratis.DiscardedEntries;
 import io.rvi.raft.storage.SegmentFile;
-import io.rvi.raft.storage.internal.Snapshot;
-import io.rvi.raft.storage.internal.SnapshotStore;
-import io.rvi.raft.transport.internal.SnapshotMessages;
-import io.rvi.raft.tuning.internal.DiscardedEntries;
+import io.rvi.raft.storage.Snapshot;
+import io.rvi.raft.storage.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

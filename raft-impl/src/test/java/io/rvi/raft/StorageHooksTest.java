@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.raft.machine.CatalogMachine;
 import io.rvi.raft.machine.PartitionMachine;
 import io.rvi.raft.machine.ReplicaHost;
-import io.rvi.raft.tuning.VoteFile;
+import io.rvi.raft.ratis.VoteFile;
 import io.rvi.raft.wire.Topic;
 import java.io.IOException;
 import java.nio.file.Files;

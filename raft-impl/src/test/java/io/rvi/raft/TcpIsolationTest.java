@@ -4,8 +4,8 @@ import static io.rvi.raft.ScriptedGroup.entries;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.raft.link.internal.tcp.Connection;
-import io.rvi.raft.link.internal.tcp.Frame;
+import io.rvi.raft.link.Connection;
+import io.rvi.raft.link.Frame;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;

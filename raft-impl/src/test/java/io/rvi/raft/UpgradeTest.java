@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.contract.FreePorts;
-import io.rvi.raft.link.internal.tcp.Frame;
+import io.rvi.raft.link.Frame;
 import io.rvi.raft.wire.Names;
 import io.rvi.raft.wire.Query;
 import io.rvi.spi.ClientSpec;

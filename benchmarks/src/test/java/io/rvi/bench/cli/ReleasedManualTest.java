@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.Page;
 import io.rvi.bench.lab.internal.host.ChildJvm;
-import io.rvi.reference.internal.BackendJars;
+import io.rvi.reference.common.BackendJars;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

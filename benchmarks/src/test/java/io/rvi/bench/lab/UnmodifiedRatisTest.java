@@ -90,7 +90,7 @@ final class UnmodifiedRatisTest {
   void shouldGiveEachBackendItsOwnMetrics() throws Exception {
     assertThat(metrics(stockLoader()))
         .isEqualTo("org.apache.ratis.metrics.impl.MetricRegistriesImpl");
-    assertThat(metrics(SHARED)).isEqualTo("io.rvi.raft.metrics.NoMetrics");
+    assertThat(metrics(SHARED)).isEqualTo("io.rvi.raft.ratis.NoMetrics");
   }
 
   private static String metrics(ClassLoader loader) throws Exception {

@@ -20,7 +20,7 @@ final class CommitReports {
   private CommitReports() {}
 
   static Map<String, OffsetAndEpoch> read(ZNode node) {
-    Fields fields = Fields.of(node);
+    ZNodeFields fields = ZNodeFields.of(node);
     fields.requireVersion(VERSION, FORMAT_VERSION);
     Map<String, OffsetAndEpoch> ends = new HashMap<>();
     for (String key : fields.keys()) {
@@ -34,7 +34,7 @@ final class CommitReports {
 
   static void write(CoordinationSpec spec, String path, Map<String, OffsetAndEpoch> ends)
       throws IOException, InterruptedException {
-    Fields fields = Fields.at(path).with(VERSION, FORMAT_VERSION);
+    ZNodeFields fields = ZNodeFields.at(path).with(VERSION, FORMAT_VERSION);
     ends.forEach((key, end) -> fields.with(key, end.offset() + "@" + end.epoch()));
     int timeoutMs = Math.toIntExact(spec.sessionTimeout().toMillis());
     AbandonableZooKeeper handle =

@@ -111,7 +111,7 @@ final class ControllerElection {
   static @Nullable NodeId nodeOf(@Nullable ZNode controller) {
     return controller == null
         ? null
-        : new NodeId(Math.toIntExact(Fields.of(controller).number(NODE)));
+        : new NodeId(Math.toIntExact(ZNodeFields.of(controller).number(NODE)));
   }
 
   /**
@@ -124,7 +124,7 @@ final class ControllerElection {
     }
     ZNode controller = mirror.get(paths.controller());
     boolean ours = controller != null && controller.owner() == by.id();
-    long ownEpoch = controller != null && ours ? Fields.of(controller).number(EPOCH) : 0;
+    long ownEpoch = controller != null && ours ? ZNodeFields.of(controller).number(EPOCH) : 0;
     if (ownEpoch > resignedEpoch) {
       win(by, ownEpoch);
     } else if (controller == null || ours || deadSession.test(controller.owner())) {
@@ -142,7 +142,7 @@ final class ControllerElection {
     }
     long next = epochs.version() + 1L;
     byte[] content =
-        Fields.at(paths.controller()).with(NODE, node.value()).with(EPOCH, next).bytes();
+        ZNodeFields.at(paths.controller()).with(NODE, node.value()).with(EPOCH, next).bytes();
     List<Op> ops = new ArrayList<>();
     if (deadController != null) {
       ops.add(Op.delete(paths.controller(), deadController.version()));

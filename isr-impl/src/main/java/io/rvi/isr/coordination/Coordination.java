@@ -3,10 +3,10 @@ package io.rvi.isr.coordination;
 import io.rvi.api.NodeId;
 import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.PartitionState;
-import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.protocol.WriteOutcome;
+import io.rvi.isr.protocol.controller.TopicAssignment;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class Coordination {
   private final CoordinationListener listener;
   private final Paths paths;
   private final LoopExecutor loopExecutor;
-  private final Connection connection;
+  private final ZooKeeperConnection connection;
   private final ZNodeMirror mirror;
   private final Registration registration;
   private final ControllerElection controllerElection;
@@ -82,7 +82,8 @@ public final class Coordination {
             + " does not respond: start it, or correct its address";
     int timeoutMs = Math.toIntExact(spec.sessionTimeout().toMillis());
     this.connection =
-        new Connection(spec.connectString(), timeoutMs, loopExecutor, new ConnectionEvents());
+        new ZooKeeperConnection(
+            spec.connectString(), timeoutMs, loopExecutor, new ConnectionEvents());
     this.mirror = new ZNodeMirror(paths.root(), loopExecutor, new MirrorEvents());
     this.registration =
         new Registration(
@@ -296,7 +297,7 @@ public final class Coordination {
         mirror.under(paths.nodes() + "/").stream().map(StateText::liveNode).toList());
   }
 
-  private final class ConnectionEvents implements Connection.Listener {
+  private final class ConnectionEvents implements ZooKeeperConnection.Listener {
     @Override
     public void connected(Session connected) {
       suspensionTimer.disarm();

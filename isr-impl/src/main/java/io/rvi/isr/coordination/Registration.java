@@ -152,7 +152,7 @@ final class Registration {
       underWay = false;
     } else if (found.owner() == by.id()) {
       done(by, found.czxid());
-    } else if (Fields.of(found).text(STORAGE_ID).equals(storageId)) {
+    } else if (ZNodeFields.of(found).text(STORAGE_ID).equals(storageId)) {
       deadSessions.add(found.owner());
       replace(by, found);
     } else {
@@ -161,7 +161,7 @@ final class Registration {
           "node id "
               + node
               + " is in use by a node with another data directory ("
-              + Fields.of(found).text(STORAGE_ID)
+              + ZNodeFields.of(found).text(STORAGE_ID)
               + ", session 0x"
               + Long.toHexString(found.owner())
               + "): give this node another id, or stop the other one");
@@ -206,6 +206,6 @@ final class Registration {
   }
 
   private byte[] content(Session by) {
-    return Fields.at(path).with(STORAGE_ID, storageId).with(NONCE, by).bytes();
+    return ZNodeFields.at(path).with(STORAGE_ID, storageId).with(NONCE, by).bytes();
   }
 }

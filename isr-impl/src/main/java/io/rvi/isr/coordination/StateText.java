@@ -7,8 +7,8 @@ import io.rvi.isr.protocol.Nonce;
 import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.PartitionState;
 import io.rvi.isr.protocol.Placement;
-import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.VersionedState;
+import io.rvi.isr.protocol.controller.TopicAssignment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -47,7 +47,7 @@ final class StateText {
   private StateText() {}
 
   static byte[] write(String path, PartitionState state) {
-    Fields fields = Fields.at(path);
+    ZNodeFields fields = ZNodeFields.at(path);
     fields
         .with(VERSION, STATE_VERSION)
         .with(TOPIC_ID, state.topicId())
@@ -79,7 +79,7 @@ final class StateText {
   }
 
   static VersionedState state(ZNode node) {
-    Fields fields = Fields.of(node);
+    ZNodeFields fields = ZNodeFields.of(node);
     fields.requireVersion(VERSION, STATE_VERSION);
     PartitionState state =
         new PartitionState(
@@ -107,7 +107,7 @@ final class StateText {
    * Parses the reassignment fields, or returns null if the partition was never reassigned and so
    * has no such fields.
    */
-  private static @Nullable Placement placement(Fields fields) {
+  private static @Nullable Placement placement(ZNodeFields fields) {
     return fields.has(TARGET)
         ? new Placement(
             nodes(fields.text(TARGET)),
@@ -127,8 +127,10 @@ final class StateText {
   }
 
   static byte[] write(String path, TopicAssignment topic) {
-    Fields fields =
-        Fields.at(path).with(TOPIC_ID, topic.topicId()).with(PARTITIONS, topic.replicas().size());
+    ZNodeFields fields =
+        ZNodeFields.at(path)
+            .with(TOPIC_ID, topic.topicId())
+            .with(PARTITIONS, topic.replicas().size());
     for (int partition = 0; partition < topic.replicas().size(); partition++) {
       fields.with(REPLICAS + partition, nodes(topic.replicas().get(partition)));
     }
@@ -136,7 +138,7 @@ final class StateText {
   }
 
   static TopicAssignment topic(String name, ZNode node) {
-    Fields fields = Fields.of(node);
+    ZNodeFields fields = ZNodeFields.of(node);
     List<List<NodeId>> replicas = new ArrayList<>();
     for (int partition = 0; partition < fields.number(PARTITIONS); partition++) {
       replicas.add(nodes(fields.text(REPLICAS + partition)));
@@ -145,7 +147,7 @@ final class StateText {
   }
 
   static Member liveNode(ZNode node) {
-    Fields fields = Fields.of(node);
+    ZNodeFields fields = ZNodeFields.of(node);
     String number = node.path().substring(node.path().lastIndexOf('/') + 1);
     return new Member(
         new NodeId(Integer.parseInt(number)),

@@ -1,10 +1,10 @@
 package io.rvi.isr.coordination;
 
 import io.rvi.isr.protocol.PartitionState;
-import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.protocol.WriteOutcome;
+import io.rvi.isr.protocol.controller.TopicAssignment;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

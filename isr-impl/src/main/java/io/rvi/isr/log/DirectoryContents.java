@@ -1,6 +1,6 @@
 package io.rvi.isr.log;
 
-import io.rvi.spi.internal.DirectoryLock;
+import io.rvi.common.DirectoryLock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

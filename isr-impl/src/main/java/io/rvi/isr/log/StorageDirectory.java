@@ -1,6 +1,6 @@
 package io.rvi.isr.log;
 
-import io.rvi.spi.internal.DirectoryLock;
+import io.rvi.common.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.rvi.isr.node;
 
 import io.rvi.api.NodeId;
-import io.rvi.isr.protocol.ControllerEffect;
 import io.rvi.isr.protocol.TopicPartition;
+import io.rvi.isr.protocol.controller.ControllerEffect;
 import io.rvi.isr.wire.ClientMessage;
 import io.rvi.isr.wire.SessionMessage;
 import io.rvi.isr.wire.WireError;
@@ -25,13 +25,13 @@ final class AdminHandler {
   private static final int PARTITIONS_MAX = 1_000;
 
   private final ControllerRunner controllerRunner;
-  private final ClusterView view;
+  private final CachedCluster view;
   private final Set<NodeId> nodes;
   private final int minInsyncReplicas;
 
   AdminHandler(
       ControllerRunner controllerRunner,
-      ClusterView view,
+      CachedCluster view,
       Set<NodeId> nodes,
       int minInsyncReplicas) {
     this.controllerRunner = controllerRunner;

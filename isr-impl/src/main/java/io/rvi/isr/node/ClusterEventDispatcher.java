@@ -5,9 +5,9 @@ import io.rvi.isr.coordination.CoordinationListener;
 import io.rvi.isr.log.LogFailure;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.OffsetAndEpoch;
-import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
+import io.rvi.isr.protocol.controller.TopicAssignment;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -22,7 +22,7 @@ final class ClusterEventDispatcher implements CoordinationListener {
 
   private final NodeId self;
   private final UUID storageId;
-  private final ClusterView view;
+  private final CachedCluster view;
   private final Consumer<String> failed;
   private final Consumer<String> startOver;
   private @Nullable Replicas replicas;
@@ -31,7 +31,7 @@ final class ClusterEventDispatcher implements CoordinationListener {
   ClusterEventDispatcher(
       NodeId self,
       UUID storageId,
-      ClusterView view,
+      CachedCluster view,
       Consumer<String> failed,
       Consumer<String> startOver) {
     this.self = self;

@@ -3,14 +3,14 @@ package io.rvi.isr.node;
 import io.netty.channel.EventLoop;
 import io.rvi.api.NodeId;
 import io.rvi.isr.coordination.Coordination;
-import io.rvi.isr.protocol.ControllerConfig;
-import io.rvi.isr.protocol.ControllerCore;
-import io.rvi.isr.protocol.ControllerEffect;
-import io.rvi.isr.protocol.ControllerEvent;
 import io.rvi.isr.protocol.Metadata;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.protocol.WriteOutcome;
+import io.rvi.isr.protocol.controller.ControllerConfig;
+import io.rvi.isr.protocol.controller.ControllerCore;
+import io.rvi.isr.protocol.controller.ControllerEffect;
+import io.rvi.isr.protocol.controller.ControllerEvent;
 import io.rvi.isr.wire.ReplicaMessage;
 import io.rvi.isr.wire.SessionMessage;
 import java.util.ArrayDeque;
@@ -52,7 +52,7 @@ final class ControllerRunner {
       EventLoop loop,
       Clock clock,
       Coordination coordination,
-      ClusterView view,
+      CachedCluster view,
       Peers peers,
       Replicas replicas) {}
 

@@ -4,10 +4,10 @@ import io.netty.channel.EventLoop;
 import io.rvi.api.NodeId;
 import io.rvi.isr.coordination.Coordination;
 import io.rvi.isr.coordination.CoordinationSpec;
-import io.rvi.isr.protocol.ControllerEffect;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.TruncationStrategy;
+import io.rvi.isr.protocol.controller.ControllerEffect;
 import io.rvi.isr.wire.ReplicaMessage;
 import io.rvi.isr.wire.SessionMessage;
 import io.rvi.spi.NodeSpec;
@@ -34,7 +34,7 @@ final class Membership {
 
   private final NodeSpec spec;
   private final EventLoop loop;
-  private final ClusterView view;
+  private final CachedCluster view;
   private final Peers peers;
   private final Coordination coordination;
   private final Replicas replicas;

@@ -48,7 +48,7 @@ final class NodeRuntime {
 
   private final NodeSpec spec;
   private final NodeSettings settings;
-  private final ClusterView view = new ClusterView();
+  private final CachedCluster view = new CachedCluster();
   private final AtomicBoolean stopped = new AtomicBoolean();
   private final RequestDispatcher dispatcher;
   private final Transport transport;
@@ -265,7 +265,7 @@ final class NodeRuntime {
     return loop;
   }
 
-  ClusterView view() {
+  CachedCluster view() {
     return view;
   }
 

@@ -1,8 +1,8 @@
 package io.rvi.isr.node;
 
 import io.rvi.isr.log.LogSettings;
-import io.rvi.isr.protocol.ControllerConfig;
 import io.rvi.isr.protocol.ReplicaConfig;
+import io.rvi.isr.protocol.controller.ControllerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.rvi.isr.node;
 
 import io.rvi.api.NodeId;
 import io.rvi.isr.protocol.Member;
-import io.rvi.isr.protocol.Obstacle;
 import io.rvi.isr.protocol.PartitionState;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
+import io.rvi.isr.protocol.replica.Obstacle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,7 @@ final class OfflineCause {
    * @param obstacle what is blocking this node's replica, or null if nothing is
    */
   static @Nullable String of(
-      TopicPartition partition, ClusterView view, @Nullable Obstacle obstacle) {
+      TopicPartition partition, CachedCluster view, @Nullable Obstacle obstacle) {
     VersionedState stored = view.state(partition);
     if (stored == null) {
       return null;

@@ -15,6 +15,6 @@ record ReplicaContext(
     Clock clock,
     Peers peers,
     Coordination coordination,
-    ClusterView view,
+    CachedCluster view,
     NodeSettings settings,
     Consumer<String> failed) {}

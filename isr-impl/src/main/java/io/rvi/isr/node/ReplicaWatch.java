@@ -4,10 +4,10 @@ import io.rvi.api.NodeId;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.Metadata;
 import io.rvi.isr.protocol.PartitionState;
-import io.rvi.isr.protocol.ReplicaStatus;
-import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
+import io.rvi.isr.protocol.controller.TopicAssignment;
+import io.rvi.isr.protocol.replica.ReplicaStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class ReplicaWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatch.class);
   private static final int SHOWN_MAX = 3;
 
-  private final ClusterView view;
+  private final CachedCluster view;
   private final Replicas replicas;
   private final long periodMs;
   private final long stuckMs;
@@ -52,7 +52,7 @@ final class ReplicaWatch {
   private volatile Set<String> stuck = Set.of();
 
   ReplicaWatch(
-      ClusterView view, Replicas replicas, NodeSettings settings, Runnable reportCommitted) {
+      CachedCluster view, Replicas replicas, NodeSettings settings, Runnable reportCommitted) {
     this.reportCommitted = reportCommitted;
     this.view = view;
     this.replicas = replicas;

@@ -9,8 +9,8 @@ import io.rvi.isr.protocol.FetchError;
 import io.rvi.isr.protocol.FetchRequest;
 import io.rvi.isr.protocol.FetchResponse;
 import io.rvi.isr.protocol.Metadata;
-import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
+import io.rvi.isr.protocol.controller.TopicAssignment;
 import io.rvi.isr.wire.ClientMessage;
 import io.rvi.isr.wire.Connection;
 import io.rvi.isr.wire.Message;
@@ -34,14 +34,14 @@ final class RequestDispatcher implements RequestHandler {
   private static final SessionMessage.Done DONE = new SessionMessage.Done();
 
   private final int recordBytesMax;
-  private final ClusterView view;
+  private final CachedCluster view;
   private @Nullable Handlers handlers;
   private boolean stopping;
 
   /** The components that handle requests once the node has started. */
   record Handlers(Replicas replicas, AdminHandler admin, Coordination coordination) {}
 
-  RequestDispatcher(int recordBytesMax, ClusterView view) {
+  RequestDispatcher(int recordBytesMax, CachedCluster view) {
     this.recordBytesMax = recordBytesMax;
     this.view = view;
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ResponseSender {
   private final TopicPartition partition;
   private final PartitionLog log;
-  private final ClusterView view;
+  private final CachedCluster view;
   private final Supplier<@Nullable String> offlineCause;
   private final FreshBatches fresh;
   private final int bytesMax;
@@ -37,7 +37,7 @@ final class ResponseSender {
   ResponseSender(
       TopicPartition partition,
       PartitionLog log,
-      ClusterView view,
+      CachedCluster view,
       Supplier<@Nullable String> offlineCause,
       FreshBatches fresh,
       int bytesMax) {

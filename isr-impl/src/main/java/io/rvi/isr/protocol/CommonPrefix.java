@@ -24,20 +24,15 @@ public record CommonPrefix(long end, long lastEpoch, long leaderEpoch) {
   }
 
   /** Whether the prefix shows that no record of an epoch was committed. */
-  boolean skips(long epoch) {
+  public boolean skips(long epoch) {
     return lastEpoch < epoch && epoch < leaderEpoch;
-  }
-
-  /** Whether this replica's own log holds the prefix. */
-  boolean isIn(ReplicaLog log) {
-    return log.holds(new OffsetAndEpoch(end, lastEpoch));
   }
 
   /**
    * Whether another replica's log end proves that the replica holds this prefix. If this returns
    * false, the replica may still hold the prefix, but has no committed record beyond the prefix.
    */
-  boolean isProvenBy(OffsetAndEpoch logEnd) {
+  public boolean isProvenBy(OffsetAndEpoch logEnd) {
     boolean sameHistory = logEnd.epoch() == lastEpoch || logEnd.epoch() >= leaderEpoch;
     return end == 0 || (logEnd.offset() >= end && sameHistory);
   }

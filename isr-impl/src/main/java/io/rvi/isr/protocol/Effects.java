@@ -19,7 +19,7 @@ import java.util.List;
  * </ol>
  *
  * <p>After a failure in step 1, the next event that the shell delivers to the replica must be
- * {@link ReplicaEvent.IoFailed}.
+ * {@code ReplicaEvent.IoFailed}.
  */
 public final class Effects {
   private final List<ReplicaEffect.Persist> persist = new ArrayList<>();
@@ -67,19 +67,19 @@ public final class Effects {
     acknowledge.clear();
   }
 
-  void askForTurn(boolean wanted) {
+  public void askForTurn(boolean wanted) {
     turnWanted |= wanted;
   }
 
-  void add(ReplicaEffect.Persist effect) {
+  public void add(ReplicaEffect.Persist effect) {
     persist.add(effect);
   }
 
-  void add(ReplicaEffect.Send effect) {
+  public void add(ReplicaEffect.Send effect) {
     send.add(effect);
   }
 
-  void add(ReplicaEffect.Acknowledge effect) {
+  public void add(ReplicaEffect.Acknowledge effect) {
     acknowledge.add(effect);
   }
 }

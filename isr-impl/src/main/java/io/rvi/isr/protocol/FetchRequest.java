@@ -56,7 +56,11 @@ public record FetchRequest(
     }
   }
 
-  static FetchRequest probe(PartitionState state, int partition, NodeId asked) {
+  /**
+   * Creates the {@linkplain #isProbe() probe} that the leader in {@code state} sends to the node
+   * {@code asked}.
+   */
+  public static FetchRequest probe(PartitionState state, int partition, NodeId asked) {
     return new FetchRequest(
         state.topicId(),
         partition,

@@ -10,7 +10,7 @@ import java.util.function.ToLongFunction;
  * own epoch. A committed record is on all ISR members, not just a majority, so no electable replica
  * lacks it.
  */
-final class HighWatermark {
+public final class HighWatermark {
   private HighWatermark() {}
 
   /**
@@ -21,7 +21,7 @@ final class HighWatermark {
    * @param counted a function that returns the offset up to which a member's log counts towards a
    *     commit, or -1 if it is unknown
    */
-  static long over(List<Member> members, ToLongFunction<Member> counted) {
+  public static long over(List<Member> members, ToLongFunction<Member> counted) {
     long min = Long.MAX_VALUE;
     for (int i = 0; i < members.size(); i++) {
       min = Math.min(min, counted.applyAsLong(members.get(i)));
@@ -35,12 +35,12 @@ final class HighWatermark {
    * is also frozen while any replica outside the maximal ISR is electable, because commits do not
    * wait for that replica.
    */
-  static boolean mayMove(IsrState isr, int required) {
+  public static boolean mayMove(IsrState isr, int required) {
     return isr.committed().size() >= required && isr.electableOutside().isEmpty();
   }
 
   /** The minimum ISR size: {@code min.insync.replicas}, capped at the number of replicas. */
-  static int required(int minInsyncReplicas, int replicas) {
+  public static int required(int minInsyncReplicas, int replicas) {
     return Math.min(minInsyncReplicas, Math.max(1, replicas));
   }
 }

@@ -78,11 +78,11 @@ public record Metadata(
     return current.state().leaderEpoch() == 0 && current.state().isr().contains(self);
   }
 
-  Metadata withLive(List<Member> members) {
+  public Metadata withLive(List<Member> members) {
     return new Metadata(partition, controllerEpoch, incarnation, replicas, members, current);
   }
 
-  boolean isFromControllerBefore(long epoch) {
+  public boolean isFromControllerBefore(long epoch) {
     return controllerEpoch != NO_CONTROLLER && controllerEpoch < epoch;
   }
 
@@ -90,7 +90,7 @@ public record Metadata(
    * Whether this metadata supersedes {@code known}, which has the same leader epoch. It does if its
    * version is higher, or if the version is equal and the replicas differ.
    */
-  boolean isNewerThan(Metadata known) {
+  public boolean isNewerThan(Metadata known) {
     int version = known.current.version();
     return current.version() > version
         || (current.version() == version && !replicas.equals(known.replicas));

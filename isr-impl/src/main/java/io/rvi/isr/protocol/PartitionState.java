@@ -116,7 +116,7 @@ public record PartitionState(
         null);
   }
 
-  PartitionState withoutPrefix() {
+  public PartitionState withoutPrefix() {
     return new PartitionState(
         topicId, leader, leaderEpoch, isr, elr, controllerEpoch, nonce, placement, null, restored);
   }
@@ -144,7 +144,7 @@ public record PartitionState(
    * Returns the nodes that may join the ISR. During a reassignment, outgoing replicas may join
    * until all target replicas are in sync.
    */
-  List<NodeId> mayJoin(List<NodeId> assigned) {
+  public List<NodeId> mayJoin(List<NodeId> assigned) {
     return placement != null && placement.isTargetIn(isr) ? placement.target() : assigned;
   }
 
@@ -155,7 +155,7 @@ public record PartitionState(
    * controller with a stale view could leave only a wiped replica in the ISR (simulator schedule
    * S8a in {@code isr-impl/README.md}).
    */
-  List<Member> withoutLeaving() {
+  public List<Member> withoutLeaving() {
     Placement goal = placement;
     if (goal == null || !goal.target().contains(leader) || !goal.isTargetIn(isr)) {
       return isr;
@@ -178,7 +178,7 @@ public record PartitionState(
     return Stream.concat(isr.stream(), elr.stream());
   }
 
-  boolean isElectable(Member member) {
+  public boolean isElectable(Member member) {
     return electable().anyMatch(member::sameStorage);
   }
 }

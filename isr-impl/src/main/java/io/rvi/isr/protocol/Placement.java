@@ -34,13 +34,13 @@ public record Placement(List<NodeId> target, List<NodeId> leaving, List<Long> wi
    * Returns the placement for the first step of a reassignment to this target. The target nodes are
    * added, and the current {@code replicas} outside the target are marked as leaving.
    */
-  Placement from(List<NodeId> replicas) {
+  public Placement from(List<NodeId> replicas) {
     List<NodeId> others = replicas.stream().filter(node -> !target.contains(node)).toList();
     return new Placement(target, others, wishes);
   }
 
   /** Whether this placement lists the reassignment request that produced {@code other}. */
-  boolean containsRequestOf(Placement other) {
+  public boolean containsRequestOf(Placement other) {
     return wishes.contains(other.wishes.get(other.wishes.size() - 1));
   }
 
@@ -48,7 +48,7 @@ public record Placement(List<NodeId> target, List<NodeId> leaving, List<Long> wi
    * Returns the placement for the final step of a reassignment, which has the same target and no
    * outgoing replicas.
    */
-  Placement reached() {
+  public Placement reached() {
     return new Placement(target, List.of(), wishes);
   }
 
@@ -58,12 +58,12 @@ public record Placement(List<NodeId> target, List<NodeId> leaving, List<Long> wi
   }
 
   /** Whether every node of the target is among the members. */
-  boolean isTargetIn(List<Member> members) {
+  public boolean isTargetIn(List<Member> members) {
     return target.stream().allMatch(node -> PartitionState.find(members, node) != null);
   }
 
   /** Whether any outgoing replica is among the members. */
-  boolean isLeavingIn(List<Member> members) {
+  public boolean isLeavingIn(List<Member> members) {
     return leaving.stream().anyMatch(node -> PartitionState.find(members, node) != null);
   }
 

@@ -102,7 +102,7 @@ public record ReplicaConfig(
       long checkpointMs,
       long tickMs,
       long recoveryWaitMs) {
-    static final long RECOVERY_WAIT_MS = 5_000;
+    public static final long RECOVERY_WAIT_MS = 5_000;
 
     /** Creates the times with the default recovery wait. */
     public Times(

@@ -52,19 +52,19 @@ public sealed interface ReplicaEffect {
   /**
    * Persists and fsyncs the start offset of an epoch, which may have no batches yet. Also marks the
    * epoch as accepted, like {@link PersistAcceptedEpoch}. May run asynchronously, and completes
-   * with {@link ReplicaEvent.EpochStartDurable}.
+   * with {@code ReplicaEvent.EpochStartDurable}.
    */
   record PersistEpochStart(long epoch, long startOffset) implements Persist {}
 
   /**
    * Persists and fsyncs the epoch in which this replica follows. The stored value never decreases
    * and survives truncation. Emitted at most once per epoch. May run asynchronously, and completes
-   * with {@link ReplicaEvent.AcceptedEpochDurable}.
+   * with {@code ReplicaEvent.AcceptedEpochDurable}.
    */
   record PersistAcceptedEpoch(long epoch) implements Persist {}
 
   /**
-   * Fsyncs the log asynchronously, and completes with a {@link ReplicaEvent.Flushed} of the same
+   * Fsyncs the log asynchronously, and completes with a {@code ReplicaEvent.Flushed} of the same
    * generation. With flush {@code group}, one fsync may serve all requests made before it starts,
    * and only the last of those requests needs a completion event. With flush {@code each}, every
    * request gets its own fsync.
@@ -85,7 +85,7 @@ public sealed interface ReplicaEffect {
 
   /**
    * Sends a fetch to the leader, or a probe (see {@code FetchRequest.isProbe}) to another replica.
-   * It may complete with {@link ReplicaEvent.FetchAnswered}, with {@link ReplicaEvent.FetchFailed},
+   * It may complete with {@code ReplicaEvent.FetchAnswered}, with {@code ReplicaEvent.FetchFailed},
    * or not at all.
    */
   record SendFetch(NodeId leader, FetchRequest request) implements Send {}
@@ -97,7 +97,7 @@ public sealed interface ReplicaEffect {
    * Responds to a follower's fetch. The shell reads whole batches from {@code head.fetchOffset()}
    * to {@code upToOffset} and sends them with {@code head}. The shell stops at {@code maxBytes},
    * but always sends the first batch, even if that batch is larger. If the shell stops early and
-   * pipelined fetches may follow, it must deliver {@link ReplicaEvent.AnswerCutShort}.
+   * pipelined fetches may follow, it must deliver {@code ReplicaEvent.AnswerCutShort}.
    *
    * @param head the response without its records
    * @param upToOffset exclusive; equal to the fetch offset if there is nothing to read
@@ -107,7 +107,7 @@ public sealed interface ReplicaEffect {
 
   /**
    * Replaces the partition's state in ZooKeeper if its version is {@code expectedVersion}. Always
-   * completes eventually with {@link ReplicaEvent.ProposalAnswered}.
+   * completes eventually with {@code ReplicaEvent.ProposalAnswered}.
    *
    * @param proposed the new state, whose nonce identifies the proposal
    */
@@ -121,7 +121,7 @@ public sealed interface ReplicaEffect {
 
   /**
    * Asks ZooKeeper whether the partition's state still has this version. The check must go through
-   * the quorum, because a read may be stale. Always completes eventually with {@link
+   * the quorum, because a read may be stale. Always completes eventually with {@code
    * ReplicaEvent.StateConfirmed}.
    */
   record ConfirmState(int version) implements Send {}

@@ -15,12 +15,12 @@ public enum TruncationStrategy {
   /** Truncates to the local high watermark at startup and for each new leader. Can lose records. */
   HIGH_WATERMARK;
 
-  boolean cutsToHighWatermark() {
+  public boolean cutsToHighWatermark() {
     return this == HIGH_WATERMARK;
   }
 
   /** The epoch to send in a fetch. {@code NO_EPOCH} disables the leader's epoch comparison. */
-  long lastFetchedEpoch(long lastEpoch) {
+  public long lastFetchedEpoch(long lastEpoch) {
     return this == HIGH_WATERMARK ? EpochHistory.NO_EPOCH : lastEpoch;
   }
 }

@@ -2,10 +2,10 @@ package io.rvi.isr.sim;
 
 import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
-import io.rvi.isr.protocol.ControllerEvent;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.PartitionState;
-import io.rvi.isr.protocol.ReplicaEvent;
+import io.rvi.isr.protocol.controller.ControllerEvent;
+import io.rvi.isr.protocol.replica.ReplicaEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.rvi.isr.sim;
 
 import io.rvi.api.NodeId;
-import io.rvi.isr.protocol.ControllerEvent;
 import io.rvi.isr.protocol.Member;
+import io.rvi.isr.protocol.controller.ControllerEvent;
 import org.jspecify.annotations.Nullable;
 
 /**

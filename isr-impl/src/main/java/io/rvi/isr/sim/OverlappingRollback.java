@@ -1,8 +1,8 @@
 package io.rvi.isr.sim;
 
 import io.rvi.api.NodeId;
-import io.rvi.isr.protocol.ReplicaEvent;
-import io.rvi.isr.protocol.ReplicaStatus;
+import io.rvi.isr.protocol.replica.ReplicaEvent;
+import io.rvi.isr.protocol.replica.ReplicaStatus;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.rvi.isr.sim;
 import io.rvi.api.NodeId;
 import io.rvi.isr.protocol.IsrState;
 import io.rvi.isr.protocol.Member;
-import io.rvi.isr.protocol.ReplicaStatus;
+import io.rvi.isr.protocol.replica.ReplicaStatus;
 import org.jspecify.annotations.Nullable;
 
 /** A replica as seen by the invariant checker, which can inspect all of its state. */

@@ -1,8 +1,8 @@
 package io.rvi.isr.sim;
 
 import io.rvi.api.Flush;
-import io.rvi.isr.protocol.ControllerConfig;
 import io.rvi.isr.protocol.ReplicaConfig;
+import io.rvi.isr.protocol.controller.ControllerConfig;
 import java.util.List;
 
 /**

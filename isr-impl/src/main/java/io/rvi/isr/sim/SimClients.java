@@ -4,7 +4,7 @@ import io.rvi.api.Consistency;
 import io.rvi.isr.protocol.ProduceError;
 import io.rvi.isr.protocol.ReadError;
 import io.rvi.isr.protocol.ReplicaEffect;
-import io.rvi.isr.protocol.ReplicaEvent;
+import io.rvi.isr.protocol.replica.ReplicaEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,15 +1,15 @@
 package io.rvi.isr.sim;
 
 import io.rvi.api.NodeId;
-import io.rvi.isr.protocol.ControllerCore;
-import io.rvi.isr.protocol.ControllerEffect;
-import io.rvi.isr.protocol.ControllerEvent;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.Metadata;
-import io.rvi.isr.protocol.ReplicaEvent;
-import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
+import io.rvi.isr.protocol.controller.ControllerCore;
+import io.rvi.isr.protocol.controller.ControllerEffect;
+import io.rvi.isr.protocol.controller.ControllerEvent;
+import io.rvi.isr.protocol.controller.TopicAssignment;
+import io.rvi.isr.protocol.replica.ReplicaEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,13 +1,13 @@
 package io.rvi.isr.sim;
 
 import io.rvi.api.NodeId;
-import io.rvi.isr.protocol.ControllerConfig;
-import io.rvi.isr.protocol.ControllerCore;
-import io.rvi.isr.protocol.ControllerEvent;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.ReplicaConfig;
-import io.rvi.isr.protocol.ReplicaEvent;
-import io.rvi.isr.protocol.ReplicaStatus;
+import io.rvi.isr.protocol.controller.ControllerConfig;
+import io.rvi.isr.protocol.controller.ControllerCore;
+import io.rvi.isr.protocol.controller.ControllerEvent;
+import io.rvi.isr.protocol.replica.ReplicaEvent;
+import io.rvi.isr.protocol.replica.ReplicaStatus;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.rvi.isr.sim;
 
 import io.rvi.isr.protocol.IsrState;
 import io.rvi.isr.protocol.Placement;
-import io.rvi.isr.protocol.ReplicaStatus;
+import io.rvi.isr.protocol.replica.ReplicaStatus;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

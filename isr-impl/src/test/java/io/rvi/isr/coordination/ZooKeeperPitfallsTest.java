@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rvi.api.NodeId;
 import io.rvi.contract.UndisturbedTest;
 import io.rvi.isr.protocol.PartitionState;
-import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.protocol.WriteOutcome;
+import io.rvi.isr.protocol.controller.TopicAssignment;
 import io.rvi.isr.testkit.Eventually;
 import io.rvi.isr.testkit.LocalZooKeeper;
 import io.rvi.isr.testkit.Relay;
@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests the ZooKeeper client pitfalls Z1 to Z21, which the package Javadoc lists. The tests use a
  * real server behind a link that can be cut. Z2, Z4, Z6 and Z18 are tested in {@link
- * CoordinationTest}, and Z12 is tested in {@code io.rvi.isr.protocol.ReassignmentTest}.
+ * CoordinationTest}, and Z12 is tested in {@code ReassignmentTest} and {@code
+ * ReassignedReplicaTest}.
  */
 class ZooKeeperPitfallsTest {
   private static final int TICK_MS = 100;

@@ -3,7 +3,7 @@ package io.rvi.isr.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.contract.internal.OtherProcess;
+import io.rvi.contract.hooks.OtherProcess;
 import io.rvi.isr.IsrBackend;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

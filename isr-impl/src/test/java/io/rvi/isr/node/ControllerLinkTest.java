@@ -9,7 +9,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.isr.ResolvedSettings;
-import io.rvi.isr.protocol.ControllerConfig;
+import io.rvi.isr.protocol.controller.ControllerConfig;
 import io.rvi.isr.testkit.Eventually;
 import java.util.List;
 import java.util.Map;

@@ -22,9 +22,9 @@ import io.rvi.isr.protocol.Metadata;
 import io.rvi.isr.protocol.Nonce;
 import io.rvi.isr.protocol.PartitionState;
 import io.rvi.isr.protocol.Placement;
-import io.rvi.isr.protocol.ReplicaEvent;
-import io.rvi.isr.protocol.ReplicaStatus;
 import io.rvi.isr.protocol.VersionedState;
+import io.rvi.isr.protocol.replica.ReplicaEvent;
+import io.rvi.isr.protocol.replica.ReplicaStatus;
 import io.rvi.isr.testkit.Eventually;
 import io.rvi.isr.wire.ClientMessage.ReadRequest;
 import io.rvi.isr.wire.Connection;
@@ -64,7 +64,7 @@ class HostedReplicaTest {
   @Test
   void shouldNotAcknowledgeNewsThatCameWhenItWasToBeDeleted() throws Exception {
     // given a replica that is removed and then assigned again in one event loop turn
-    HostedReplica replica = lone.start(directory, new ClusterView());
+    HostedReplica replica = lone.start(directory, new CachedCluster());
 
     // when
     lone.onLoop(

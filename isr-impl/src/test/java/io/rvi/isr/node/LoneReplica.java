@@ -7,10 +7,10 @@ import io.rvi.isr.log.Disk;
 import io.rvi.isr.log.LogPlace;
 import io.rvi.isr.log.LogSettings;
 import io.rvi.isr.log.RealDisk;
-import io.rvi.isr.protocol.ControllerConfig;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.ReplicaConfig;
 import io.rvi.isr.protocol.TopicPartition;
+import io.rvi.isr.protocol.controller.ControllerConfig;
 import io.rvi.isr.wire.Transport;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeSpec;
@@ -61,13 +61,13 @@ final class LoneReplica implements AutoCloseable {
   }
 
   /** Starts a replica that has no reachable peer to fetch from. */
-  HostedReplica start(Path directory, @Nullable ClusterView view) throws Exception {
+  HostedReplica start(Path directory, @Nullable CachedCluster view) throws Exception {
     return start(directory, view, NOWHERE, new RealDisk(), Runnable::run, Flush.NONE);
   }
 
   /** Starts a replica that fetches from the given leader. */
   HostedReplica startToFollow(Path directory, Endpoint leader) throws Exception {
-    return start(directory, new ClusterView(), leader, new RealDisk(), Runnable::run, Flush.NONE);
+    return start(directory, new CachedCluster(), leader, new RealDisk(), Runnable::run, Flush.NONE);
   }
 
   /**
@@ -76,12 +76,12 @@ final class LoneReplica implements AutoCloseable {
    */
   HostedReplica startToLead(Path directory, Disk disk, Executor pool, Flush flush)
       throws Exception {
-    return start(directory, new ClusterView(), NOWHERE, disk, pool, flush);
+    return start(directory, new CachedCluster(), NOWHERE, disk, pool, flush);
   }
 
   private HostedReplica start(
       Path directory,
-      @Nullable ClusterView view,
+      @Nullable CachedCluster view,
       Endpoint other,
       Disk disk,
       Executor pool,
@@ -119,7 +119,7 @@ final class LoneReplica implements AutoCloseable {
    * changes.
    */
   @SuppressWarnings("NullAway")
-  private ReplicaContext surroundings(@Nullable ClusterView view, Peers peers, Flush flush) {
+  private ReplicaContext surroundings(@Nullable CachedCluster view, Peers peers, Flush flush) {
     return new ReplicaContext(
         loop, Clock.SYSTEM, peers, null, view, settings(flush, Optional.empty()), told::add);
   }

@@ -10,7 +10,6 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.isr.ResolvedSettings;
 import io.rvi.isr.testkit.Eventually;
-import io.rvi.isr.testkit.LoggedMessages;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -12,7 +12,6 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.isr.ResolvedSettings;
 import io.rvi.isr.testkit.Backup;
 import io.rvi.isr.testkit.Eventually;
-import io.rvi.isr.testkit.LoggedMessages;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;

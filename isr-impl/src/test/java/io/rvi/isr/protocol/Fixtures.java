@@ -6,38 +6,41 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.LongStream;
 
-/** Values that the tests of this package share. */
-final class Fixtures {
-  static final UUID TOPIC_ID = new UUID(1, 1);
-  static final TopicPartition PARTITION = new TopicPartition("t", 0);
-  static final NodeId N1 = new NodeId(1);
-  static final NodeId N2 = new NodeId(2);
-  static final NodeId N3 = new NodeId(3);
-  static final Member M1 = member(1, 1);
-  static final Member M2 = member(2, 1);
-  static final Member M3 = member(3, 1);
-  static final long LAG_MAX_MS = 1_000;
+/** Values that the tests of the protocol share. */
+public final class Fixtures {
+  public static final UUID TOPIC_ID = new UUID(1, 1);
+  public static final TopicPartition PARTITION = new TopicPartition("t", 0);
+  public static final NodeId N1 = new NodeId(1);
+  public static final NodeId N2 = new NodeId(2);
+  public static final NodeId N3 = new NodeId(3);
+  public static final NodeId N4 = new NodeId(4);
+  public static final Member M1 = member(1, 1);
+  public static final Member M2 = member(2, 1);
+  public static final Member M3 = member(3, 1);
+  public static final Member M4 = member(4, 1);
+  public static final long LAG_MAX_MS = 1_000;
 
   private Fixtures() {}
 
   /** An incarnation of a node, with a storage id derived from the node's number. */
-  static Member member(int node, long incarnation) {
+  public static Member member(int node, long incarnation) {
     return new Member(new NodeId(node), new UUID(9, node), incarnation);
   }
 
   /** Returns an incarnation of a node that came back with a different disk. */
-  static Member wiped(int node, long incarnation) {
+  public static Member wiped(int node, long incarnation) {
     return new Member(new NodeId(node), new UUID(99, incarnation), incarnation);
   }
 
-  static PartitionState state(NodeId leader, long epoch, Member... isr) {
+  public static PartitionState state(NodeId leader, long epoch, Member... isr) {
     return new PartitionState(
         TOPIC_ID, leader, epoch, List.of(isr), List.of(), 1, new Nonce("test", epoch));
   }
 
-  static PartitionState withElr(PartitionState state, Member... elr) {
+  /** Returns the state with the given eligible leader replicas, and without a placement. */
+  public static PartitionState withElr(PartitionState state, Member... elr) {
     return new PartitionState(
         state.topicId(),
         state.leader(),
@@ -48,22 +51,50 @@ final class Fixtures {
         state.nonce());
   }
 
-  static ReplicaConfig config(int minInsyncReplicas, Flush flush) {
+  public static ReplicaConfig config(int minInsyncReplicas, Flush flush) {
     return ReplicaConfig.withDefaults(minInsyncReplicas, flush, LAG_MAX_MS);
   }
 
-  static Metadata metadata(Member to, VersionedState state, Member... live) {
+  public static Metadata metadata(Member to, VersionedState state, Member... live) {
     return new Metadata(
         PARTITION, 1, to.incarnation(), List.of(N1, N2, N3), Arrays.asList(live), state);
   }
 
+  public static PartitionState moving(
+      NodeId leader, List<NodeId> target, List<NodeId> leaving, Member... isr) {
+    return moving(leader, 3, target, leaving, isr);
+  }
+
+  /** The state of a partition that is being reassigned to {@code target}. */
+  public static PartitionState moving(
+      NodeId leader, long epoch, List<NodeId> target, List<NodeId> leaving, Member... isr) {
+    return new PartitionState(
+        TOPIC_ID,
+        leader,
+        epoch,
+        List.of(isr),
+        List.of(),
+        1,
+        new Nonce("test", epoch),
+        placed(target, leaving),
+        CommonPrefix.EMPTY,
+        null);
+  }
+
+  /** A placement that results from request 1 and the given later requests. */
+  public static Placement placed(List<NodeId> target, List<NodeId> leaving, long... later) {
+    List<Long> wishes = new ArrayList<>(List.of(1L));
+    LongStream.of(later).forEach(wishes::add);
+    return new Placement(target, leaving, wishes);
+  }
+
   /** A batch that has no offset yet. */
-  static RecordBatch batch(long producer, long firstSequence, int count) {
+  public static RecordBatch batch(long producer, long firstSequence, int count) {
     return new ProducerState.Entry(producer, 0, firstSequence, count, -1);
   }
 
   /** A batch with an offset and an epoch, as a leader sends it. */
-  record Placed(long baseOffset, long epoch, int count) implements RecordBatch {
+  public record Placed(long baseOffset, long epoch, int count) implements RecordBatch {
 
     @Override
     public long producerId() {
@@ -78,152 +109,6 @@ final class Fixtures {
     @Override
     public long firstSequence() {
       return 0;
-    }
-  }
-
-  /** Drives a replica and collects its effects. Its disk completes every request at once. */
-  static final class Driver {
-    final ReplicaCore core;
-    final Member self;
-    final List<ReplicaEffect> effects = new ArrayList<>();
-    long nowMs = 10_000;
-    boolean turnWanted;
-    boolean acceptsEpochs = true;
-
-    Driver(Member self, ReplicaConfig config) {
-      this(self, RecoveredLog.empty(config), config);
-    }
-
-    Driver(Member self, RecoveredLog log, ReplicaConfig config) {
-      this.self = self;
-      core = new ReplicaCore(self, PARTITION, TOPIC_ID, log, config);
-      Effects out = new Effects();
-      core.start(nowMs, out);
-      core.settle(nowMs, out);
-    }
-
-    /**
-     * Runs one turn, in which the replica handles the given events and then emits the effects that
-     * depend on all of them together. Only the effects of the latest turn are kept.
-     */
-    Driver turn(ReplicaEvent... events) {
-      Effects out = new Effects();
-      for (ReplicaEvent event : events) {
-        core.handle(event, nowMs, out);
-      }
-      core.settle(nowMs, out);
-      effects.clear();
-      gather(out);
-      all(ReplicaEffect.PersistAcceptedEpoch.class).forEach(this::accept);
-      return this;
-    }
-
-    /**
-     * Tells the replica that the leader epoch in which it follows is now on disk. The resulting
-     * effects are added to those of the current turn.
-     */
-    private void accept(ReplicaEffect.PersistAcceptedEpoch accepted) {
-      if (acceptsEpochs) {
-        Effects out = new Effects();
-        core.handle(new ReplicaEvent.AcceptedEpochDurable(accepted.epoch()), nowMs, out);
-        core.settle(nowMs, out);
-        gather(out);
-      }
-    }
-
-    private void gather(Effects out) {
-      turnWanted = out.isTurnWanted();
-      effects.addAll(out.persist());
-      effects.addAll(out.send());
-      effects.addAll(out.acknowledge());
-    }
-
-    /** Makes the replica the serving leader of an epoch. */
-    Driver lead(long epoch, Member... isr) {
-      return lead(CommonPrefix.EMPTY, epoch, isr);
-    }
-
-    /**
-     * Makes the replica the serving leader of an epoch whose state has no {@code CommonPrefix}. No
-     * prefix is stored while unclean elections are enabled, so such a state exists just after they
-     * have been disabled again.
-     */
-    Driver leadWithoutPrefix(long epoch, Member... isr) {
-      return lead(null, epoch, isr);
-    }
-
-    private Driver lead(@Nullable CommonPrefix prefix, long epoch, Member... isr) {
-      Nonce nonce = new Nonce("test", epoch);
-      PartitionState state =
-          new PartitionState(
-              TOPIC_ID, self.node(), epoch, List.of(isr), List.of(), 1, nonce, null, prefix, null);
-      turn(new ReplicaEvent.MetadataReceived(metadata(self, new VersionedState(state, 1), isr)));
-      return turn(new ReplicaEvent.EpochStartDurable(epoch));
-    }
-
-    Driver fetchedBy(Member follower, long correlationId, long offset, long lastEpoch) {
-      return fetchedBy(follower, correlationId, offset, offset, lastEpoch, 0);
-    }
-
-    Driver fetchedBy(
-        Member follower,
-        long correlationId,
-        long offset,
-        long durable,
-        long lastEpoch,
-        long round) {
-      return fetched(follower, correlationId, offset, durable, lastEpoch, round, false);
-    }
-
-    /** Delivers a pipelined fetch, whose response must start where the previous one ends. */
-    Driver continuedBy(Member follower, long correlationId, long offset, long lastEpoch) {
-      return fetched(follower, correlationId, offset, offset, lastEpoch, 0, true);
-    }
-
-    private Driver fetched(
-        Member follower,
-        long correlationId,
-        long offset,
-        long durable,
-        long lastEpoch,
-        long round,
-        boolean continuing) {
-      FetchRequest request =
-          new FetchRequest(
-              TOPIC_ID,
-              0,
-              follower,
-              core.status().leaderEpoch(),
-              correlationId,
-              offset,
-              durable,
-              lastEpoch,
-              round,
-              false,
-              continuing,
-              100);
-      return turn(new ReplicaEvent.FetchReceived(follower.node().value(), request));
-    }
-
-    Driver produce(long requestId, RecordBatch batch) {
-      return turn(new ReplicaEvent.Produce(requestId, batch, nowMs + 5_000));
-    }
-
-    Driver pass(long ms) {
-      nowMs += ms;
-      return turn(new ReplicaEvent.Tick());
-    }
-
-    <T extends ReplicaEffect> List<T> all(Class<T> type) {
-      return effects.stream().filter(type::isInstance).map(type::cast).toList();
-    }
-
-    <T extends ReplicaEffect> T only(Class<T> type) {
-      List<T> found = all(type);
-      if (found.size() != 1) {
-        throw new AssertionError("one " + type.getSimpleName() + " in " + effects);
-      }
-      return found.get(0);
     }
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.rvi.api.NodeId;
-import io.rvi.isr.protocol.ReplicaCore;
+import io.rvi.isr.protocol.replica.ReplicaCore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -13,7 +13,8 @@ record Mutation(String id, String foundBy, String rule, List<Edit> edits) {
   /**
    * An edit of one file.
    *
-   * @param file the path below the module's root package, such as {@code protocol/LeaderState.java}
+   * @param file the path below the module's root package, such as {@code
+   *     protocol/replica/LeaderState.java}
    * @param find the text to replace, which must occur exactly once
    * @param replace the replacement text
    */

@@ -8,15 +8,15 @@ import java.util.List;
 final class Mutations {
   private static final String WALKS = MutantProbe.walks(1, 200);
 
-  private static final String CORE = "protocol/ReplicaCore.java";
-  private static final String LEADER = "protocol/LeaderState.java";
-  private static final String FOLLOWER = "protocol/FollowerState.java";
-  private static final String FOLLOWERS = "protocol/Followers.java";
-  private static final String PROGRESS = "protocol/FollowerProgress.java";
+  private static final String CORE = "protocol/replica/ReplicaCore.java";
+  private static final String LEADER = "protocol/replica/LeaderState.java";
+  private static final String FOLLOWER = "protocol/replica/FollowerState.java";
+  private static final String FOLLOWERS = "protocol/replica/Followers.java";
+  private static final String PROGRESS = "protocol/replica/FollowerProgress.java";
   private static final String RULES = "protocol/ReplicationRules.java";
-  private static final String DIVERGENCE = "protocol/Divergence.java";
-  private static final String METADATA = "protocol/AcceptedMetadata.java";
-  private static final String IN_SYNC = "protocol/InSyncSet.java";
+  private static final String DIVERGENCE = "protocol/replica/Divergence.java";
+  private static final String METADATA = "protocol/replica/AcceptedMetadata.java";
+  private static final String IN_SYNC = "protocol/replica/InSyncSet.java";
 
   static final List<Mutation> ALL =
       List.of(
@@ -161,7 +161,7 @@ final class Mutations {
               WALKS,
               "what is not on disk counts",
               edit(
-                  "protocol/ReplicaLog.java",
+                  "protocol/replica/ReplicaLog.java",
                   "return config.flush() == Flush.NONE ? logEnd : durableOffset;",
                   "return logEnd;"),
               edit(
@@ -195,7 +195,7 @@ final class Mutations {
               "schedule S8a",
               "a node is elected on whatever storage it is registered with",
               edit(
-                  "protocol/ClusterView.java",
+                  "protocol/controller/ClusterView.java",
                   "return now != null && (now.sameStorage(member) || !rules.storageMatters());",
                   "return now != null;")),
           Mutation.of(
@@ -220,7 +220,7 @@ final class Mutations {
               "schedule S2",
               "whoever lives is elected when nobody in sync does",
               edit(
-                  "protocol/Election.java",
+                  "protocol/controller/Election.java",
                   "return uncleanAllowed ? unclean(replicas) : null;",
                   "return unclean(replicas);")));
 
@@ -255,7 +255,7 @@ final class Mutations {
               WALKS,
               "a follower that begins anew does not know the epoch of the record before",
               edit(
-                  "protocol/ReplicaLog.java",
+                  "protocol/replica/ReplicaLog.java",
                   "position.epoch() != EpochHistory.NO_EPOCH",
                   "position.epoch() == Long.MAX_VALUE")),
           Mutation.of(
@@ -267,7 +267,10 @@ final class Mutations {
               "P7",
               WALKS,
               "a restarted replica does not wait for replicas that are still down",
-              edit("protocol/LogComparison.java", "if (!awaited().isEmpty()) {", "if (false) {")),
+              edit(
+                  "protocol/replica/LogComparison.java",
+                  "if (!awaited().isEmpty()) {",
+                  "if (false) {")),
           Mutation.of(
               "P8",
               WALKS,
@@ -282,57 +285,66 @@ final class Mutations {
                   "return current.state().leaderEpoch() == 0 &&",
                   "return true ||"),
               edit(
-                  "protocol/LogComparison.java",
+                  "protocol/replica/LogComparison.java",
                   "incomplete = prefix != null &&",
                   "incomplete = false &&")),
           Mutation.of(
               "P10",
               WALKS,
               "a replica ignores that ZooKeeper's epoch is below its own",
-              edit("protocol/Restoration.java", "if (due) {", "if (false) {")),
+              edit("protocol/replica/Restoration.java", "if (due) {", "if (false) {")),
           Mutation.of(
               "P11",
               WALKS,
               "leadership moves away from a running leader only within the ISR",
-              edit("protocol/NextState.java", "election.moveToEligible(state, others)", "null")),
+              edit(
+                  "protocol/controller/NextState.java",
+                  "election.moveToEligible(state, others)",
+                  "null")),
           Mutation.of(
               "P12",
               WALKS,
               "a log comparison ignores what other nodes know to be committed",
               edit(
-                  "protocol/LogComparison.java",
+                  "protocol/replica/LogComparison.java",
                   "boolean binding = ",
                   "boolean binding = false && ")),
           Mutation.of(
               "P13",
               WALKS,
               "committed records are reported only through ZooKeeper",
-              edit("protocol/KnownCommits.java", "if (report != null) {", "if (false) {")),
+              edit("protocol/replica/KnownCommits.java", "if (report != null) {", "if (false) {")),
           Mutation.of(
               "P14",
               WALKS,
               "committed records are reported only in answer to probes",
-              edit("protocol/KnownCommits.java", "stored = reports;", "")),
+              edit("protocol/replica/KnownCommits.java", "stored = reports;", "")),
           Mutation.of(
               "P15",
               WALKS,
               "the report of a node that missed an unclean election binds until a prefix is stored",
-              edit("protocol/LogComparison.java", "if (prefix == null) {", "if (false) {")),
+              edit("protocol/replica/LogComparison.java", "if (prefix == null) {", "if (false) {")),
           Mutation.of(
               "P16",
               WALKS,
               "a log comparison brings back records that were given up",
-              edit("protocol/LogComparison.java", " && !mayHoldGivenUp(fetch)", "")),
+              edit("protocol/replica/LogComparison.java", " && !mayHoldGivenUp(fetch)", "")),
           Mutation.of(
               "P17",
               WALKS,
               "the controller erases the prefix before a recovery has compared the logs",
-              edit("protocol/NextState.java", "unclean ? null", "config.uncleanElection() ? null")),
+              edit(
+                  "protocol/controller/NextState.java",
+                  "unclean ? null",
+                  "config.uncleanElection() ? null")),
           Mutation.of(
               "P18",
               WALKS,
               "a recovery stops waiting once an electable replica has reported its log",
-              edit("protocol/LogComparison.java", "toErase == null && electable", "electable")));
+              edit(
+                  "protocol/replica/LogComparison.java",
+                  "toErase == null && electable",
+                  "electable")));
 
   /** Further mutations, which exercise the invariant checks that the other mutations do not. */
   static final List<Mutation> OF_CHECKS =
@@ -342,7 +354,7 @@ final class Mutations {
               WALKS,
               "a cut leaves the epochs that start beyond it",
               edit(
-                  "protocol/ReplicaLog.java",
+                  "protocol/replica/ReplicaLog.java",
                   "    epochs.truncateTo(offset);\n    producers",
                   "    producers")),
           Mutation.of(
@@ -350,7 +362,7 @@ final class Mutations {
               WALKS,
               "an append that has timed out is answered again and again",
               edit(
-                  "protocol/PendingAppends.java",
+                  "protocol/replica/PendingAppends.java",
                   "      if (pending.deadlineMs <= nowMs) {\n        all.remove();",
                   "      if (pending.deadlineMs <= nowMs) {")),
           Mutation.of(

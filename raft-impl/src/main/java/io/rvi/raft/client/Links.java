@@ -2,8 +2,8 @@ package io.rvi.raft.client;
 
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
+import io.rvi.raft.link.NetworkThread;
 import io.rvi.raft.link.NodeLink;
-import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.spi.ClientSpec;
 import java.util.HashMap;
 import java.util.HashSet;

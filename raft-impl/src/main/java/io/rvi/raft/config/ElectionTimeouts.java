@@ -16,7 +16,7 @@ import java.time.Duration;
  * one heartbeat interval ({@code min / 2}) sooner, and about {@code min / 4} sooner on average. A
  * test verifies the factors by simulating the follower's sleep loop.
  */
-public record ElectionTimeouts(Duration min, Duration max) {
+record ElectionTimeouts(Duration min, Duration max) {
   /**
    * The ratio of the mean detection time to {@code min}, for 1 to 6 followers. The last value also
    * applies to more than 6 followers.

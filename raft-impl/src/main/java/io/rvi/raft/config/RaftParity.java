@@ -1,7 +1,7 @@
 package io.rvi.raft.config;
 
 import io.rvi.api.Flush;
-import io.rvi.raft.tuning.RatisInternals;
+import io.rvi.raft.ratis.RatisInternals;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.ParityItem;

@@ -1,11 +1,11 @@
 package io.rvi.raft.config;
 
-import io.rvi.raft.tuning.UnsyncedWrites;
+import io.rvi.common.RetentionLimits;
+import io.rvi.raft.ratis.UnsyncedWrites;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
-import io.rvi.spi.internal.RetentionLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.rvi.raft.config;
 
 import io.rvi.api.Flush;
-import io.rvi.raft.link.internal.tcp.Frame;
-import io.rvi.raft.transport.internal.tcp.TcpTransport;
+import io.rvi.common.RetentionLimits;
+import io.rvi.raft.link.Frame;
+import io.rvi.raft.transport.TcpTransport;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
-import io.rvi.spi.internal.RetentionLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

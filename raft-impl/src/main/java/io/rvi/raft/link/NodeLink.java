@@ -1,8 +1,6 @@
 package io.rvi.raft.link;
 
 import io.rvi.api.NodeId;
-import io.rvi.raft.link.internal.tcp.Frame;
-import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;

@@ -1,9 +1,5 @@
 package io.rvi.raft.link;
 
-import io.rvi.raft.link.internal.tcp.ClientReplies;
-import io.rvi.raft.link.internal.tcp.Connection;
-import io.rvi.raft.link.internal.tcp.Frame;
-import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.time.Duration;

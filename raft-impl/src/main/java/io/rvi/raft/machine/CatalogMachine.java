@@ -1,8 +1,8 @@
 package io.rvi.raft.machine;
 
 import io.rvi.api.NodeId;
-import io.rvi.raft.tuning.VoteFile;
-import io.rvi.raft.tuning.internal.PackedLog;
+import io.rvi.raft.ratis.PackedLog;
+import io.rvi.raft.ratis.VoteFile;
 import io.rvi.raft.wire.CatalogCommand;
 import io.rvi.raft.wire.ChangeRow;
 import io.rvi.raft.wire.CreateTopic;

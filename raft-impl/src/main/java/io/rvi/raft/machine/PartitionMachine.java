@@ -1,11 +1,11 @@
 package io.rvi.raft.machine;
 
+import io.rvi.raft.ratis.PackedLog;
+import io.rvi.raft.ratis.UnsyncedWrites;
+import io.rvi.raft.ratis.VoteFile;
 import io.rvi.raft.storage.SegmentFile;
-import io.rvi.raft.storage.internal.Snapshot;
-import io.rvi.raft.storage.internal.SnapshotStore;
-import io.rvi.raft.tuning.UnsyncedWrites;
-import io.rvi.raft.tuning.VoteFile;
-import io.rvi.raft.tuning.internal.PackedLog;
+import io.rvi.raft.storage.Snapshot;
+import io.rvi.raft.storage.SnapshotStore;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReadReply;

@@ -1,7 +1,7 @@
 package io.rvi.raft.machine;
 
-import io.rvi.raft.storage.internal.Snapshot;
-import io.rvi.raft.storage.internal.Snapshot.Batch;
+import io.rvi.raft.storage.Snapshot;
+import io.rvi.raft.storage.Snapshot.Batch;
 import io.rvi.raft.wire.AppendRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

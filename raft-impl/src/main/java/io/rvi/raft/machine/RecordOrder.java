@@ -1,6 +1,6 @@
 package io.rvi.raft.machine;
 
-import io.rvi.raft.storage.internal.Snapshot;
+import io.rvi.raft.storage.Snapshot;
 import io.rvi.raft.wire.AppendReply;
 import io.rvi.raft.wire.AppendRequest;
 import java.util.List;

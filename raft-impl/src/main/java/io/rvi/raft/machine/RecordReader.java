@@ -1,6 +1,6 @@
 package io.rvi.raft.machine;
 
-import io.rvi.raft.tuning.internal.EntryReader;
+import io.rvi.raft.ratis.EntryReader;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReadReply;

@@ -2,7 +2,7 @@ package io.rvi.raft.machine;
 
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.SegmentScanner;
-import io.rvi.raft.storage.internal.Snapshot;
+import io.rvi.raft.storage.Snapshot;
 import io.rvi.raft.wire.AppendRequest;
 import java.io.IOException;
 import java.util.ArrayDeque;

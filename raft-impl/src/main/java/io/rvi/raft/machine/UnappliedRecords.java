@@ -1,6 +1,6 @@
 package io.rvi.raft.machine;
 
-import io.rvi.raft.tuning.internal.EntryReader;
+import io.rvi.raft.ratis.EntryReader;
 import io.rvi.raft.wire.AppendRequest;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;

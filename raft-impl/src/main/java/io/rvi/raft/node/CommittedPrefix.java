@@ -1,6 +1,6 @@
 package io.rvi.raft.node;
 
-import io.rvi.raft.storage.internal.LogHistory;
+import io.rvi.raft.storage.LogHistory;
 import java.io.IOException;
 import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;

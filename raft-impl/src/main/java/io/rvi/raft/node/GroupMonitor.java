@@ -2,7 +2,10 @@ package io.rvi.raft.node;
 
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
+import io.rvi.raft.election.ElectionBackoff;
 import io.rvi.raft.link.NodeLink;
+import io.rvi.raft.replica.Timers;
+import io.rvi.raft.storage.NewestSegments;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;

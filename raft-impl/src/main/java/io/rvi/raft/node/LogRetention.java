@@ -1,10 +1,14 @@
 package io.rvi.raft.node;
 
+import io.rvi.common.RetentionLimits;
+import io.rvi.raft.election.UnreadableLogs;
 import io.rvi.raft.machine.PartitionMachine;
+import io.rvi.raft.replica.LocalReplicas;
+import io.rvi.raft.replica.Repairs;
+import io.rvi.raft.replica.Timers;
 import io.rvi.raft.storage.SegmentFile;
-import io.rvi.raft.storage.internal.SnapshotStore;
+import io.rvi.raft.storage.SnapshotStore;
 import io.rvi.spi.NodeSpec;
-import io.rvi.spi.internal.RetentionLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

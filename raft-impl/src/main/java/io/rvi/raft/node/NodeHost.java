@@ -1,11 +1,22 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.election.ElectionGuard;
+import io.rvi.raft.election.SoleVoters;
+import io.rvi.raft.election.UnreadableLogs;
+import io.rvi.raft.fence.LeadershipChecks;
+import io.rvi.raft.fence.ReplicaChecks;
 import io.rvi.raft.machine.PartitionMachine;
 import io.rvi.raft.machine.ReplicaHost;
-import io.rvi.raft.node.internal.LogHeap;
-import io.rvi.raft.storage.internal.SnapshotStore;
-import io.rvi.raft.transport.LeadershipChecks;
-import io.rvi.raft.transport.ReplicaChecks;
+import io.rvi.raft.membership.FoundingGate;
+import io.rvi.raft.membership.ReplicaReconciler;
+import io.rvi.raft.replica.CommitPoint;
+import io.rvi.raft.replica.CommitPoints;
+import io.rvi.raft.replica.LocalReplicas;
+import io.rvi.raft.replica.LogHeap;
+import io.rvi.raft.replica.RootCause;
+import io.rvi.raft.storage.PendingTruncation;
+import io.rvi.raft.storage.Remedies;
+import io.rvi.raft.storage.SnapshotStore;
 import io.rvi.raft.wire.Names;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.Standing;

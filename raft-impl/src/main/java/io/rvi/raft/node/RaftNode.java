@@ -2,11 +2,30 @@ package io.rvi.raft.node;
 
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
+import io.rvi.raft.election.ElectionBackoff;
+import io.rvi.raft.election.ElectionGuard;
+import io.rvi.raft.election.SoleVoters;
+import io.rvi.raft.election.UnreadableLogs;
+import io.rvi.raft.fence.LeadershipChecks;
 import io.rvi.raft.machine.CatalogMachine;
 import io.rvi.raft.machine.PartitionMachine;
-import io.rvi.raft.node.internal.LogHeap;
-import io.rvi.raft.transport.LeadershipChecks;
-import io.rvi.raft.tuning.JvmWideState;
+import io.rvi.raft.membership.CatalogCalls;
+import io.rvi.raft.membership.CatalogReconciler;
+import io.rvi.raft.membership.FoundingGate;
+import io.rvi.raft.membership.PreferredLeaderElection;
+import io.rvi.raft.membership.ReplicaReconciler;
+import io.rvi.raft.membership.VoterReconciler;
+import io.rvi.raft.ratis.JvmWideState;
+import io.rvi.raft.replica.CommitPoints;
+import io.rvi.raft.replica.GroupCloser;
+import io.rvi.raft.replica.HandOver;
+import io.rvi.raft.replica.LocalReplicas;
+import io.rvi.raft.replica.LogHeap;
+import io.rvi.raft.replica.Repairs;
+import io.rvi.raft.replica.SuccessorCalls;
+import io.rvi.raft.storage.GroupEntry;
+import io.rvi.raft.storage.GroupRegistry;
+import io.rvi.raft.storage.NodeDirectory;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
@@ -140,7 +159,7 @@ public final class RaftNode implements LogNode {
   }
 
   private GroupMonitor monitor() {
-    ElectionBackoff backoff = new ElectionBackoff(server.getProperties());
+    ElectionBackoff backoff = new ElectionBackoff(server.getProperties(), GroupMonitor.PERIOD_MS);
     return new GroupMonitor(
         spec,
         localReplicas::open,

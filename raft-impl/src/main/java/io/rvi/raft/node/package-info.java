@@ -1,6 +1,5 @@
 /**
- * Runs a Raft node: its data directory, its Ratis server and the groups that it hosts. Read {@link
- * io.rvi.raft.node.RaftNode} first.
+ * Starts, monitors and stops a node's Ratis server. Read {@link io.rvi.raft.node.RaftNode} first.
  */
 @NullMarked
 package io.rvi.raft.node;

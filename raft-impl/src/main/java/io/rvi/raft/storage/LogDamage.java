@@ -1,6 +1,5 @@
 package io.rvi.raft.storage;
 
-import io.rvi.raft.storage.internal.RetainedLog;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.rvi.raft.storage;
 
-import io.rvi.raft.storage.internal.EntryFrame;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

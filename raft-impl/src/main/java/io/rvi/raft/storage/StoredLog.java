@@ -1,7 +1,5 @@
 package io.rvi.raft.storage;
 
-import io.rvi.raft.storage.internal.RetainedLog;
-import io.rvi.raft.storage.internal.Snapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 /**
- * Declares what the transport needs from its node: {@link io.rvi.raft.transport.ReplicaChecks} and
- * {@link io.rvi.raft.transport.LeadershipChecks}.
+ * A node's side of the TCP transport. Read {@link io.rvi.raft.transport.TcpAppender} for the
+ * leader, and then {@link io.rvi.raft.transport.InboundRequests} for the receiver.
  */
 @NullMarked
 package io.rvi.raft.transport;

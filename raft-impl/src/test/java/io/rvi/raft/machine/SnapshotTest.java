@@ -3,7 +3,7 @@ package io.rvi.raft.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.rvi.raft.storage.internal.Snapshot;
+import io.rvi.raft.storage.Snapshot;
 import io.rvi.raft.wire.AppendReply;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.raft.wire.ReadReply;

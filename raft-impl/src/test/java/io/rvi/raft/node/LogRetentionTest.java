@@ -2,8 +2,8 @@ package io.rvi.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.common.RetentionLimits;
 import io.rvi.raft.storage.SegmentFile;
-import io.rvi.spi.internal.RetentionLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

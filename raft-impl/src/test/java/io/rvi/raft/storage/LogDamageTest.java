@@ -2,7 +2,6 @@ package io.rvi.raft.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.raft.storage.internal.EntryFrame;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;

@@ -11,7 +11,7 @@ import io.rvi.bench.lab.link.CutStyle;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.lab.link.Firewall;
 import io.rvi.bench.lab.link.LinkShape;
-import io.rvi.contract.internal.LinkedCluster;
+import io.rvi.contract.hooks.LinkedCluster;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;
 import java.util.HashMap;

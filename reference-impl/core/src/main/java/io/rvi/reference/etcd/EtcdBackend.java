@@ -2,7 +2,7 @@ package io.rvi.reference.etcd;
 
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
-import io.rvi.reference.internal.BackendJars;
+import io.rvi.reference.common.BackendJars;
 import io.rvi.reference.kv.KvBackend;
 import io.rvi.reference.kv.KvClient;
 import io.rvi.spi.Capability;

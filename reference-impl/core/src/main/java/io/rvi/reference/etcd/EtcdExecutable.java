@@ -1,6 +1,6 @@
 package io.rvi.reference.etcd;
 
-import io.rvi.reference.internal.Executables;
+import io.rvi.reference.common.Executables;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,7 +1,8 @@
 package io.rvi.reference.kafka;
 
 import io.rvi.api.LogClient;
-import io.rvi.reference.internal.BackendJars;
+import io.rvi.common.ProductParts;
+import io.rvi.reference.common.BackendJars;
 import io.rvi.spi.Capability;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
@@ -16,7 +17,6 @@ import io.rvi.spi.StartException;
 import io.rvi.spi.attach.Attachable;
 import io.rvi.spi.attach.ClientConfig;
 import io.rvi.spi.attach.ExistingCluster;
-import io.rvi.spi.internal.ProductParts;
 import io.rvi.spi.server.Installation;
 import io.rvi.spi.server.ServerBackend;
 import io.rvi.spi.server.ServerLaunch;

@@ -1,11 +1,11 @@
 package io.rvi.reference.kafka;
 
 import io.rvi.api.Flush;
+import io.rvi.common.RetentionLimits;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
-import io.rvi.spi.internal.RetentionLimits;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rvi.reference.kv;
 
 import io.rvi.api.Flush;
-import io.rvi.reference.internal.BackendJars;
+import io.rvi.reference.common.BackendJars;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;

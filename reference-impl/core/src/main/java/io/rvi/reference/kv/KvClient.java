@@ -8,7 +8,7 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
 import io.rvi.api.TopicDescription;
-import io.rvi.reference.internal.OneGroup;
+import io.rvi.reference.common.OneGroup;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.PollingConsumer;

@@ -2,8 +2,8 @@ package io.rvi.reference.kv;
 
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
-import io.rvi.reference.internal.OneGroup;
-import io.rvi.reference.internal.OneGroup.View;
+import io.rvi.reference.common.OneGroup;
+import io.rvi.reference.common.OneGroup.View;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.rvi.reference.mysql;
 
 import io.rvi.api.LogClient;
-import io.rvi.reference.internal.BackendJars;
-import io.rvi.reference.internal.Executables;
+import io.rvi.reference.common.BackendJars;
+import io.rvi.reference.common.Executables;
 import io.rvi.reference.kv.KvBackend;
 import io.rvi.reference.kv.KvClient;
 import io.rvi.spi.Capability;

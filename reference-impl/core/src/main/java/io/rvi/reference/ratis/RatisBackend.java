@@ -2,7 +2,7 @@ package io.rvi.reference.ratis;
 
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
-import io.rvi.reference.internal.OwnJars;
+import io.rvi.reference.common.OwnJars;
 import io.rvi.spi.Capability;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;

@@ -2,7 +2,7 @@ package io.rvi.reference.zookeeper;
 
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
-import io.rvi.reference.internal.OwnJars;
+import io.rvi.reference.common.OwnJars;
 import io.rvi.reference.kv.KvBackend;
 import io.rvi.reference.kv.KvClient;
 import io.rvi.spi.Capability;

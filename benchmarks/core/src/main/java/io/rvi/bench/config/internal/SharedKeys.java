@@ -2,12 +2,12 @@ package io.rvi.bench.config.internal;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.common.ProductParts;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
-import io.rvi.spi.internal.ProductParts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 /**
- * A log written against Ratis's public API. Only {@link io.rvi.reference.ratis.StockLoader} may
- * load these classes. Start with {@code LogMachine}. Not public API.
+ * A log written against Ratis's public API. Only {@code StockLoader} may load these classes. Start
+ * with {@code LogMachine}. Not public API.
  */
 @NullMarked
 package io.rvi.reference.ratis.stock;

@@ -53,7 +53,7 @@ final class GroupAdministrator {
   private static final Map<String, GroupAdministrator> BY_CLUSTER = new HashMap<>();
 
   private final String cluster;
-  private final List<Server> servers = new ArrayList<>();
+  private final List<ConnectionPool> servers = new ArrayList<>();
   private final ExecutorService thread = MysqlStore.threads("mysql-operator");
   private int clients;
 
@@ -62,10 +62,11 @@ final class GroupAdministrator {
    * to leave, it is shutting down. Such a server is not rejoined, because that would delay its
    * exit.
    */
-  private final Set<Server> joined = new HashSet<>();
+  private final Set<ConnectionPool> joined = new HashSet<>();
 
   /** What one server knows: the state of each member, by id. */
-  private record View(Server server, String id, boolean isForming, Map<String, String> members) {
+  private record View(
+      ConnectionPool server, String id, boolean isForming, Map<String, String> members) {
     boolean isOffline() {
       return members.getOrDefault(id, "OFFLINE").equals("OFFLINE");
     }
@@ -85,7 +86,9 @@ final class GroupAdministrator {
 
   private GroupAdministrator(ClientSpec spec) {
     cluster = spec.cluster();
-    new TreeMap<>(spec.nodes()).values().forEach(at -> servers.add(new Server(at, STATEMENT_MAX)));
+    new TreeMap<>(spec.nodes())
+        .values()
+        .forEach(at -> servers.add(new ConnectionPool(at, STATEMENT_MAX)));
   }
 
   static synchronized GroupAdministrator acquire(ClientSpec spec) {
@@ -102,7 +105,7 @@ final class GroupAdministrator {
       if (--clients == 0) {
         BY_CLUSTER.remove(cluster);
         thread.shutdownNow();
-        servers.forEach(Server::close);
+        servers.forEach(ConnectionPool::close);
       }
     }
   }
@@ -130,7 +133,7 @@ final class GroupAdministrator {
 
   private void step() throws SQLException {
     List<View> views = new ArrayList<>();
-    for (Server server : servers) {
+    for (ConnectionPool server : servers) {
       try {
         View view = view(server);
         if (view.isActive(view.id())) {
@@ -151,7 +154,7 @@ final class GroupAdministrator {
     }
   }
 
-  private static View view(Server server) throws SQLException {
+  private static View view(ConnectionPool server) throws SQLException {
     return server.query(
         VIEW,
         rows -> {
@@ -190,7 +193,7 @@ final class GroupAdministrator {
     }
   }
 
-  private void leave(Server server) throws SQLException {
+  private void leave(ConnectionPool server) throws SQLException {
     joined.remove(server);
     server.execute("STOP GROUP_REPLICATION");
   }
@@ -202,9 +205,9 @@ final class GroupAdministrator {
         return;
       }
     }
-    Server newest = servers.get(0);
+    ConnectionPool newest = servers.get(0);
     String most = "";
-    for (Server server : servers) {
+    for (ConnectionPool server : servers) {
       String own = server.query(TRANSACTIONS, row -> row.next() ? row.getString(1) : "");
       // A single primary orders all transactions, so one of the two GTID sets contains the other.
       if (!server.query(

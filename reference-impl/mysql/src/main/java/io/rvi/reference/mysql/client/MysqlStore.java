@@ -42,7 +42,7 @@ public final class MysqlStore implements Store {
   private static final long TICKS_PER_SECOND = 10_000_000;
   private static final int VIEW_BITS = 20;
 
-  private final Map<NodeId, Server> servers = new HashMap<>();
+  private final Map<NodeId, ConnectionPool> servers = new HashMap<>();
   private final Map<NodeId, Long> epochs = new ConcurrentHashMap<>();
   private final ExecutorService threads = threads("mysql-client");
   private final GroupAdministrator operator;
@@ -53,7 +53,8 @@ public final class MysqlStore implements Store {
     Class.forName("com.mysql.cj.jdbc.Driver");
     // The caller times out first, so this timeout only frees the thread.
     Duration timeout = KvBackend.attemptTimeout(spec.settings()).multipliedBy(2);
-    spec.nodes().forEach((node, endpoint) -> servers.put(node, new Server(endpoint, timeout)));
+    spec.nodes()
+        .forEach((node, endpoint) -> servers.put(node, new ConnectionPool(endpoint, timeout)));
     operator = GroupAdministrator.acquire(spec);
   }
 
@@ -138,8 +139,8 @@ public final class MysqlStore implements Store {
   }
 
   private <T> CompletableFuture<T> call(
-      NodeId node, String sql, Server.Rows<T> rows, Object... parameters) {
-    Server server = Objects.requireNonNull(servers.get(node));
+      NodeId node, String sql, ConnectionPool.Rows<T> rows, Object... parameters) {
+    ConnectionPool server = Objects.requireNonNull(servers.get(node));
     try {
       return CompletableFuture.supplyAsync(
           () -> {
@@ -159,6 +160,6 @@ public final class MysqlStore implements Store {
   public void close() {
     operator.release();
     threads.shutdownNow();
-    servers.values().forEach(Server::close);
+    servers.values().forEach(ConnectionPool::close);
   }
 }

@@ -1,0 +1,5 @@
+/** Code that the ISR and Raft backends share, and that is not API. */
+@NullMarked
+package io.rvi.common;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** What the contract suite needs from rvi's own harness. It is not API. */
+@NullMarked
+package io.rvi.contract.hooks;
+
+import org.jspecify.annotations.NullMarked;

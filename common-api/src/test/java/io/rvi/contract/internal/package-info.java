@@ -1,5 +1,0 @@
-/** What the contract suite needs from rvi's own harness. It is not API. */
-@NullMarked
-package io.rvi.contract.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,23 @@
+package io.rvi.raft.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+
+/** Lets tests that run Ratis without a node close its groups as a node does. */
+public final class TestGroups {
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+
+  private TestGroups() {}
+
+  /** Ratis's own {@code close} can deadlock; see {@code ReplicaCaches.stopEvicting}. */
+  public static void close(List<RaftServer.Division> replicas) {
+    new GroupCloser("test", WAIT_MAX).closeAll(replicas);
+    assertThat(replicas)
+        .as("the replicas, after at most %s", WAIT_MAX)
+        .allMatch(one -> one.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED, "closed");
+  }
+}
