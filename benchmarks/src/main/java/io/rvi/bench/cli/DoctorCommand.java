@@ -3,7 +3,8 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.checks.PreflightChecks;
-import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.result.Json;
 import java.util.List;
@@ -29,11 +30,11 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    RunConfig config = options.read(context);
+    PlannedRun run = PlanDraft.plan(options.read(context));
     List<PreflightChecks.Result> results;
-    Fleet fleet = RunHosts.connect(config, context);
+    Fleet fleet = RunHosts.connect(run, context);
     try (fleet) {
-      results = new PreflightChecks(config, context, fleet).results();
+      results = new PreflightChecks(run, context, fleet).results();
     }
     if (json) {
       ArrayNode nodes = Json.object().putArray("checks");

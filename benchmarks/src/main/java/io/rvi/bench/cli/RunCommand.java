@@ -4,6 +4,8 @@ import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.checks.PreflightChecks;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.result.NoSuchBundleException;
@@ -66,10 +68,11 @@ final class RunCommand implements Callable<Integer> {
 
   private int run(RunConfig config, @Nullable Journal interrupted)
       throws IOException, StartException, InterruptedException, NoSuchBundleException {
-    Fleet fleet = RunHosts.connect(config, context);
+    PlannedRun planned = PlanDraft.plan(config);
+    Fleet fleet = RunHosts.connect(planned, context);
     try (fleet) {
-      new PreflightChecks(config, context, fleet).requireFit(context.terminal());
-      RunSession session = new RunSession(context, config, options.file());
+      new PreflightChecks(planned, context, fleet).requireFit(context.terminal());
+      RunSession session = new RunSession(context, planned, options.file());
       return interrupted == null
           ? session.run(fleet, json)
           : session.resume(fleet, interrupted, json);

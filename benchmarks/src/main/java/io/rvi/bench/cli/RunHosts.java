@@ -6,7 +6,6 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.HostRoles;
-import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.fleet.Fleet;
@@ -18,12 +17,10 @@ final class RunHosts {
   private RunHosts() {}
 
   /** Connects to the hosts on which the run will start a process. */
-  static Fleet connect(RunConfig config, Context context) {
-    List<HostSpec> hosts = listed(config, context);
+  static Fleet connect(PlannedRun run, Context context) {
+    List<HostSpec> hosts = listed(run.config(), context);
     return Fleet.open(
-        hosts.isEmpty()
-            ? hosts
-            : hosts.subList(0, new HostRoles(PlanDraft.plan(config), hosts.size()).used()));
+        hosts.isEmpty() ? hosts : hosts.subList(0, new HostRoles(run, hosts.size()).used()));
   }
 
   /** Describes what will run on each host, without contacting any host. */

@@ -15,7 +15,6 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunConditions;
 import io.rvi.bench.internal.engine.BundleSession;
-import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.engine.RunJudge;
@@ -56,7 +55,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Executes one run, from planning it to closing its bundle. */
+/** Executes one run, from measuring its machines to closing its bundle. */
 final class RunSession {
 
   private final Context context;
@@ -70,12 +69,12 @@ final class RunSession {
   private @Nullable Path bundle;
   private @Nullable FleetRecord hosts;
 
-  RunSession(Context context, RunConfig config, @Nullable ConfigFile file) {
+  RunSession(Context context, PlannedRun planned, @Nullable ConfigFile file) {
     this.context = context;
-    this.config = config;
+    this.config = planned.config();
     this.file = file;
     this.parity = ParitySheet.of(config, context.backends());
-    this.planned = PlanDraft.plan(config);
+    this.planned = planned;
     this.trials = planned.trials();
     this.workPlace = new WorkDirectory(config.work());
     this.ending = new RunEnding(context.terminal(), config, file);

@@ -11,8 +11,8 @@ import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
@@ -67,23 +67,23 @@ final class SensitivityCommand implements Callable<Integer> {
   public Integer call() throws IOException, StartException, InterruptedException {
     List<String> names = new ArrayList<>(List.of(AS_CONFIGURED));
     names.addAll(variations);
-    List<RunConfig> configs = new ArrayList<>();
+    List<PlannedRun> runs = new ArrayList<>();
     // Read all configurations before the first run, so that a misspelled key fails at once.
     for (String name : names) {
-      configs.add(config(name));
+      runs.add(plan(name));
     }
-    for (RunConfig config : configs) {
-      Fleet fleet = connect(config);
+    for (PlannedRun run : runs) {
+      Fleet fleet = RunHosts.connect(run, context);
       try (fleet) {
-        new PreflightChecks(config, context, fleet).requireFit(context.terminal());
+        new PreflightChecks(run, context, fleet).requireFit(context.terminal());
       }
     }
     List<Ratio> ratios = new ArrayList<>();
-    for (int i = 0; i < configs.size(); i++) {
-      context.terminal().say("run " + (i + 1) + " of " + configs.size() + ": " + names.get(i));
-      RunSession session = new RunSession(quiet(), configs.get(i), options.file());
+    for (int i = 0; i < runs.size(); i++) {
+      context.terminal().say("run " + (i + 1) + " of " + runs.size() + ": " + names.get(i));
+      RunSession session = new RunSession(quiet(), runs.get(i), options.file());
       int exitCode;
-      Fleet fleet = connect(configs.get(i));
+      Fleet fleet = RunHosts.connect(runs.get(i), context);
       try (fleet) {
         exitCode = session.run(fleet, false);
       }
@@ -96,11 +96,7 @@ final class SensitivityCommand implements Callable<Integer> {
     return ExitCode.gravest(ratios.stream().map(Ratio::exitCode).toList());
   }
 
-  private Fleet connect(RunConfig config) {
-    return RunHosts.connect(config, context);
-  }
-
-  private RunConfig config(String variation) {
+  private PlannedRun plan(String variation) {
     List<String> keys = new ArrayList<>();
     if (!options.read(context, List.of()).origin(OneJvm.KEY).isUsers()) {
       // Use separate processes for every variation. By default, some variations would run in one
@@ -129,16 +125,17 @@ final class SensitivityCommand implements Callable<Integer> {
       throw new ConfigException(
           variation + ": cannot vary in one process; use rvi run and rvi compare");
     }
-    Collection<Cell> measured = DecisionTables.tabled(plan(variation, config));
+    PlannedRun run = plan(variation, config);
+    Collection<Cell> measured = DecisionTables.tabled(run.plan());
     if (measured.stream().map(Cell::backend).distinct().count() < 2) {
       throw new ConfigException(variation + ": one backend skips this experiment; see rvi plan");
     }
-    return config;
+    return run;
   }
 
-  private static Plan plan(String variation, RunConfig config) {
+  private static PlannedRun plan(String variation, RunConfig config) {
     try {
-      return PlanDraft.plan(config).plan();
+      return PlanDraft.plan(config);
     } catch (ConfigException e) {
       throw ConfigException.of(e.problems().stream().map(one -> variation + ": " + one).toList());
     }

@@ -9,7 +9,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.lab.Lab;
@@ -35,9 +35,11 @@ final class DiskCheck {
   private static final long RESERVE_BYTES = 16L << 20;
 
   private final RunConfig config;
+  private final Plan plan;
 
-  DiskCheck(RunConfig config) {
-    this.config = config;
+  DiskCheck(PlannedRun run) {
+    this.config = run.config();
+    this.plan = run.plan();
   }
 
   Result result() {
@@ -68,11 +70,10 @@ final class DiskCheck {
   }
 
   private long needed(ToIntFunction<Cell> copies) {
-    Plan plan = PlanDraft.plan(config).plan();
+
     // Only the largest step counts, because each step's cluster is deleted before the next step
     // starts.
-    double largest =
-        plan.steps().stream().mapToDouble(step -> bytes(plan, step, copies)).max().orElse(0);
+    double largest = plan.steps().stream().mapToDouble(step -> bytes(step, copies)).max().orElse(0);
     return (long) (RESERVE_BYTES + largest);
   }
 
@@ -121,17 +122,15 @@ final class DiskCheck {
   }
 
   private boolean hasHighRate() {
-    return LoadLevel.of(PlanDraft.plan(config).plan()).contains(LoadLevel.HIGH);
+    return LoadLevel.of(plan).contains(LoadLevel.HIGH);
   }
 
-  private double bytes(Plan plan, Step step, ToIntFunction<Cell> copies) {
+  private double bytes(Step step, ToIntFunction<Cell> copies) {
     List<Cell> cells = step instanceof Step.LoadStep load ? load.cells() : List.of();
-    return cells.stream()
-        .mapToDouble(cell -> copies.applyAsInt(cell) * replicaBytes(plan, cell))
-        .sum();
+    return cells.stream().mapToDouble(cell -> copies.applyAsInt(cell) * replicaBytes(cell)).sum();
   }
 
-  private double replicaBytes(Plan plan, Cell cell) {
+  private double replicaBytes(Cell cell) {
     Shape shape = plan.shape();
     long millis = shape.warmUp().plus(shape.measured()).toMillis();
     RetentionPolicy policy = retention(cell.backend()).orElse(RetentionPolicy.KEEP_ALL);

@@ -31,7 +31,7 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
   List<Result> results() {
     List<Result> results = new ArrayList<>();
     fleet.problems().forEach((host, why) -> results.add(result(host, Grade.UNFIT, why)));
-    long diskBytes = new DiskCheck(config).bytesPerHost();
+    long diskBytes = new DiskCheck(memory.run()).bytesPerHost();
     List<JsonNode> environments = new ArrayList<>();
     for (RemoteHost host : fleet.connected()) {
       try {

@@ -8,7 +8,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.Misfit;
-import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.stored.Places;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.ExternalZooKeeper;
@@ -57,6 +57,7 @@ public final class PreflightChecks {
    */
   private static final long OPEN_FILES_MIN = 1_024;
 
+  private final PlannedRun run;
   private final RunConfig config;
   private final Context context;
   private final Fleet fleet;
@@ -65,9 +66,10 @@ public final class PreflightChecks {
    * Creates the checks. {@code fleet} contains the hosts to check, and is empty unless the topology
    * is remote.
    */
-  public PreflightChecks(RunConfig config, Context context, Fleet fleet) {
+  public PreflightChecks(PlannedRun run, Context context, Fleet fleet) {
     this.fleet = fleet;
-    this.config = config;
+    this.run = run;
+    this.config = run.config();
     this.context = context;
   }
 
@@ -82,7 +84,7 @@ public final class PreflightChecks {
     }
     List<Result> results = new ArrayList<>();
     boolean isOnHosts = config.topology().isRemote();
-    MemoryCheck memory = new MemoryCheck(PlanDraft.plan(config));
+    MemoryCheck memory = new MemoryCheck(run);
     int cpus = Runtime.getRuntime().availableProcessors();
     if (isOnHosts) {
       results.addAll(new HostChecks(config, fleet, memory).results());
@@ -101,8 +103,8 @@ public final class PreflightChecks {
       }
     }
     results.add(output());
-    results.add(new DiskCheck(config).result());
-    results.addAll(LogGrowthCheck.of(memory.run()).results());
+    results.add(new DiskCheck(run).result());
+    results.addAll(LogGrowthCheck.of(run).results());
     results.add(volumes());
     results.add(StartChecks.loopback());
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
@@ -112,7 +114,7 @@ public final class PreflightChecks {
             isOnHosts ? temporary : BundleWriter.nearestExisting(config.work())));
     results.add(zooKeeper());
     results.add(jvmOptions());
-    ProgramCheck.result(config).ifPresent(results::add);
+    ProgramCheck.result(run).ifPresent(results::add);
     return results;
   }
 
@@ -197,7 +199,7 @@ public final class PreflightChecks {
   }
 
   private Result volumes() {
-    String users = String.join(" and ", PlanDraft.plan(config).needVolumes());
+    String users = String.join(" and ", run.needVolumes());
     if (users.isEmpty()) {
       return new Result("volumes", Grade.FINE, "this run needs no loop devices");
     }

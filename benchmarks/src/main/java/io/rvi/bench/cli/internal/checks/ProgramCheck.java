@@ -2,8 +2,7 @@ package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
-import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.Installation;
 import java.util.List;
@@ -19,10 +18,9 @@ final class ProgramCheck {
   private ProgramCheck() {}
 
   /** Returns the result of the check, or empty if the run needs no external program. */
-  static Optional<Result> result(RunConfig config) {
+  static Optional<Result> result(PlannedRun run) {
     try {
-      List<String> products =
-          PlanDraft.plan(config).install().values().stream().map(Installation::product).toList();
+      List<String> products = run.install().values().stream().map(Installation::product).toList();
       return products.isEmpty()
           ? Optional.empty()
           : Optional.of(new Result(NAME, Grade.FINE, String.join(", ", products)));
