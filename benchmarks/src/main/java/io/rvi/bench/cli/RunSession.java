@@ -31,6 +31,7 @@ import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.lab.Lab;
@@ -40,7 +41,6 @@ import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -107,7 +107,7 @@ final class RunSession {
           journal.requireSame(
               planned, planned.plan().withDifferences(parity.differences()), fleet, home());
       JsonNode surveyed =
-          Json.parse(Bundle.open(journal.bundle()).read(Conditions.ENV_PATH)).get("hosts");
+          Json.parse(Bundle.open(journal.bundle()).read(RecordedEnvironment.PATH)).get("hosts");
       hosts = surveyed == null ? null : RunFiles.read(surveyed.toString(), FleetRecord.class);
       BundleSession session =
           new BundleSession(

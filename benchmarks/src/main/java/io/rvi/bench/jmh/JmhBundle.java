@@ -13,9 +13,9 @@ import io.rvi.bench.internal.engine.survey.MachineSurvey;
 import io.rvi.bench.internal.experiments.jmh.JmhPlan;
 import io.rvi.bench.internal.experiments.jmh.Losses;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.internal.Testbed;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
@@ -90,7 +90,7 @@ final class JmhBundle {
    */
   void measureWith(ForkJvm jvm) throws IOException {
     ObjectNode environment =
-        (ObjectNode) Json.parse(Files.readString(directory().resolve(Conditions.ENV_PATH)));
+        (ObjectNode) Json.parse(Files.readString(directory().resolve(RecordedEnvironment.PATH)));
     environment
         .putObject("jvm")
         .put("name", jvm.name())

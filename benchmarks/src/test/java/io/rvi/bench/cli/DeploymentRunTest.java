@@ -2,7 +2,6 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Json;
@@ -157,7 +156,7 @@ final class DeploymentRunTest {
                 + trials
                 + " -P flush=group -P partitions=3 -P ratePerSecond=30"
                 + " -P failureDetection=2s -P resumeMax=30s -P linkDelay=10ms");
-    assertThat(bundle.read("report/report.html")).contains(Conditions.LINK_OVERHEAD);
+    assertThat(bundle.read("report/report.html")).contains("round trip beyond the link delay");
 
     // Assert only the lower bounds that the protocols imply, because those hold on a machine of any
     // speed.

@@ -6,8 +6,8 @@ import io.rvi.bench.docs.Page;
 import io.rvi.bench.docs.Question;
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.stored.LocalPaths;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.PublishedReview;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
@@ -138,15 +138,14 @@ final class EditionTest {
   }
 
   private static Stream<Boolean> isInMemoryHereAndOnAHost(Bundle bundle) throws Exception {
-    Conditions local = StoredReport.summary(bundle).conditions();
+    RecordedEnvironment local = StoredReport.summary(bundle).conditions().environment();
     ObjectNode fleet = Json.object();
     ArrayNode hosts = fleet.putObject("hosts").putArray("machines");
     hosts.addObject().putObject("environment");
     hosts.addObject().set("environment", environment(bundle));
-    Conditions remote =
-        Conditions.of(local.standing(), bundle.read(Conditions.CONFIG_PATH), fleet.toString());
 
-    return Stream.of(local, remote).map(one -> one.value(Conditions.IN_MEMORY).isPresent());
+    return Stream.of(local, new RecordedEnvironment(fleet))
+        .map(RecordedEnvironment::hasDataInMemory);
   }
 
   @Test
@@ -164,6 +163,6 @@ final class EditionTest {
   }
 
   private static JsonNode environment(Bundle bundle) throws IOException {
-    return Json.parse(bundle.read(Conditions.ENV_PATH));
+    return Json.parse(bundle.read(RecordedEnvironment.PATH));
   }
 }

@@ -11,9 +11,8 @@ import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.internal.documents.SettingPhrases;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.RunConfigReader;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.report.Conditions;
-import io.rvi.bench.result.Validity;
 import io.rvi.spi.Settings;
 import io.rvi.spi.server.ServerBackend;
 import java.io.IOException;
@@ -106,20 +105,18 @@ final class KafkaKeysTest {
   @Test
   void shouldKeepGivingSuchAKeyToTheServersAndSaySoInTheTable() {
     RunConfig config = read("kafka", "request.timeout.ms=30s", "retries=9", "kafka.inFlight=2");
-    List<Conditions.Fact> facts =
-        config.assignments().stream()
-            .map(
-                one ->
-                    new Conditions.Fact(
-                        one.key(), one.text(), one.text(), false, one.origin().isUsers()))
-            .toList();
-    Conditions conditions =
-        new Conditions(new Conditions.Standing("", "", Validity.VALID, List.of()), facts, "", 0);
+    RecordedSettings settings =
+        new RecordedSettings(
+            config.assignments().stream()
+                .map(
+                    one ->
+                        new RecordedSettings.Value(one.key(), one.text(), one.origin().toString()))
+                .toList());
 
     assertThat(config.settingsOf("kafka").given())
         .containsEntry("request.timeout.ms", "30000")
         .doesNotContainKey("producer.request.timeout.ms");
-    assertThat(new SettingPhrases(conditions, List.of("kafka")).of("kafka"))
+    assertThat(new SettingPhrases(settings, List.of("kafka")).of("kafka"))
         .containsExactly(
             "request.timeout.ms=30000 on the servers", "inFlight=2", "producer.retries=9");
   }

@@ -15,9 +15,13 @@ import io.rvi.bench.internal.documents.report.FirstScreen;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.engine.StoredSettings;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
+import io.rvi.bench.internal.stored.RecordedParity;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.Json;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -202,7 +206,12 @@ final class StatedSettingsTest {
   /** Returns the table that {@code cite} would print if the run had stored the given settings. */
   private static String table(ReportData run, RunConfig config, List<Assignment> settings) {
     Conditions conditions =
-        Conditions.of(run.conditions().standing(), StoredSettings.resolved(settings), "{}");
+        new Conditions(
+            run.conditions().standing(),
+            RecordedSettings.of(Json.parse(StoredSettings.resolved(settings))),
+            new RecordedEnvironment(Json.object()),
+            new RecordedParity(Json.object()),
+            "");
     List<Cell> cells =
         run.cells().stream()
             .map(
@@ -225,12 +234,14 @@ final class StatedSettingsTest {
             run.qualifiers(),
             "",
             conditions,
-            List.of(),
+            false,
+            Map.of(),
             List.of(),
             List.of(),
             run.rules(),
             run.declarations(),
             cells,
+            List.of(),
             List.of(),
             List.of());
     return new FirstScreen(List.of(), data).quotation("");

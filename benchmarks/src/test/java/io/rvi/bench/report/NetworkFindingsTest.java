@@ -163,13 +163,13 @@ final class NetworkFindingsTest {
   }
 
   private static Conditions conditions() {
-    return new Conditions(
+    return Samples.conditions(
         new Conditions.Standing("id", "0123456789abcdef", Validity.VALID, List.of()),
-        List.of(
-            new Conditions.Fact(Distance.KEY, "2ms, 20ms"),
-            new Conditions.Fact(Distance.FOLLOWER_KEY, "40ms")),
-        "./rvi run",
-        0);
+        """
+        {"%s": {"value": "2ms, 20ms", "origin": "default"}, "%s": {"value": "40ms", "origin": "default"}}
+        """
+            .formatted(Distance.KEY, Distance.FOLLOWER_KEY),
+        "{}");
   }
 
   private RunData run(long isrMs, long matchedMs, long kafkaMs, long raftMs) throws IOException {

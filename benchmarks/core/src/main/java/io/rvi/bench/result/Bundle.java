@@ -1,6 +1,7 @@
 package io.rvi.bench.result;
 
 import io.rvi.bench.internal.stored.Integrity;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.internal.host.Digests;
 import java.io.IOException;
@@ -169,10 +170,7 @@ public final class Bundle {
    */
   public boolean hasColdJvms() throws BundleException {
     try {
-      return Json.parse(read("config/resolved.json"))
-              .at("/optimizingCompiler/value")
-              .asString("")
-              .equals("false")
+      return RecordedSettings.of(Json.parse(read(RecordedSettings.PATH))).lacksC2()
           || (has(RunFiles.JMH_PLAN)
               && Json.parse(read(RunFiles.JMH_PLAN)).path("coldJvms").asBoolean(false));
     } catch (BundleException e) {

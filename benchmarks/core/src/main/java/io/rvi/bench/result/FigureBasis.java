@@ -168,7 +168,7 @@ public final class FigureBasis {
   }
 
   private String stated(ParityItem item, String backend) {
-    return run.parity().apply(item, backend);
+    return run.parity().stated(item, backend).orElse("");
   }
 
   /** The load, topology and settings that the figure depends on, the most important first. */

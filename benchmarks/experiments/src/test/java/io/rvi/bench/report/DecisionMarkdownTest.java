@@ -97,7 +97,7 @@ final class DecisionMarkdownTest {
             Samples.row("isr", 3, 2, 2),
             Samples.row("raft", 2, 0, 0),
             Samples.row("raft", 3, 1, 1));
-    Conditions conditions = Conditions.of(standing, CONFIG, ENVIRONMENT);
+    Conditions conditions = Samples.conditions(standing, CONFIG, ENVIRONMENT);
     return Samples.file(Samples.data(table, Samples.figures(table), conditions), name);
   }
 }

@@ -146,7 +146,7 @@ final class SampleLosses {
     RunData run = run();
     Conditions.Standing standing =
         new Conditions.Standing("id", "0123456789abcdef", Validity.VALID, List.of());
-    Conditions conditions = new Conditions(standing, List.of(), "./rvi run", 0);
+    Conditions conditions = Samples.conditions(standing);
     Derived derived = new RunReport(run).derive();
     List<CitedFigure> figures =
         Stream.concat(derived.figures().stream(), derived.curves().stream()).toList();
@@ -158,7 +158,6 @@ final class SampleLosses {
             Samples.qualifiers(derived.table(), figures, conditions),
             conditions,
             plan,
-            "{}",
             List.of()));
   }
 

@@ -16,17 +16,20 @@ import io.rvi.bench.internal.experiments.latency.LatencyReporter;
 import io.rvi.bench.internal.experiments.tolerance.ToleranceFigures;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
+import io.rvi.bench.internal.stored.RecordedParity;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.internal.stored.legacy.Inferred;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
@@ -74,7 +77,22 @@ final class Samples {
     Conditions.Standing standing =
         new Conditions.Standing(
             "id", "0123456789abcdef", Validity.INVALID, List.of("a cell failed"));
-    return data(table, figures(table), new Conditions(standing, List.of(), "./rvi run", 0));
+    return data(table, figures(table), conditions(standing));
+  }
+
+  /** The conditions of a bundle that records no settings and no machine. */
+  static Conditions conditions(Conditions.Standing standing) {
+    return conditions(standing, "{}", "{}");
+  }
+
+  static Conditions conditions(Conditions.Standing standing, String config, String environment) {
+    RecordedSettings settings = RecordedSettings.of(Json.parse(config));
+    return new Conditions(
+        standing,
+        settings,
+        new RecordedEnvironment(Json.parse(environment)),
+        new RecordedParity(Json.object()),
+        settings.command());
   }
 
   static ReportData data(DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
@@ -86,11 +104,13 @@ final class Samples {
         qualifiers,
         "",
         conditions,
-        List.of(),
+        false,
+        Map.of(),
         List.of(),
         List.of(),
         new Rules(Plan.RULES),
         Map.of(),
+        List.of(),
         List.of(),
         List.of(),
         List.of());
@@ -113,8 +133,7 @@ final class Samples {
 
   static Qualifiers qualifiers(
       DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
-    return Inferred.qualifiers(
-        table, figures, conditions.value("optimizingCompiler").equals(Optional.of("false")));
+    return Inferred.qualifiers(table, figures, conditions.settings().lacksC2());
   }
 
   /** The lines that a run prints at its end. */
@@ -130,14 +149,16 @@ final class Samples {
         data.qualifiers(),
         data.differences(),
         data.conditions(),
-        data.parity(),
+        data.haltsNodes(),
+        data.products(),
         data.claims(),
         data.tables(),
         data.rules(),
         declarations,
         data.cells(),
         data.notes(),
-        data.warnings());
+        data.warnings(),
+        data.timelines());
   }
 
   static String file(ReportData data, String path) {

@@ -35,8 +35,7 @@ final class SummaryTest {
     List<String> reasons = IntStream.range(0, 30).mapToObj(i -> "host " + i + " was lost").toList();
     Standing standing = new Standing("id", "0123456789abcdef", Validity.INVALID, reasons);
     ReportData data =
-        Samples.data(
-            data().table(), data().book().all(), new Conditions(standing, List.of(), "", 0));
+        Samples.data(data().table(), data().book().all(), Samples.conditions(standing));
 
     assertThat(Samples.page(data).select(".problems li").eachText()).isEqualTo(reasons);
     assertThat(new FirstScreen(List.of(), data).quotation(""))
@@ -197,8 +196,7 @@ final class SummaryTest {
             "hosts share a kernel");
     Standing standing = new Standing("id", "0123456789abcdef", Validity.DEGRADED, reasons);
     ReportData data =
-        Samples.data(
-            data().table(), data().book().all(), new Conditions(standing, List.of(), "", 0));
+        Samples.data(data().table(), data().book().all(), Samples.conditions(standing));
 
     assertThat(values(data, "Stall: leader crash")).containsExactly("612 ms*†", "612 ms†");
     assertThat(new FirstScreen(List.of(), data).quotation(""))
@@ -211,8 +209,7 @@ final class SummaryTest {
     List<String> reasons = List.of("rate, raft-n3-none-1024: SATURATED");
     Standing standing = new Standing("id", "0123456789abcdef", Validity.DEGRADED, reasons);
     ReportData data =
-        Samples.data(
-            data().table(), data().book().all(), new Conditions(standing, List.of(), "", 0));
+        Samples.data(data().table(), data().book().all(), Samples.conditions(standing));
 
     assertThat(new FirstScreen(List.of(), data).quotation(""))
         .contains("the offered rate was not reached");
@@ -244,8 +241,7 @@ final class SummaryTest {
 
     Element page =
         Samples.page(
-            Samples.data(
-                data().table(), data().book().all(), new Conditions(standing, List.of(), "", 0)));
+            Samples.data(data().table(), data().book().all(), Samples.conditions(standing)));
 
     assertThat(page.select("p.warning + .problems").text())
         .contains(reason)
@@ -338,7 +334,7 @@ final class SummaryTest {
     List<CitedFigure> figures = new ArrayList<>(Samples.figures(table));
     figures.addAll(List.of(others));
     Standing standing = new Standing("id", "0123456789abcdef", Validity.VALID, List.of());
-    return Samples.data(table, figures, new Conditions(standing, List.of(), "./rvi run", 0));
+    return Samples.data(table, figures, Samples.conditions(standing));
   }
 
   @Test

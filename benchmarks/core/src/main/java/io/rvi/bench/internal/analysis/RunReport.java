@@ -274,20 +274,13 @@ public final class RunReport {
   /** The contents of {@code report/}, by path. */
   public Map<String, String> render(
       Derived derived, Conditions.Standing standing, Meanings meanings) throws IOException {
-    Conditions conditions =
-        Conditions.of(standing, read(Conditions.CONFIG_PATH), read(Conditions.ENV_PATH));
-    if (run.has("config/" + RunFiles.COMMAND)) {
-      String command = read("config/" + RunFiles.COMMAND).strip();
-      conditions = new Conditions(standing, conditions.facts(), command, conditions.processors());
-    }
     ReportData data =
         ReportData.of(
             shown(derived),
             meanings,
             qualifiers(figure -> true),
-            conditions,
+            Conditions.read(standing, run::has, this::read),
             read(RunFiles.PLAN),
-            read(Conditions.PARITY_PATH),
             tables());
     data = data.withVariants(variants()).withTimelines(timelines());
     if (run.has(ReportData.BACKENDS_PATH)) {

@@ -55,7 +55,6 @@ public final class StoredReport {
             Upgrade.qualifiers(bundle),
             conditions,
             bundle.read(RunFiles.PLAN),
-            bundle.read(Conditions.PARITY_PATH),
             derive(bundle, report, sections, List.of()));
     data = data.withVariants(derive(bundle, report, RunReport::variants, Map.of()));
     if (bundle.has(ReportData.BACKENDS_PATH)) {
@@ -66,18 +65,9 @@ public final class StoredReport {
         : data;
   }
 
-  private static Conditions conditions(Bundle bundle) throws BundleException {
-    Conditions conditions =
-        Conditions.of(
-            standing(bundle),
-            bundle.read(Conditions.CONFIG_PATH),
-            bundle.read(Conditions.ENV_PATH));
-    if (bundle.has("config/" + RunFiles.COMMAND)) {
-      String command = bundle.read("config/" + RunFiles.COMMAND).strip();
-      conditions =
-          new Conditions(standing(bundle), conditions.facts(), command, conditions.processors());
-    }
-    return conditions;
+  /** Reads the conditions of a bundle. */
+  public static Conditions conditions(Bundle bundle) throws BundleException {
+    return Conditions.read(standing(bundle), bundle::has, bundle::read);
   }
 
   /**

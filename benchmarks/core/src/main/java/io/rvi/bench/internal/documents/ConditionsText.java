@@ -1,18 +1,19 @@
 package io.rvi.bench.internal.documents;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.documents.render.Chart;
 import io.rvi.bench.internal.documents.render.Plot;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.CellName;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.internal.stored.plan.Layouts;
-import io.rvi.bench.lab.internal.disk.FsyncDelay;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.ParityItem;
 import io.rvi.spi.SettingType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,17 +27,12 @@ public record ConditionsText(ReportData data) {
    * otherwise an empty string.
    */
   public String oneJvm() {
-    return data.conditions().value("latencyInOneJvm").equals(Optional.of("true"))
-        ? "all nodes in one JVM"
-        : "";
+    return settings().measuresLatencyInOneJvm() ? "all nodes in one JVM" : "";
   }
 
   /** Says how crashes were simulated; empty if processes were killed. */
   public String simulatedCrashes() {
-    return data.conditions()
-        .value(ReportData.SIMULATED_CRASHES)
-        .map(how -> "crashes simulated " + how)
-        .orElse("");
+    return data.haltsNodes() ? "crashes simulated in one JVM" : "";
   }
 
   /**
@@ -44,27 +40,31 @@ public record ConditionsText(ReportData data) {
    * partition, one producer and no consumer.
    */
   public String workload() {
-    return Layouts.inWords(
-        new Workload.Layout(
-            number("partitions", 1), number("producers", 1), number("consumers", 0)));
+    return Layouts.inWords(settings().layout());
   }
 
-  private int number(String key, int absent) {
-    return data.conditions().value(key).map(Integer::parseInt).orElse(absent);
+  private RecordedSettings settings() {
+    return data.conditions().settings();
+  }
+
+  private RecordedEnvironment environment() {
+    return data.conditions().environment();
   }
 
   /** The delay of links during the latency experiment; empty if there was none. */
   public String linkDelay() {
-    return data.conditions()
-        .value("linkDelay")
-        .filter(delay -> !delay.matches("0[a-z]*"))
+    return settings()
+        .linkDelay()
         .map(delay -> "links delayed by " + delay + " each way")
         .orElse("");
   }
 
   /** The run's simulated disk; empty if it measured the real one. */
   public String simulatedDisk() {
-    return Figures.simulatedDisk(data.conditions().value(FsyncDelay.KEY.key()).orElse(""))
+    return settings()
+        .fsyncDelay()
+        .map(Figures::simulatedDisk)
+        .orElse("")
         .replaceAll(" \\+ (\\S+) at ([\\d.]+%)", ", and $2 of them by a further $1");
   }
 
@@ -73,8 +73,7 @@ public record ConditionsText(ReportData data) {
    * 600ms}. It may be empty.
    */
   public String detection() {
-    return data.parity().stream()
-        .filter(row -> row.key().equals("failureDetection"))
+    return data.parity(ParityItem.FAILURE_DETECTION)
         .map(
             row ->
                 row.isProductsLimit()
@@ -82,8 +81,7 @@ public record ConditionsText(ReportData data) {
                     : row.isEqual()
                         ? row.byBackend().get(row.byBackend().firstKey())
                         : row.values())
-        .findFirst()
-        .or(() -> data.conditions().value("failureDetection"))
+        .or(() -> settings().text(CommonSettings.FAILURE_DETECTION.key()))
         .map(time -> "failure detection " + time)
         .orElse("");
   }
@@ -97,15 +95,15 @@ public record ConditionsText(ReportData data) {
   public String ofRun() {
     boolean syncs = data.table().rows().stream().anyMatch(row -> !row.flush().equals("none"));
     String fsync =
-        data.conditions()
-            .value(Conditions.FSYNC)
+        environment()
+            .fsync()
             .filter(time -> syncs)
-            .map(time -> "median fsync " + time)
+            .map(time -> "median fsync " + micros(time))
             .orElse("");
     // A run on existing clusters has no table rows, so the record size comes from its conditions.
     String records =
         data.table().rows().isEmpty()
-            ? data.conditions().value("recordBytes").map(size -> size + " records").orElse("")
+            ? settings().text("recordBytes").map(size -> size + " records").orElse("")
             : records(data.table().rows(), false);
     return join(host(), fsync, records);
   }
@@ -115,8 +113,8 @@ public record ConditionsText(ReportData data) {
    * absent or zero.
    */
   public String pauses(String key) {
-    return data.conditions()
-        .value(key)
+    return settings()
+        .text(key)
         .filter(length -> !SettingType.DURATION.parse(length).isZero())
         .map(length -> "pauses of " + length)
         .orElse("");
@@ -139,17 +137,40 @@ public record ConditionsText(ReportData data) {
   }
 
   private String host() {
-    return data.conditions()
-        .value("placement")
-        .map(hosts -> join(hosts, simulatedDisk()))
-        .orElseGet(this::oneHost);
+    String disk = simulatedDisk();
+    return join(machines(), disk.isEmpty() && placement().isEmpty() ? disk(environment()) : disk);
   }
 
-  private String oneHost() {
-    int processors = data.conditions().processors();
+  /** Says where the nodes ran, such as {@code one host with 2 CPUs}. */
+  public String machines() {
+    int processors = environment().processors();
     String cpus = processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs");
-    String disk = data.conditions().value("disk").orElse("");
-    return join("one host" + cpus, simulatedDisk().isEmpty() ? disk : simulatedDisk());
+    return placement().orElse("one host" + cpus);
+  }
+
+  /** Says where the nodes ran; empty if they ran on the harness's machine. */
+  public Optional<String> placement() {
+    String sharing =
+        environment().sharedKernels().stream()
+            .map(group -> " (" + String.join(", ", group) + " share a kernel)")
+            .collect(Collectors.joining());
+    String hosts = Figures.count(environment().hosts().size(), "host", "hosts");
+    return switch (environment().nodes()) {
+      case LOCAL -> Optional.empty();
+      case ON_HOSTS -> Optional.of(hosts + sharing + ", one per node");
+      case EXISTING -> Optional.of("existing clusters, from one client machine");
+    };
+  }
+
+  /** Names a machine's file system, and warns if it is in memory. */
+  public static String disk(RecordedEnvironment machine) {
+    return machine.fileSystem()
+        + (machine.hasDataInMemory() ? ", in memory: fsync costs nothing here" : "");
+  }
+
+  /** Formats a calibrated time, such as {@code 40us}. */
+  public static String micros(Duration time) {
+    return time.toNanos() / 1_000 + "us";
   }
 
   /** A table's headings already name the flush classes if there are several. */

@@ -2,8 +2,8 @@ package io.rvi.bench.internal.documents;
 
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RecordedParity;
 import io.rvi.bench.lab.internal.backend.SyncLimit;
-import io.rvi.bench.report.Conditions;
 import io.rvi.spi.ParityItem;
 import java.util.Collection;
 import java.util.Collections;
@@ -124,7 +124,7 @@ public record ParityRow(
 
   /** Whether a run's backends differ in a setting that could have been equal. */
   public static boolean isAllowedToDiffer(RunData run, String key) {
-    return run.read(Conditions.PARITY_PATH, JsonNode.class).stream()
+    return run.read(RecordedParity.PATH, JsonNode.class).stream()
         .flatMap(JsonNode::propertyStream)
         .map(ParityRow::of)
         .anyMatch(row -> row.key.equals(key) && !row.isEqual && !row.isInherent);

@@ -28,11 +28,13 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.ParityItem;
 import io.rvi.spi.ReplicationProtocol;
-import io.rvi.spi.SettingType;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +45,8 @@ import tools.jackson.databind.JsonNode;
  * The stored results that a report is made of.
  *
  * @param differences how the backends differ, in words; empty if they do not
+ * @param haltsNodes whether crashes were simulated in one JVM, with no process killed
+ * @param products the name and version of each backend that is a third party's product
  * @param claims the verdicts on claims; empty for a bundle that predates claims
  * @param tables the experiments' own sections
  * @param rules the rules under which the run was measured
@@ -59,7 +63,8 @@ public record ReportData(
     Qualifiers qualifiers,
     String differences,
     Conditions conditions,
-    List<ParityRow> parity,
+    boolean haltsNodes,
+    Map<String, String> products,
     List<Claims.Claim> claims,
     List<Section> tables,
     Rules rules,
@@ -68,56 +73,16 @@ public record ReportData(
     List<String> notes,
     List<String> warnings,
     List<Timeline> timelines) {
-  /** The name of the condition that says how crashes were simulated, if no process was killed. */
-  static final String SIMULATED_CRASHES = "simulated crashes";
-
   /** Where a bundle describes its backends. */
   public static final String BACKENDS_PATH = "config/backends.json";
 
-  /** Report data without timelines. */
-  public ReportData(
-      DecisionTable table,
-      FigureIndex book,
-      Meanings meanings,
-      Qualifiers qualifiers,
-      String differences,
-      Conditions conditions,
-      List<ParityRow> parity,
-      List<Claims.Claim> claims,
-      List<Section> tables,
-      Rules rules,
-      Map<String, Cell.Declaration> declarations,
-      List<Cell> cells,
-      List<String> notes,
-      List<String> warnings) {
-    this(
-        table,
-        book,
-        meanings,
-        qualifiers,
-        differences,
-        conditions,
-        parity,
-        claims,
-        tables,
-        rules,
-        declarations,
-        cells,
-        notes,
-        warnings,
-        List.of());
-  }
-
-  /**
-   * Builds the report data from a bundle's derived data and the texts of its plan and parity files.
-   */
+  /** Builds the report data from a bundle's derived data and the text of its plan. */
   public static ReportData of(
       Derived derived,
       Meanings meanings,
       Qualifiers qualifiers,
       Conditions conditions,
       String plan,
-      String parity,
       List<Section> tables) {
     Plan planned = RunFiles.plan(plan);
     String claims = derived.tables().get(DerivedTables.CLAIMS);
@@ -129,8 +94,9 @@ public record ReportData(
         meanings,
         qualifiers,
         DecisionTables.differences(planned),
-        Pairing.haltsNodes(planned) ? withHalts(conditions) : conditions,
-        Json.parse(parity).properties().stream().map(ParityRow::of).toList(),
+        conditions,
+        Pairing.haltsNodes(planned),
+        Map.of(),
         claims == null ? List.of() : RunFiles.read(claims, Claims.class).claims(),
         tables,
         Rules.of(planned),
@@ -140,20 +106,23 @@ public record ReportData(
             .map(same -> same.get(0))
             .toList(),
         List.of(),
+        List.of(),
         List.of());
   }
 
   /** Whether the run swept the rates in steps that are long enough to show a capacity. */
   public boolean hasLongRateSteps() {
-    return conditions.value("rateTime").stream()
-        .map(SettingType.DURATION::parse)
+    return conditions.settings().duration("rateTime").stream()
         .anyMatch(step -> step.compareTo(RateGroups.STEP_MIN) >= 0);
   }
 
-  private static Conditions withHalts(Conditions stated) {
-    List<Conditions.Fact> facts = new ArrayList<>(stated.facts());
-    facts.add(new Conditions.Fact(SIMULATED_CRASHES, "in one JVM"));
-    return new Conditions(stated.standing(), facts, stated.command(), stated.processors());
+  /** The rows of the parity sheet. */
+  public List<ParityRow> parity() {
+    return conditions.parity().sheet().propertyStream().map(ParityRow::of).toList();
+  }
+
+  public Optional<ParityRow> parity(ParityItem item) {
+    return parity().stream().filter(row -> row.key().equals(item.key())).findFirst();
   }
 
   /**
@@ -162,18 +131,17 @@ public record ReportData(
    */
   public ReportData withBackends(String text) {
     JsonNode root = Json.parse(text);
-    List<Conditions.Fact> facts = new ArrayList<>(conditions.facts());
-    root.path("backends").properties().stream()
-        .filter(backend -> backend.getValue().has("product"))
-        .forEach(
-            backend ->
-                facts.add(
-                    new Conditions.Fact(
-                        "product: " + backend.getKey(),
-                        backend.getValue().path("product").asString())));
+    Map<String, String> versions = new LinkedHashMap<>();
+    root.path("backends")
+        .forEachEntry(
+            (backend, stated) -> {
+              if (stated.has("product")) {
+                versions.put(backend, stated.path("product").asString());
+              }
+            });
     return with(
         book,
-        new Conditions(conditions.standing(), facts, conditions.command(), conditions.processors()),
+        versions,
         root.path("notes").valueStream().map(JsonNode::asString).toList(),
         warnings);
   }
@@ -186,27 +154,27 @@ public record ReportData(
     Deviations deviations = RunFiles.read(text, Deviations.class);
     List<String> lines = new ArrayList<>(deviations.lines());
     lines.addAll(notes);
-    return with(book, conditions, lines, deviations.ofTable());
+    return with(book, products, lines, deviations.ofTable());
   }
 
   /** Returns a copy with the descriptions from {@link Analysis#variants}. */
   public ReportData withVariants(Map<FigureId, String> words) {
-    return with(book.withVariants(words), conditions, notes, warnings);
+    return with(book.withVariants(words), products, notes, warnings);
   }
 
   /** Returns a copy with these timelines. */
   public ReportData withTimelines(List<Timeline> drawn) {
-    return with(book, conditions, notes, warnings, drawn);
+    return with(book, products, notes, warnings, drawn);
   }
 
   private ReportData with(
-      FigureIndex figures, Conditions stated, List<String> lines, List<String> ofTable) {
-    return with(figures, stated, lines, ofTable, timelines);
+      FigureIndex figures, Map<String, String> versions, List<String> lines, List<String> ofTable) {
+    return with(figures, versions, lines, ofTable, timelines);
   }
 
   private ReportData with(
       FigureIndex figures,
-      Conditions stated,
+      Map<String, String> versions,
       List<String> lines,
       List<String> ofTable,
       List<Timeline> drawn) {
@@ -216,8 +184,9 @@ public record ReportData(
         meanings,
         qualifiers,
         differences,
-        stated,
-        parity,
+        conditions,
+        haltsNodes,
+        versions,
         claims,
         tables,
         rules,
@@ -230,17 +199,7 @@ public record ReportData(
 
   /** Returns what the run recorded about the conditions of its figures. */
   public RecordedConditions runConditions() {
-    return new RecordedConditions(
-        conditions.value("placement").isPresent()
-            ? ""
-            : conditions.value(Conditions.PROCESSOR).orElse(""),
-        cells,
-        (item, backend) ->
-            parity.stream()
-                .filter(row -> row.key().equals(item.key()))
-                .map(row -> row.byBackend().getOrDefault(backend, ""))
-                .findFirst()
-                .orElse(""));
+    return new RecordedConditions(conditions.environment().processor(), conditions.parity(), cells);
   }
 
   /** The marks of a row. */

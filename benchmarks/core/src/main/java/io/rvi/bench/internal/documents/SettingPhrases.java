@@ -3,9 +3,9 @@ package io.rvi.bench.internal.documents;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.documents.Phrasebook.Phrase;
 import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.stored.RecordedSettings;
+import io.rvi.bench.internal.stored.RecordedSettings.Value;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.report.Conditions;
-import io.rvi.bench.report.Conditions.Fact;
 import io.rvi.common.ProductParts;
 import io.rvi.spi.LogBackend;
 import java.util.ArrayList;
@@ -105,32 +105,32 @@ public final class SettingPhrases {
 
   static final Phrasebook BOOK = Phrasebook.registered();
 
-  private final Conditions conditions;
+  private final RecordedSettings settings;
   private final List<String> backends;
 
   /** The settings of a run with these backends. */
-  public SettingPhrases(Conditions conditions, List<String> backends) {
-    this.conditions = conditions;
+  public SettingPhrases(RecordedSettings settings, List<String> backends) {
+    this.settings = settings;
     this.backends = List.copyOf(backends);
   }
 
   /** The settings that apply to all backends. */
   public List<String> shared() {
     List<String> phrases = new ArrayList<>();
-    if (conditions.value("warmupMax").filter(SettingPhrases::isZero).isPresent()
+    if (settings.text("warmupMax").filter(SettingPhrases::isZero).isPresent()
         && ran(BOOK.withLoads())) {
       phrases.add("a fixed warm-up");
     }
     BOOK.phrases()
         .forEach(
             (key, phrase) ->
-                conditions.facts().stream()
-                    .filter(fact -> fact.name().equals(key) && isStated(fact, phrase))
-                    .forEach(fact -> phrases.add(words(phrase).replace("#", fact.value()))));
+                settings.values().stream()
+                    .filter(fact -> fact.key().equals(key) && isStated(fact, phrase))
+                    .forEach(fact -> phrases.add(words(phrase).replace("#", fact.text()))));
     set()
-        .filter(fact -> !isListed(fact.name()))
-        .filter(fact -> backends.stream().noneMatch(name -> fact.name().startsWith(name + ".")))
-        .forEach(fact -> phrases.add(fact.name() + "=" + fact.value()));
+        .filter(fact -> !isListed(fact.key()))
+        .filter(fact -> backends.stream().noneMatch(name -> fact.key().startsWith(name + ".")))
+        .forEach(fact -> phrases.add(fact.key() + "=" + fact.text()));
     return phrases;
   }
 
@@ -143,13 +143,13 @@ public final class SettingPhrases {
     String prefix = backend + ".";
     Map<String, List<String>> byPart = new TreeMap<>();
     List<String> others = new ArrayList<>();
-    for (Fact fact : set().filter(one -> one.name().startsWith(prefix)).toList()) {
-      String key = fact.name().substring(prefix.length());
+    for (Value fact : set().filter(one -> one.key().startsWith(prefix)).toList()) {
+      String key = fact.key().substring(prefix.length());
       if (!key.equals(Cell.MIN_IN_SYNC)) {
         recipient(backend, key)
             .map(part -> byPart.computeIfAbsent(part, any -> new ArrayList<>()))
             .orElse(others)
-            .add(key + "=" + fact.value());
+            .add(key + "=" + fact.text());
       }
     }
     List<String> phrases = new ArrayList<>();
@@ -167,8 +167,8 @@ public final class SettingPhrases {
     return Optional.empty();
   }
 
-  private Stream<Fact> set() {
-    return conditions.facts().stream().filter(fact -> fact.fromPreset() || fact.fromUser());
+  private Stream<Value> set() {
+    return settings.values().stream().filter(fact -> fact.isSet());
   }
 
   private static boolean isListed(String key) {
@@ -178,22 +178,22 @@ public final class SettingPhrases {
             .anyMatch(keys -> keys.contains(key));
   }
 
-  private boolean isStated(Fact fact, Phrase phrase) {
+  private boolean isStated(Value fact, Phrase phrase) {
     boolean isWanted =
         switch (phrase.when()) {
-          case ALWAYS -> conditions.value(EXPERIMENT).isPresent() || fact.fromUser();
-          case SET -> fact.fromPreset() || fact.fromUser();
-          case SET_BY_USER -> fact.fromUser();
+          case ALWAYS -> settings.text(EXPERIMENT).isPresent() || fact.isUsers();
+          case SET -> fact.isSet();
+          case SET_BY_USER -> fact.isUsers();
         };
     boolean isNeutral =
-        fact.value().equals(phrase.neutral()) || (isZero(phrase.neutral()) && isZero(fact.value()));
+        fact.text().equals(phrase.neutral()) || (isZero(phrase.neutral()) && isZero(fact.text()));
     return isWanted && !isNeutral && ran(phrase.experiments());
   }
 
   private String words(Phrase phrase) {
     boolean affectsAll =
-        conditions
-            .value(EXPERIMENT)
+        settings
+            .text(EXPERIMENT)
             .filter(list -> phrase.experiments().containsAll(List.of(list.split("\\s*,\\s*", -1))))
             .isPresent();
     return phrase.words().replaceAll("\\[(.*)]", affectsAll ? "" : "$1");
@@ -210,8 +210,8 @@ public final class SettingPhrases {
    */
   private boolean ran(List<String> experiments) {
     return experiments.isEmpty()
-        || conditions
-            .value(EXPERIMENT)
+        || settings
+            .text(EXPERIMENT)
             .map(list -> Stream.of(list.split("\\s*,\\s*", -1)).anyMatch(experiments::contains))
             .orElse(true);
   }

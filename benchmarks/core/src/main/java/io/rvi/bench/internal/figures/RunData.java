@@ -3,9 +3,11 @@ package io.rvi.bench.internal.figures;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The data that a run recorded.
@@ -111,6 +114,16 @@ public record RunData(
     } catch (IOException e) {
       throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);
     }
+  }
+
+  /** The run's configuration; without keys if the run has no bundle. */
+  public RecordedSettings settings() {
+    return RecordedSettings.of(json(RecordedSettings.PATH));
+  }
+
+  /** Reads a JSON file of the bundle, or returns an empty object if the file is absent. */
+  public JsonNode json(String file) {
+    return read(file, JsonNode.class).orElseGet(Json::object);
   }
 
   /**

@@ -33,7 +33,6 @@ public final class Catalog {
   /** The name for the user's newest bundle, or else for the newest published one. */
   public static final String LATEST = "latest";
 
-  private static final String SETTINGS = "config/resolved.json";
   private static final String JMH_PLAN = "config/jmh.json";
   private static final Pattern FILE_ORIGIN = Pattern.compile("file (\\w[\\w-]*)\\.\\w+\\b.*");
 
@@ -108,14 +107,18 @@ public final class Catalog {
   /** Describes the bundle in one of the {@link #directories}. */
   public Entry describe(Path directory) throws BundleException {
     Bundle bundle = Bundle.open(directory);
-    JsonNode settings =
-        bundle.has(SETTINGS) ? Json.parse(bundle.checkingReads().read(SETTINGS)) : Json.object();
+    RecordedSettings settings =
+        RecordedSettings.of(
+            bundle.has(RecordedSettings.PATH)
+                ? Json.parse(bundle.checkingReads().read(RecordedSettings.PATH))
+                : Json.object());
+    Optional<String> name = name(settings);
     return new Entry(
         bundle,
-        settings.has("experiment") ? name(settings) : planName(bundle),
+        name.isPresent() ? name.get() : planName(bundle),
         bundle.has(JMH_PLAN)
             ? String.join(", ", benchmarks(bundle))
-            : settings.at("/experiment/value").asString("").replaceAll(",\\s*", ", "),
+            : String.join(", ", settings.items("experiment").toList()),
         isPublished(directory),
         bundle.validity() != Validity.INVALID && bundle.supersededBy().isEmpty());
   }
@@ -130,13 +133,17 @@ public final class Catalog {
         : "custom";
   }
 
-  private static String name(JsonNode settings) {
-    String origin = settings.at("/experiment/origin").asString("");
-    if (origin.equals("default") || origin.startsWith("preset")) {
-      return settings.at("/preset/value").asString("custom");
-    }
-    Matcher file = FILE_ORIGIN.matcher(origin);
-    return file.matches() ? file.group(1) : "custom";
+  private static Optional<String> name(RecordedSettings settings) {
+    return settings
+        .value("experiment")
+        .map(
+            chosen -> {
+              if (!chosen.isUsers()) {
+                return settings.text("preset").orElse("custom");
+              }
+              Matcher file = FILE_ORIGIN.matcher(chosen.origin());
+              return file.matches() ? file.group(1) : "custom";
+            });
   }
 
   private boolean isPublished(Path directory) throws BundleException {
@@ -302,12 +309,11 @@ public final class Catalog {
   private static boolean mayBeNamed(Path directory, String name) {
     try {
       String manifest = Files.readString(directory.resolve("manifest.json"));
-      JsonNode settings = Json.parse(Files.readString(directory.resolve(SETTINGS)));
+      JsonNode settings = Json.parse(Files.readString(directory.resolve(RecordedSettings.PATH)));
       boolean mayBeIdOrDigest = manifest.contains('"' + name.replaceFirst("^rvi:", ""));
       return mayBeIdOrDigest
-          || !settings.has("experiment")
-          || name(settings).equals(name)
-          || !manifest.contains(Digests.sha256(directory.resolve(SETTINGS)));
+          || name(RecordedSettings.of(settings)).map(name::equals).orElse(true)
+          || !manifest.contains(Digests.sha256(directory.resolve(RecordedSettings.PATH)));
     } catch (IOException | IllegalArgumentException e) {
       return true; // describe() reports the error.
     }

@@ -15,35 +15,25 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
-import io.rvi.spi.ParityItem;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.BiFunction;
 import tools.jackson.databind.JsonNode;
 
 /**
  * What a run recorded about its conditions, from which each figure takes its own.
  *
- * @param processor the CPU model as the machine reports it; empty unless it ran all nodes
- * @param parity gives what a backend stated of itself, or an empty string
+ * @param processor the short name of the CPU model; empty unless one machine ran all nodes
  */
-public record RecordedConditions(
-    String processor, List<Cell> cells, BiFunction<ParityItem, String, String> parity) {
-  /** Shortens the processor's name. */
-  public RecordedConditions {
-    processor = processor.replaceAll("\\((R|TM)\\)| (CPU|Processor)\\b|^unknown$", "").strip();
-  }
-
+public record RecordedConditions(String processor, RecordedParity parity, List<Cell> cells) {
   /** Reads the conditions from whichever of the plan, parity and environment a bundle has. */
   public static RecordedConditions read(Bundle bundle) throws BundleException {
-    JsonNode parity = read(bundle, "config/parity.json");
-    JsonNode environment = read(bundle, "env/environment.json");
-    boolean isRemote = environment.has("hosts") || bundle.has(RunFiles.ATTACH);
+    RecordedEnvironment environment =
+        new RecordedEnvironment(read(bundle, RecordedEnvironment.PATH));
     return new RecordedConditions(
-        isRemote ? "" : environment.at("/machine/processorModel").asString(""),
-        RunFiles.cells(read(bundle, RunFiles.PLAN)),
-        (item, backend) -> parity.path(item.key()).path(backend).asString(""));
+        bundle.has(RunFiles.ATTACH) ? "" : environment.processor(),
+        new RecordedParity(read(bundle, RecordedParity.PATH)),
+        RunFiles.cells(read(bundle, RunFiles.PLAN)));
   }
 
   private static JsonNode read(Bundle bundle, String path) throws BundleException {
@@ -69,7 +59,7 @@ public record RecordedConditions(
 
   /** Returns the system that ran under a backend's name. */
   public MeasuredSystem system(String backend) {
-    return Implementations.system(backend, item -> parity.apply(item, backend));
+    return Implementations.system(backend, item -> parity.stated(item, backend).orElse(""));
   }
 
   private Optional<Cell> cell(String name) {

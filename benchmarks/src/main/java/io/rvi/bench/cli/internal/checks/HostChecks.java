@@ -7,7 +7,7 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.HostLimits;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.internal.engine.survey.Survey;
-import io.rvi.bench.internal.figures.description.BasisBuilder;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
@@ -74,7 +74,9 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
   }
 
   static Optional<Result> mixedJava(List<JsonNode> environments) {
-    List<String> releases = BasisBuilder.javaReleases(environments);
+    List<String> releases =
+        RecordedEnvironment.javaReleases(
+            environments.stream().map(RecordedEnvironment::new).toList());
     String text =
         "hosts mix Java "
             + String.join(" and ", releases)

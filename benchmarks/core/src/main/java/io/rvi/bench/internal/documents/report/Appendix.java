@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.ParityRow;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
@@ -105,8 +106,8 @@ record Appendix(ReportData data, Summary summary) {
     List<String> lines = new ArrayList<>(hasCells() ? LIMITS : List.of());
     lines.add(
         0,
-        data.conditions()
-                .value("placement")
+        new ConditionsText(data)
+                .placement()
                 .map(text -> "Measured on " + text + ".")
                 .orElse("All nodes and the client share one host.")
             + " Times and ratios change with the machine, the network and the load.");
@@ -131,13 +132,13 @@ record Appendix(ReportData data, Summary summary) {
   }
 
   private Section conditions() {
-    Columns<Conditions.Fact> columns = new Columns<>();
-    columns.show("condition", Conditions.Fact::name);
-    columns.show("value", Conditions.Fact::text);
+    Columns<ConditionsList.Row> columns = new Columns<>();
+    columns.show("condition", ConditionsList.Row::name);
+    columns.show("value", ConditionsList.Row::text);
     return new Section(
         "conditions",
         "Machine and settings",
-        columns.table("What the figures depend on", data.conditions().facts()));
+        columns.table("What the figures depend on", ConditionsList.of(data)));
   }
 
   private Table parity() {

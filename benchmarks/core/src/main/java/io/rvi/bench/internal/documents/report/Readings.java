@@ -130,7 +130,7 @@ final class Readings {
   boolean hasManyPartitions() {
     return data != null
         && Stream.of("partitions", "jmh.partitions")
-            .flatMap(key -> data.conditions().value(key).stream())
+            .flatMap(key -> data.conditions().settings().text(key).stream())
             .anyMatch(count -> !count.equals("1"));
   }
 
@@ -139,7 +139,7 @@ final class Readings {
     try {
       return data == null
           ? 0
-          : data.conditions().value("linkDelay").map(Delay::parse).orElse(Delay.NONE).meanNs()
+          : data.conditions().settings().linkDelay().map(Delay::parse).orElse(Delay.NONE).meanNs()
               / 1e6;
     } catch (IllegalArgumentException recordedInAFile) {
       return Double.POSITIVE_INFINITY;
@@ -153,11 +153,10 @@ final class Readings {
   String fixedDetection(String backend) {
     return data == null || !data.has(backend, Cell.Trait.FIXED_DETECTION)
         ? ""
-        : data.parity().stream()
-            .filter(row -> row.key().equals(ParityItem.FAILURE_DETECTION.key()) && !row.isEqual())
-            .flatMap(row -> Stream.ofNullable(row.byBackend().get(backend)))
+        : data.parity(ParityItem.FAILURE_DETECTION)
+            .filter(row -> !row.isEqual())
+            .map(row -> row.byBackend().get(backend))
             .map(time -> "detection " + time)
-            .findFirst()
             .orElse("");
   }
 

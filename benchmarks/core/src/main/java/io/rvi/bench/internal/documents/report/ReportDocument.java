@@ -15,6 +15,7 @@ import io.rvi.bench.internal.documents.render.MarkdownRenderer;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Deployments;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
@@ -103,11 +104,13 @@ public final class ReportDocument {
    * benchmarks.
    */
   private String name() {
-    Conditions conditions = data.conditions();
-    boolean isOwnChoice =
-        conditions.facts().stream()
-            .anyMatch(fact -> fact.name().equals("experiment") && !fact.fromPreset());
-    return conditions.value(isOwnChoice ? "experiment" : "preset").orElseGet(this::benchmarks);
+    RecordedSettings settings = data.conditions().settings();
+    return settings
+        .value("experiment")
+        .filter(chosen -> !chosen.isPresets())
+        .map(RecordedSettings.Value::text)
+        .or(() -> settings.text("preset"))
+        .orElseGet(this::benchmarks);
   }
 
   /** Lists the run's JMH benchmarks. Each JMH metric starts with the name of its benchmark. */

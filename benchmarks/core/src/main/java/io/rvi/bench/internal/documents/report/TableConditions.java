@@ -9,6 +9,8 @@ import io.rvi.bench.internal.documents.SettingPhrases;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.report.Metric.Kind;
 import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.SettingWords;
 import io.rvi.bench.lab.Topology;
@@ -34,7 +36,7 @@ record TableConditions(ReportData data, Summary summary) {
    */
   String settings() {
     ConditionsText text = new ConditionsText(data);
-    SettingPhrases phrases = new SettingPhrases(data.conditions(), data.backends());
+    SettingPhrases phrases = new SettingPhrases(recorded(), data.backends());
     String shared =
         ConditionsText.join(
             text.ofRun(),
@@ -68,13 +70,13 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   private boolean hasJmhSettings() {
-    return data.conditions().value("jmh.settings").filter(text -> !text.isEmpty()).isPresent();
+    return recorded().text("jmh.settings").filter(text -> !text.isEmpty()).isPresent();
   }
 
   /** The footnote on uncitable times already says if the nodes shared a JVM. */
   private boolean isInOneJvm() {
     return data.cells().stream().anyMatch(cell -> cell.topology() == Topology.EMBEDDED)
-        || !new ConditionsText(data).oneJvm().isEmpty();
+        || recorded().measuresLatencyInOneJvm();
   }
 
   private String collector() {
@@ -169,7 +171,7 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   private boolean isOnOneHost() {
-    return data.conditions().value("placement").isEmpty();
+    return data.conditions().environment().nodes() == RecordedEnvironment.Nodes.LOCAL;
   }
 
   private String machine() {
@@ -178,7 +180,7 @@ record TableConditions(ReportData data, Summary summary) {
             .filter(one -> one.metric().kind == Kind.LATENCY)
             .map(Reading::design)
             .toList();
-    boolean isSimulated = !new ConditionsText(data).simulatedDisk().isEmpty();
+    boolean isSimulated = recorded().fsyncDelay().isPresent();
     return sentences(
         Stream.of(
             isOnOneHost()
@@ -193,7 +195,7 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   private String backgroundFsync() {
-    return row(ParityItem.UNAWAITED_FSYNC)
+    return data.parity(ParityItem.UNAWAITED_FSYNC)
         .flatMap(row -> row.differingAmong(backends(one -> one.design().flush() == Flush.NONE)))
         .map(row -> "Background fsync is " + row.withExceptions() + ".")
         .orElse("");
@@ -227,16 +229,16 @@ record TableConditions(ReportData data, Summary summary) {
 
   private boolean canQueue() {
     return summary.shows(Kind.QUEUED_LATENCY)
-        || (summary.shows(Kind.LATENCY) && !new ConditionsText(data).linkDelay().isEmpty());
+        || (summary.shows(Kind.LATENCY) && recorded().linkDelay().isPresent());
   }
 
   /** Describes the limits on messages in flight, which determine latency once requests queue. */
   private String windows() {
     boolean isPipelined =
-        stated(ParityItem.IN_FLIGHT, "kafka").filter(limit -> !limit.equals("1")).isPresent();
+        ofKafka(ParityItem.IN_FLIGHT.key()).filter(limit -> !limit.equals("1")).isPresent();
     return sentences(
         Stream.of(
-            row(ParityItem.REPLICATION_WINDOW)
+            data.parity(ParityItem.REPLICATION_WINDOW)
                 .flatMap(row -> row.differingAmong(backends()))
                 .filter(row -> canQueue() || summary.shows(Topic.THROUGHPUT_BY_REPLICAS))
                 .map(
@@ -260,7 +262,7 @@ record TableConditions(ReportData data, Summary summary) {
     boolean hasPlainRatis =
         backends().containsAll(List.of("raft", "ratis"))
             && !hasJmhSettings()
-            && new SettingPhrases(data.conditions(), data.backends()).of("ratis").isEmpty();
+            && new SettingPhrases(recorded(), data.backends()).of("ratis").isEmpty();
     List<ParityRow> limits =
         data.parity().stream()
             .filter(row -> row.isProductsLimit() && decides(row))
@@ -277,12 +279,12 @@ record TableConditions(ReportData data, Summary summary) {
             backends(TableConditions::isLatency).contains("kafka")
                 ? "Kafka ran with "
                     + ConditionsText.join(
-                        stated(ParityItem.LINGER, "kafka").map(time -> "linger " + time).orElse(""),
-                        stated(ParityItem.IN_FLIGHT, "kafka")
+                        ofKafka(ParityItem.LINGER.key()).map(time -> "linger " + time).orElse(""),
+                        ofKafka(ParityItem.IN_FLIGHT.key())
                             .filter(any -> !isSet(ParityItem.IN_FLIGHT))
                             .map(limit -> limit + " requests in flight")
                             .orElse(""),
-                        stated("collector", "kafka").orElse("").contains("SerialGC")
+                        ofKafka("collector").orElse("").contains("SerialGC")
                             ? "the serial collector"
                             : "")
                     + "."
@@ -308,8 +310,7 @@ record TableConditions(ReportData data, Summary summary) {
 
   /** Whether the run's conditions state this setting, because the run itself set it. */
   private boolean isSet(ParityItem item) {
-    return data.conditions().facts().stream()
-        .anyMatch(fact -> fact.name().equals(item.key()) && (fact.fromUser() || fact.fromPreset()));
+    return recorded().value(item.key()).filter(RecordedSettings.Value::isSet).isPresent();
   }
 
   private String timeouts(List<String> products) {
@@ -356,7 +357,7 @@ record TableConditions(ReportData data, Summary summary) {
 
   private String services() {
     boolean isColocated =
-        data.conditions().value("colocatedReplicas").filter(one -> !one.equals("none")).isPresent();
+        recorded().text("colocatedReplicas").filter(one -> !one.equals("none")).isPresent();
     String kept =
         isColocated || summary.shows(Topic.DEPENDENCY, Topic.DEPLOYMENT_ZONE_LOSS)
             ? " unless stated"
@@ -396,7 +397,7 @@ record TableConditions(ReportData data, Summary summary) {
         backends(one -> one.metric().topics.contains(Topic.DEPLOYMENT_ZONE_LOSS)).stream()
             .filter(name -> !data.service(name).isEmpty())
             .toList();
-    boolean ownsZooKeeper = data.conditions().value("zookeeper").orElse("own").equals("own");
+    boolean ownsZooKeeper = recorded().text("zookeeper").orElse("own").equals("own");
     Predicate<String> isHit = name -> ownsZooKeeper && !data.has(name, Cell.Trait.CONTROLLERS);
     String effects =
         Stream.of(
@@ -419,19 +420,12 @@ record TableConditions(ReportData data, Summary summary) {
             .map(system -> system.backend() + " is " + system.implementation() + "."));
   }
 
-  private Optional<ParityRow> row(ParityItem item) {
-    return data.parity().stream().filter(row -> row.key().equals(item.key())).findFirst();
+  private RecordedSettings recorded() {
+    return data.conditions().settings();
   }
 
-  private Optional<String> stated(ParityItem item, String backend) {
-    return stated(item.key(), backend);
-  }
-
-  private Optional<String> stated(String key, String backend) {
-    return data.parity().stream()
-        .filter(row -> row.key().equals(key))
-        .flatMap(row -> Stream.ofNullable(row.byBackend().get(backend)))
-        .findFirst();
+  private Optional<String> ofKafka(String key) {
+    return data.conditions().parity().stated(key, "kafka");
   }
 
   private Stream<String> having(Cell.Trait trait) {

@@ -7,6 +7,9 @@ import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.Measurement.Condition;
 import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
+import io.rvi.bench.internal.stored.RecordedParity;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.FigureContext;
@@ -16,8 +19,7 @@ import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.report.Conditions;
-import io.rvi.bench.result.Json;
+import io.rvi.spi.ParityItem;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +29,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Builds the basis of each figure, which says what the figure is and how it was measured. The basis
@@ -39,34 +40,29 @@ public final class BasisBuilder {
 
   private final RunData run;
   private final Map<String, Cell> cells = new HashMap<>();
-  private final JsonNode parity;
+  private final RecordedParity parity;
+  private final RecordedEnvironment environment;
   private final Deviations deviations;
   private final boolean lacksC2;
   private final boolean isCold;
   private final String simulatedDisk;
   private final boolean sharesKernel;
-  private final HostZones zones;
+
   private final List<String> javaReleases;
 
   /** Reads the run's configuration and environment, if it has a bundle. */
   public BasisBuilder(RunData run) {
     this.run = run;
     CellFilter.cells(run.plan()).forEach(cell -> cells.putIfAbsent(cell.name(), cell));
-    parity = read(Conditions.PARITY_PATH);
-    simulatedDisk =
-        Figures.simulatedDisk(read(Conditions.CONFIG_PATH).at("/fsyncDelay/value").asString(""));
+    parity = new RecordedParity(run.json(RecordedParity.PATH));
+    environment = new RecordedEnvironment(run.json(RecordedEnvironment.PATH));
+    RecordedSettings settings = run.settings();
+    simulatedDisk = settings.fsyncDelay().map(Figures::simulatedDisk).orElse("");
     deviations = run.read(Deviations.PATH, Deviations.class).orElse(Deviations.NONE);
-    lacksC2 =
-        read(Conditions.CONFIG_PATH).at("/optimizingCompiler/value").asString("").equals("false");
-    isCold = lacksC2 || read(RunFiles.JMH_PLAN).path("coldJvms").asBoolean(false);
-    sharesKernel = !read(Conditions.ENV_PATH).at("/hosts/sharedKernels").isEmpty();
-    zones = new HostZones(read(Conditions.ENV_PATH).path("hosts"));
-    javaReleases =
-        javaReleases(read(Conditions.ENV_PATH).at("/hosts/machines").findValues("environment"));
-  }
-
-  private JsonNode read(String path) {
-    return run.read(path, JsonNode.class).orElseGet(Json::object);
+    lacksC2 = settings.lacksC2();
+    isCold = lacksC2 || run.json(RunFiles.JMH_PLAN).path("coldJvms").asBoolean(false);
+    sharesKernel = !environment.sharedKernels().isEmpty();
+    javaReleases = RecordedEnvironment.javaReleases(environment.hosts());
   }
 
   /** Whether the nodes ran without the optimizing compiler, or JMH warmed them too briefly. */
@@ -167,7 +163,7 @@ public final class BasisBuilder {
       conditions.add(load);
       // The zones come early, because a citation that is too long drops its last conditions.
       boolean isInZones = how.conditions.contains(Condition.ZONES) && cell.topology().isRemote();
-      conditions.add(isInZones ? zones.inWords() : "");
+      conditions.add(isInZones ? zones() : "");
       conditions.addAll(how.phrases);
       conditions.add(hasWorkload ? Layouts.inWords(Layouts.of(shape)) : "");
       conditions.add(
@@ -177,7 +173,7 @@ public final class BasisBuilder {
       conditions.add(hasWorkload && shape.warmUpMax() == null ? "fixed warm-up" : "");
       // Read the effective value that the backend reported in parity.json, because a backend's own
       // timeouts can override the failureDetection key.
-      String detection = parity.path("failureDetection").path(cell.backend()).asString("");
+      String detection = parity.stated(ParityItem.FAILURE_DETECTION, cell.backend()).orElse("");
       conditions.add(
           how.conditions.contains(Condition.FAILURE_DETECTION) && !detection.isEmpty()
               ? "failure detection " + detection
@@ -214,12 +210,17 @@ public final class BasisBuilder {
     return conditions;
   }
 
-  /** Returns the distinct Java releases, such as 17, that appear in these host environments. */
-  public static List<String> javaReleases(List<JsonNode> environments) {
-    return environments.stream()
-        .map(one -> one.at("/jvm/version").asString("").replaceFirst("\\D.*", ""))
-        .distinct()
-        .sorted()
-        .toList();
+  /** Describes the zones, such as {@code 3 zones, all clients in one of them}. */
+  private String zones() {
+    List<String> zones = environment.zones();
+    String client = environment.clientZone();
+    if (zones.isEmpty()) {
+      return "zones unknown, all clients on one machine";
+    }
+    return Figures.count(zones.size(), "zone", "zones")
+        + ", all clients "
+        + (client.isEmpty()
+            ? "on one machine"
+            : zones.contains(client) ? "in one of them" : "in another zone");
   }
 }

@@ -7,11 +7,9 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.load.SlowestTimes;
-import io.rvi.bench.report.Conditions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Computes the share of appends that were delayed by a simulated disk's stalls. If that share is
@@ -29,10 +27,7 @@ final class StallShares {
 
   /** Returns a share for each cell, or an empty list if the run's disk had no stalls. */
   static List<Share> of(RunData run) {
-    String delay =
-        run.read(Conditions.CONFIG_PATH, JsonNode.class)
-            .map(config -> config.path(FsyncDelay.KEY.key()).path("value").asString(""))
-            .orElse("");
+    String delay = run.settings().fsyncDelay().orElse("");
     if (delay.isEmpty() || !FsyncDelay.stalls(delay)) {
       return List.of();
     }

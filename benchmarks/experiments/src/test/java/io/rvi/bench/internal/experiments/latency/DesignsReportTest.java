@@ -27,6 +27,9 @@ import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
+import io.rvi.bench.internal.stored.RecordedParity;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
@@ -401,10 +404,10 @@ final class DesignsReportTest {
     RunData run = run();
     write(RunFiles.PLAN, RunFiles.write(run.plan()));
     write(
-        Conditions.CONFIG_PATH,
+        RecordedSettings.PATH,
         "{\"ratePerSecond\": {\"value\": \"100\"}, \"highRatePerSecond\": {\"value\": \"2000\"}}");
-    write(Conditions.ENV_PATH, "{}");
-    write(Conditions.PARITY_PATH, "{}");
+    write(RecordedEnvironment.PATH, "{}");
+    write(RecordedParity.PATH, "{}");
     RunReport report = new RunReport(run);
     Conditions.Standing standing =
         new Conditions.Standing("id", "0123456789abcdef", Validity.VALID, List.of());

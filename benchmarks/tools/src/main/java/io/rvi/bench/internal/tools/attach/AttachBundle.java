@@ -9,11 +9,11 @@ import io.rvi.bench.internal.engine.StoredSettings;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.tools.attach.input.AttachConfig;
 import io.rvi.bench.internal.tools.attach.report.AttachPlan;
 import io.rvi.bench.internal.tools.attach.report.AttachReporter;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
@@ -67,7 +67,7 @@ final class AttachBundle implements RawPlace {
         Json.text(
             Environment.capture(writer.directory())
                 .put("rvi", version)
-                .put(Conditions.ATTACHED, true)));
+                .put(RecordedEnvironment.ATTACHED, true)));
   }
 
   /** Returns the command that repeats the run. The user must supply the targets file. */

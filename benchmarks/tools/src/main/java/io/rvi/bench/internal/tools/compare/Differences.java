@@ -1,10 +1,13 @@
 package io.rvi.bench.internal.tools.compare;
 
 import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
+import io.rvi.bench.internal.stored.RecordedParity;
+import io.rvi.bench.internal.stored.RecordedSettings;
+import io.rvi.bench.internal.stored.RecordedSettings.Value;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.tools.attach.report.AttachPlan;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
@@ -23,8 +26,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Finds the run conditions in which two bundles differ. */
 final class Differences {
-  private static final String DEFAULT_ORIGIN = "default";
-
   private Differences() {}
 
   /** Returns the conditions that differ, by name. */
@@ -56,11 +57,15 @@ final class Differences {
   }
 
   private static Set<String> chosen(Bundle bundle) throws BundleException {
-    return RunReport.parse(bundle, Conditions.CONFIG_PATH, Json::parse)
-        .propertyStream()
-        .filter(key -> !key.getValue().path("origin").asString("").equals(DEFAULT_ORIGIN))
-        .map(Map.Entry::getKey)
+    return settings(bundle).stream()
+        .filter(Value::isSet)
+        .map(Value::key)
         .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static List<Value> settings(Bundle bundle) throws BundleException {
+    return RecordedSettings.of(RunReport.parse(bundle, RecordedSettings.PATH, Json::parse))
+        .values();
   }
 
   /**
@@ -70,10 +75,10 @@ final class Differences {
    */
   private static Map<String, String> inherited(Bundle bundle) throws BundleException {
     Map<String, String> values = new HashMap<>();
-    if (!bundle.has(Conditions.PARITY_PATH)) {
+    if (!bundle.has(RecordedParity.PATH)) {
       return values;
     }
-    JsonNode sheet = RunReport.parse(bundle, Conditions.PARITY_PATH, Json::parse);
+    JsonNode sheet = RunReport.parse(bundle, RecordedParity.PATH, Json::parse);
     for (Setting<?> setting : CommonSettings.all()) {
       for (Map.Entry<String, JsonNode> backend : sheet.path(setting.key()).properties()) {
         if (backend.getValue().isString()) {
@@ -108,11 +113,8 @@ final class Differences {
     conditions.putAll(Layouts.DEFAULTS);
     conditions.put("compileThresholdPercent", "100");
     conditions.put("latencyBaseline", "true");
-    RunReport.parse(bundle, Conditions.CONFIG_PATH, Json::parse)
-        .properties()
-        .forEach(
-            entry -> conditions.put(entry.getKey(), entry.getValue().path("value").asString("")));
-    JsonNode env = RunReport.parse(bundle, Conditions.ENV_PATH, Json::parse);
+    settings(bundle).forEach(value -> conditions.put(value.key(), value.text()));
+    JsonNode env = RunReport.parse(bundle, RecordedEnvironment.PATH, Json::parse);
     for (String path :
         List.of(
             "machine/processors",

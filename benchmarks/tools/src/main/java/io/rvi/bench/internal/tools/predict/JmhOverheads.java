@@ -4,11 +4,13 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
+import io.rvi.bench.internal.stored.RecordedParity;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
@@ -28,7 +30,7 @@ final class JmhOverheads {
    * Returns empty unless the benchmark ran on one machine, at one rate and with one set of
    * settings. Otherwise a cell has several medians, each under the name of its variant.
    */
-  static Optional<LatencyModel> fit(Bundle bundle, Plan plan, JsonNode parity)
+  static Optional<LatencyModel> fit(Bundle bundle, Plan plan, RecordedParity parity)
       throws BundleException {
     FigureIndex figures = new FigureIndex(bundle.figures());
     List<Cell> cells =
@@ -38,13 +40,13 @@ final class JmhOverheads {
             .filter(cell -> cell.topology() == Topology.PROCESSES)
             .filter(cell -> measured(figures, cell, "p50").isPresent())
             .toList();
-    JsonNode stored = Json.parse(bundle.read(Conditions.ENV_PATH)).path("calibration");
+    JsonNode stored = Json.parse(bundle.read(RecordedEnvironment.PATH)).path("calibration");
     if (cells.isEmpty() || !stored.isObject()) {
       return Optional.empty();
     }
     Calibration calibration = RunFiles.read(Json.text(stored), Calibration.class);
-    JsonNode settings = Json.parse(bundle.read(Conditions.CONFIG_PATH));
-    double rate = Double.parseDouble(settings.at("/jmh.ratePerSecond/value").asString(""));
+    RecordedSettings settings = RecordedSettings.of(Json.parse(bundle.read(RecordedSettings.PATH)));
+    double rate = Double.parseDouble(settings.text("jmh.ratePerSecond").orElse(""));
     List<Overhead> overheads = new ArrayList<>();
     for (Cell cell : cells) {
       Figure p50 = measured(figures, cell, "p50").orElseThrow();

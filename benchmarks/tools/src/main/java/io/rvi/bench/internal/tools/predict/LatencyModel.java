@@ -2,15 +2,14 @@ package io.rvi.bench.internal.tools.predict;
 
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.stored.RecordedParity;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Estimates append latency on other networks and disks. An estimate is the theoretical latency on
@@ -51,7 +50,7 @@ public record LatencyModel(Bundle bundle, double ratePerSecond, List<Overhead> o
     }
     try {
       Plan plan = RunFiles.plan(bundle.read(RunFiles.PLAN));
-      JsonNode parity = Json.parse(bundle.read(Conditions.PARITY_PATH));
+      RecordedParity parity = new RecordedParity(Json.parse(bundle.read(RecordedParity.PATH)));
       List<Overhead> overheads =
           new Overheads(plan.predictions(), parity)
               .of(plan, RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class));

@@ -7,14 +7,14 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.stored.RecordedParity;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.spi.ParityItem;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /** Reads each cell's overhead from a bundle's stored figures, without reading its raw files. */
-record Overheads(List<Prediction> predictions, JsonNode parity) {
+record Overheads(List<Prediction> predictions, RecordedParity parity) {
   /**
    * Returns the overheads in the order of the table's rows. Cells to which the model does not apply
    * are skipped, because the plan has no latency predictions for them.
@@ -80,7 +80,8 @@ record Overheads(List<Prediction> predictions, JsonNode parity) {
   }
 
   private Optional<Integer> stated(ParityItem item, Cell cell) {
-    return Optional.of(parity.path(item.key()).path(cell.backend()).asString(""))
+    return parity
+        .stated(item, cell.backend())
         .filter(text -> text.matches("[1-9]\\d{0,8}"))
         .map(Integer::valueOf);
   }

@@ -164,12 +164,7 @@ final class Evidence {
             "a zone"
                 + spared(
                     one.cell().has(Cell.Trait.CONTROLLERS)
-                        || !one.source()
-                            .data()
-                            .conditions()
-                            .value("zookeeper")
-                            .orElse("own")
-                            .equals("own")));
+                        || !one.source().settings().text("zookeeper").orElse("own").equals("own")));
   }
 
   private String spared(boolean wereSpared) {

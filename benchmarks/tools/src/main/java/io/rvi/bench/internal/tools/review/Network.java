@@ -3,7 +3,6 @@ package io.rvi.bench.internal.tools.review;
 import io.rvi.bench.experiment.Digits;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.Subject;
-import io.rvi.bench.report.Conditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -45,11 +44,11 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
 
   /** The networks over which a bundle measured latency. */
   static List<Network> of(Source source) {
-    double ownMs = source.millis(Conditions.ROUND_TRIP);
+    double ownMs = source.roundTripMs();
     // The link overhead is the round trip over a delayed link minus the injected delay, so it
     // already includes the machine's base round trip. Use the larger of the two, because not every
     // bundle has measured the overhead.
-    double proxiedMs = Math.max(ownMs, source.millis(Conditions.LINK_OVERHEAD));
+    double proxiedMs = Math.max(ownMs, source.linkOverheadMs());
     List<Network> all = new ArrayList<>();
     source
         .linkDelay()
@@ -61,8 +60,9 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
               all.add(new Network(source, Subject.ZONES, "append.", tripMs));
               all.add(new Network(source, Subject.JMH, "LatencyByReplicas.", tripMs));
             });
-    source.data().conditions().value("roundTrips").stream()
-        .flatMap(list -> Stream.of(list.split(",", -1)))
+    source
+        .settings()
+        .items("roundTrips")
         .map(Source::parseMs)
         .forEach(
             ms ->
@@ -74,14 +74,14 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
 
   /** Returns the steps of a bundle's rate sweep. The harness adds no delay in a sweep. */
   static Stream<Network> ofSweep(Source source) {
-    double ownMs = source.millis(Conditions.ROUND_TRIP);
+    double ownMs = source.roundTripMs();
     return source.sweptRates().stream()
         .map(rate -> new Network(source, Subject.RATES, rate + ".", ownMs, rate));
   }
 
   /** Returns the network of a bundle's crash trials. The harness adds no delay in those trials. */
   static Network ofCrashes(Source source) {
-    return new Network(source, Subject.STALLS, "", source.millis(Conditions.ROUND_TRIP));
+    return new Network(source, Subject.STALLS, "", source.roundTripMs());
   }
 
   List<Reading> read(String percentile) {
@@ -133,9 +133,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
 
   /** Whether the nodes shared a machine, with neither a delay nor simulated zones between them. */
   boolean isLoopback() {
-    return !source.isOnHosts()
-        && subject != Subject.ZONES
-        && roundTripMs <= source.millis(Conditions.ROUND_TRIP);
+    return !source.isOnHosts() && subject != Subject.ZONES && roundTripMs <= source.roundTripMs();
   }
 
   /**
@@ -162,9 +160,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
    */
   boolean resembles(Requirements wanted, boolean syncs) {
     return (wanted.roundTripMs() == 0 || areSimilar(roundTripMs, wanted.roundTripMs()))
-        && (!syncs
-            || wanted.fsyncMs() == 0
-            || areSimilar(source.millis(Conditions.FSYNC), wanted.fsyncMs()));
+        && (!syncs || wanted.fsyncMs() == 0 || areSimilar(source.fsyncMs(), wanted.fsyncMs()));
   }
 
   static boolean areSimilar(double oneMs, double otherMs) {
@@ -177,7 +173,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
    */
   boolean suitsDisk(Requirements wanted) {
     return !source.hasSimulatedDisk()
-        || Math.abs(Math.log(wanted.fsyncMs() / source.millis(Conditions.FSYNC))) <= Math.log(2);
+        || Math.abs(Math.log(wanted.fsyncMs() / source.fsyncMs())) <= Math.log(2);
   }
 
   /**
@@ -200,9 +196,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return (wanted.roundTripMs() == 0
             ? distance(wanted) == 0
             : holds.test(roundTripMs, wanted.roundTripMs()))
-        && (!syncs
-            || wanted.fsyncMs() == 0
-            || holds.test(source.millis(Conditions.FSYNC), wanted.fsyncMs()));
+        && (!syncs || wanted.fsyncMs() == 0 || holds.test(source.fsyncMs(), wanted.fsyncMs()));
   }
 
   String words() {

@@ -118,7 +118,8 @@ record RateChart(Source run, List<Curve> curves) {
   Conclusion chart() {
     LinePlot plot = Curve.plot(curves, new LinePlot.Axis("appends a second (log scale)", true));
     plot.allowCurves(DESIGNS);
-    String steps = "steps of " + Digits.plain(run.millis("rateTime") / 1e3) + " s";
+    String steps =
+        "steps of " + Digits.plain(Source.millis(run.settings().duration("rateTime")) / 1e3) + " s";
     Chart chart =
         new ConditionsText(run.data())
             .chart(

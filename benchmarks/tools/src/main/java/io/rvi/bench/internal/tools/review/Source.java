@@ -8,19 +8,21 @@ import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.Subject;
 import io.rvi.bench.internal.documents.render.Sentence;
-import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.RecordedConditions;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.internal.stored.meaning.Citing;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.link.Delay;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.ParityItem;
 import io.rvi.spi.SettingType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -76,7 +78,7 @@ public final class Source {
     this.isPublished = isPublished;
     this.details = details;
     conditions = data.runConditions();
-    hasSimulatedDisk = !new ConditionsText(data).simulatedDisk().isEmpty();
+    hasSimulatedDisk = data.conditions().settings().fsyncDelay().isPresent();
     Map<String, Cell> cells =
         data.cells().stream().collect(Collectors.toMap(Cell::name, cell -> cell));
     for (CitedFigure figure : data.book().all()) {
@@ -112,7 +114,7 @@ public final class Source {
   }
 
   boolean hasDataInMemory() {
-    return data.conditions().value(Conditions.IN_MEMORY).isPresent();
+    return environment().hasDataInMemory();
   }
 
   boolean isPublished() {
@@ -227,12 +229,29 @@ public final class Source {
     return data.cells().stream().anyMatch(cell -> cell.topology().isRemote());
   }
 
-  /**
-   * Returns a calibrated median in milliseconds, such as {@link Conditions#FSYNC}, or 0 if it is
-   * unknown.
-   */
-  double millis(String condition) {
-    return data.conditions().value(condition).map(Source::parseMs).orElse(0.0);
+  RecordedSettings settings() {
+    return data.conditions().settings();
+  }
+
+  private RecordedEnvironment environment() {
+    return data.conditions().environment();
+  }
+
+  double roundTripMs() {
+    return millis(environment().roundTrip());
+  }
+
+  double linkOverheadMs() {
+    return millis(environment().linkOverhead());
+  }
+
+  double fsyncMs() {
+    return millis(environment().fsync());
+  }
+
+  /** A time in milliseconds, or 0 if it is unknown. */
+  static double millis(Optional<Duration> time) {
+    return time.orElse(Duration.ZERO).toNanos() / 1e6;
   }
 
   static double parseMs(String duration) {
@@ -245,12 +264,9 @@ public final class Source {
   }
 
   String machines() {
-    int processors = data.conditions().processors();
-    String cpus = processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs");
     return ConditionsText.join(
-        data.conditions()
-            .value("placement")
-            .orElse(ConditionsText.join("one host" + cpus, conditions.processor())),
+        new ConditionsText(data).machines(),
+        environment().processor(),
         hasDataInMemory() ? "data in memory" : "");
   }
 
@@ -260,12 +276,12 @@ public final class Source {
    */
   String disk() {
     if (hasSimulatedDisk) {
-      String delay = data.conditions().value(FsyncDelay.KEY.key()).orElseThrow();
+      String delay = settings().fsyncDelay().orElseThrow();
       return "simulated fsync"
           + (FsyncDelay.stalls(delay) ? " with injected stalls: " : ": ")
           + delay;
     }
-    double fsyncMs = Words.rough(millis(Conditions.FSYNC));
+    double fsyncMs = Words.rough(fsyncMs());
     return fsyncMs == 0 ? "" : "fsync " + Words.ms(fsyncMs);
   }
 
@@ -274,7 +290,10 @@ public final class Source {
    * unknown.
    */
   double rate() {
-    return number("ratePerSecond").or(() -> number("jmh.ratePerSecond")).orElse(0.0);
+    return settings()
+        .number("ratePerSecond")
+        .or(() -> settings().number("jmh.ratePerSecond"))
+        .orElse(0.0);
   }
 
   /**
@@ -282,7 +301,7 @@ public final class Source {
    * rate.
    */
   double highRate() {
-    return number("highRatePerSecond").orElse(0.0);
+    return settings().number("highRatePerSecond").orElse(0.0);
   }
 
   /**
@@ -291,9 +310,10 @@ public final class Source {
    */
   int recordBytes() {
     try {
-      return number("recordBytes")
+      return settings()
+          .number("recordBytes")
           .map(Double::intValue)
-          .or(() -> data.conditions().value("recordBytes").map(SettingType.BYTES::parse))
+          .or(() -> settings().text("recordBytes").map(SettingType.BYTES::parse))
           .orElse(0);
     } catch (IllegalArgumentException notOneSize) {
       return 0;
@@ -302,20 +322,13 @@ public final class Source {
 
   /** Returns the rates of a sweep whose steps were long enough for a p99, in ascending order. */
   List<Integer> sweptRates() {
-    return data.conditions().value("rates").filter(any -> data.hasLongRateSteps()).stream()
-        .flatMap(list -> Stream.of(list.split(",", -1)))
-        .map(String::strip)
+    return settings()
+        .items("rates")
+        .filter(any -> data.hasLongRateSteps())
         .filter(rate -> rate.matches("\\d+"))
         .map(Integer::valueOf)
         .sorted()
         .toList();
-  }
-
-  private Optional<Double> number(String key) {
-    return data.conditions()
-        .value(key)
-        .filter(text -> text.matches("\\d+(\\.\\d+)?"))
-        .map(Double::parseDouble);
   }
 
   /**
@@ -324,21 +337,14 @@ public final class Source {
    */
   Optional<Delay> linkDelay() {
     try {
-      return Optional.of(data.conditions().value("linkDelay").map(Delay::parse).orElse(Delay.NONE));
+      return Optional.of(settings().linkDelay().map(Delay::parse).orElse(Delay.NONE));
     } catch (IllegalArgumentException unreadable) {
       return Optional.empty();
     }
   }
 
   private FsyncDelay fsyncDelay() {
-    return FsyncDelay.parse(data.conditions().value(FsyncDelay.KEY.key()).orElse("0ms"));
-  }
-
-  private List<Double> layout() {
-    return List.of(
-        number("partitions").orElse(1.0),
-        number("producers").orElse(1.0),
-        number("consumers").orElse(0.0));
+    return FsyncDelay.parse(settings().fsyncDelay().orElse("0ms"));
   }
 
   /** Whether another run had the same delay between zones, disk, clients and rate as this one. */
@@ -346,26 +352,17 @@ public final class Source {
     Optional<Delay> delay = linkDelay();
     return delay.isPresent()
         && delay.equals(other.linkDelay())
-        && layout().equals(other.layout())
+        && settings().layout().equals(other.settings().layout())
         && rate() == other.rate()
         && fsyncDelay().equals(other.fsyncDelay())
-        && Network.areSimilar(millis(Conditions.FSYNC), other.millis(Conditions.FSYNC));
+        && Network.areSimilar(fsyncMs(), other.fsyncMs());
   }
 
   /** The failure detection time that was in effect for a backend, such as {@code 600ms}. */
   Optional<String> detection(String backend) {
-    return stated("failureDetection", backend)
-        .or(() -> data.conditions().value("failureDetection"));
-  }
-
-  /**
-   * Returns a backend's value for a key in the parity sheet, the table that compares the backends'
-   * effective settings.
-   */
-  private Optional<String> stated(String key, String backend) {
-    return data.parity().stream()
-        .filter(row -> row.key().equals(key))
-        .flatMap(row -> Stream.ofNullable(row.byBackend().get(backend)))
-        .findFirst();
+    return data.conditions()
+        .parity()
+        .stated(ParityItem.FAILURE_DETECTION, backend)
+        .or(() -> settings().text("failureDetection"));
   }
 }

@@ -62,11 +62,7 @@ public final class StoredReview {
   private static Source source(Catalog.Entry entry, Bundle bundle) throws BundleException {
     DecisionTable table =
         RunReport.parse(bundle, RunFiles.TABLE, text -> RunFiles.read(text, DecisionTable.class));
-    Conditions conditions =
-        Conditions.of(
-            StoredReport.standing(bundle),
-            bundle.read(Conditions.CONFIG_PATH),
-            bundle.read(Conditions.ENV_PATH));
+    Conditions conditions = StoredReport.conditions(bundle);
     // A review reads no p99 of pauses or consumers, whose stored marks may be too few.
     List<CitedFigure> figures = bundle.figures();
     ReportData data =
@@ -76,7 +72,6 @@ public final class StoredReview {
             Upgrade.qualifiers(bundle),
             conditions,
             bundle.read(RunFiles.PLAN),
-            bundle.read(Conditions.PARITY_PATH),
             List.of());
     return new Source(
         entry.title(),

@@ -6,7 +6,6 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Sentence;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
@@ -227,7 +226,7 @@ final class IndexChartsTest {
 
   @Test
   void shouldNotDrawAPublishedSweepInMemory() {
-    assertThat(charts(sweep("30s").setting(Conditions.IN_MEMORY, "true"))).isEmpty();
+    assertThat(charts(sweep("30s").withDataInMemory())).isEmpty();
   }
 
   @Test

@@ -8,6 +8,9 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.RecordedEnvironment;
+import io.rvi.bench.internal.stored.RecordedParity;
+import io.rvi.bench.internal.stored.RecordedSettings;
 import io.rvi.bench.internal.stored.legacy.Upgrade;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.FigureContext;
@@ -17,9 +20,9 @@ import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.Conditions;
-import io.rvi.bench.report.Conditions.Fact;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.ReplicationProtocol;
@@ -29,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Builds a source for a review from made-up numbers. */
 final class MadeUpRun {
@@ -40,7 +44,8 @@ final class MadeUpRun {
   private final List<CitedFigure> figures = new ArrayList<>();
   private final Map<String, Long> pooled = new HashMap<>();
   private final Map<FigureId, Basis> bases = new HashMap<>();
-  private final List<Fact> facts = new ArrayList<>();
+  private final List<RecordedSettings.Value> settings = new ArrayList<>();
+  private final ObjectNode environment = Json.object();
   private final List<Problem> problems = new ArrayList<>();
 
   private int rules = Plan.RULES;
@@ -76,7 +81,37 @@ final class MadeUpRun {
   }
 
   MadeUpRun setting(String key, String value) {
-    facts.add(new Fact(key, value, value, false));
+    settings.add(new RecordedSettings.Value(key, value, "default"));
+    return this;
+  }
+
+  MadeUpRun roundTrip(String median) {
+    return calibrated("loopback", median);
+  }
+
+  MadeUpRun fsync(String median) {
+    return calibrated("fsync", median);
+  }
+
+  private MadeUpRun calibrated(String part, String median) {
+    ObjectNode sample = environment.withObjectProperty("calibration").putObject(part);
+    sample.putArray("shares").add(0.5);
+    sample.putArray("quantilesUs").add(Source.parseMs(median) * 1e3);
+    return this;
+  }
+
+  MadeUpRun linkOverhead(String median) {
+    environment.putObject("linkOverhead").put("medianUs", Source.parseMs(median) * 1e3);
+    return this;
+  }
+
+  MadeUpRun withDataInMemory() {
+    environment.putObject("disk").put("inMemory", true);
+    return this;
+  }
+
+  MadeUpRun sharingAKernel(String host) {
+    environment.putObject("hosts").putArray("sharedKernels").addArray().add(host);
     return this;
   }
 
@@ -168,16 +203,22 @@ final class MadeUpRun {
             new Qualifiers(Qualifiers.VERSION, false, false, 0, Map.of(), pooled),
             "",
             new Conditions(
-                new Conditions.Standing("id", digest, validity, List.of()), facts, "", 0),
-            List.of(),
+                new Conditions.Standing("id", digest, validity, List.of()),
+                new RecordedSettings(settings),
+                new RecordedEnvironment(environment.deepCopy()),
+                new RecordedParity(Json.object()),
+                ""),
+            false,
+            Map.of(),
             List.of(),
             List.of(),
             new Rules(rules),
             Map.of(),
             List.copyOf(cells),
             List.of(),
+            List.of(),
             List.of());
-    String name = data.conditions().value("preset").orElse("made-up");
+    String name = data.conditions().settings().text("preset").orElse("made-up");
     return new Source(
         name,
         data,

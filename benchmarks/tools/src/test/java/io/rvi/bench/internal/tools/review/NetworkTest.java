@@ -2,7 +2,6 @@ package io.rvi.bench.internal.tools.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.report.Conditions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,13 +13,13 @@ final class NetworkTest {
       String delay, String overhead, double latencyMs, double distanceMs) {
     MadeUpRun run =
         new MadeUpRun('a')
-            .setting(Conditions.ROUND_TRIP, "250us")
+            .roundTrip("250us")
             .setting("linkDelay", delay)
             .setting("roundTrips", "2ms")
             .latency(MadeUpRun.RAFT, 9)
             .time(MadeUpRun.RAFT, "distance", "2ms.p50", 9);
     if (!overhead.isEmpty()) {
-      run.setting(Conditions.LINK_OVERHEAD, overhead);
+      run.linkOverhead(overhead);
     }
 
     assertThat(Network.of(run.own()))

@@ -15,7 +15,6 @@ import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
-import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
@@ -176,7 +175,7 @@ final class ReviewTest {
   @CsvSource({"700, MISSED, MISSED", "900, MET, OPEN"})
   void shouldJudgeTheLongestStallAndLetNoCrashAnswerForAZone(
       double limit, Status crash, Status zone) {
-    Source source = run.setting(Conditions.ROUND_TRIP, "1ms").stalls(RAFT, 20, 600).own();
+    Source source = run.roundTrip("1ms").stalls(RAFT, 20, 600).own();
     Requirements wanted = new Requirements(Survival.USUAL, 1, 0, 0, limit);
 
     assertThat(status(Family.RAFT, wanted, source)).isEqualTo(crash);
@@ -372,8 +371,8 @@ final class ReviewTest {
     MadeUpRun made =
         new MadeUpRun(digit)
             .setting("failureDetection", 100 * random.nextInt(1, 4) + "ms")
-            .setting(Conditions.ROUND_TRIP, random.nextInt(1, 9) + "ms")
-            .setting(Conditions.FSYNC, random.nextInt(1, 9) + "ms");
+            .roundTrip(random.nextInt(1, 9) + "ms")
+            .fsync(random.nextInt(1, 9) + "ms");
     for (Cell cell : List.of(RAFT, random.nextBoolean() ? ISR : KAFKA)) {
       made.latency(cell, random.nextDouble(2, 40)).stalls(cell, 20, random.nextDouble(300, 2_000));
     }
@@ -422,9 +421,9 @@ final class ReviewTest {
   void shouldSetKafkaAloneOnlyBesideARunWithItsLinksDiskAndLoad(
       String key, String value, boolean counts) {
     Source both = run.time(RAFT, "distance", "follower-40ms.p50", 900).published();
+    MadeUpRun other = new MadeUpRun('b');
     Source kafka =
-        new MadeUpRun('b')
-            .setting(key, value)
+        (key.equals("median fsync") ? other.fsync(value) : other.setting(key, value))
             .time(KAFKA, "distance", "follower-40ms.p50", 700)
             .published();
 
@@ -520,7 +519,7 @@ final class ReviewTest {
     Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 20, 0, new Load(12_000, 1_024));
     assertThat(text(wanted, run.published())).contains("77 ms").doesNotContain("in memory");
 
-    run.setting(Conditions.IN_MEMORY, "true");
+    run.withDataInMemory();
 
     assertThat(text(wanted, run.published())).doesNotContain("77 ms");
     assertThat(text(wanted, run.own())).contains("77 ms", "data in memory");
@@ -528,7 +527,7 @@ final class ReviewTest {
 
   @Test
   void shouldNotRuleOutAMajorityInOneZoneByTheRoundTrip() {
-    Source source = run.setting(Conditions.ROUND_TRIP, "50ms").latency(RAFT, 120).own();
+    Source source = run.roundTrip("50ms").latency(RAFT, 120).own();
     Requirements two =
         new Requirements(new Survival(1, 1, 2, ZoneLoss.NONE, PowerLoss.NONE), 50, 0, 10, 0);
     Requirements three = two.with(new Survival(1, 1, 3, ZoneLoss.NONE, PowerLoss.NONE));
@@ -539,7 +538,7 @@ final class ReviewTest {
 
   @Test
   void shouldNotAdmitALimitWithAP99BelowTheLeastTimeOfAWrite() {
-    Source source = run.setting(Conditions.ROUND_TRIP, "20ms").latency(RAFT, 22).own();
+    Source source = run.roundTrip("20ms").latency(RAFT, 22).own();
 
     assertThat(text(new Requirements(Survival.USUAL, 24, 0, 30, 0), source))
         .contains("A write takes at least 24 ms.")
@@ -614,7 +613,7 @@ final class ReviewTest {
   @Test
   void shouldKeepUserTextAsText() {
     String text = "</script><!--\"><img src=x><b>bold";
-    List.of("preset", "placement", "failureDetection").forEach(key -> run.setting(key, text));
+    run.setting("preset", text).setting("failureDetection", text).sharingAKernel(text);
 
     Map<String, String> files = files(run.latency(RAFT, 4).stalls(RAFT, 20, 600).own());
 

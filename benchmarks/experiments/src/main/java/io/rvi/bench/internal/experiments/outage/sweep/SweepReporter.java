@@ -23,14 +23,12 @@ import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.csv.Csv;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.stored.samples.OperationTimes;
-import io.rvi.bench.report.Conditions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import tools.jackson.databind.JsonNode;
 
 /** Judges and reports the trials at each detection time. */
 public abstract class SweepReporter implements Analysis {
@@ -205,9 +203,7 @@ public abstract class SweepReporter implements Analysis {
   }
 
   private static String load(RunData run) {
-    return run.read(Conditions.CONFIG_PATH, JsonNode.class)
-        .map(keys -> keys.path("outageRatePerSecond").path("value").asString("") + " appends/s")
-        .orElse("");
+    return run.settings().text("outageRatePerSecond").map(rate -> rate + " appends/s").orElse("");
   }
 
   /**
