@@ -84,6 +84,61 @@ final class DecisionMarkdownTest {
     assertThat(RunFiles.read(RunFiles.write(table), DecisionTable.class)).isEqualTo(table);
   }
 
+  @Test
+  void shouldListTheHostsOfARemoteRun() {
+    String environment =
+        """
+        {
+          "machine": {"processors": 2, "processorModel": "model", "cpuQuota": 1.5},
+          "linkOverhead": {"medianUs": 40.6},
+          "calibration": {"loopback": {"shares": [0.5, 0.999], "quantilesUs": [99.5, 200], "count": 7}},
+          "hosts": {
+            "sharedKernels": [["a", "b"]],
+            "client": {"zone": "z1", "inPod": true},
+            "machines": [
+              {"name": "a", "zone": "z1", "cuts": "iptables",
+               "calibration": {"fsync": {"shares": [0.5], "quantilesUs": [300]}},
+               "environment": {"disk": {"fileSystem": "tmpfs", "inMemory": true}, "jvm": {"version": "17.0.1"}}},
+              {"name": "b", "zone": "z1", "environment": {}}
+            ],
+            "roundTrips": [
+              {"from": "client", "to": "a", "times": {"shares": [0.5], "quantilesUs": [90]}},
+              {"from": "client", "to": "b", "times": {"shares": [0.5], "quantilesUs": [80]}}
+            ]
+          }
+        }
+        """;
+
+    assertThat(listed(environment))
+        .containsSubsequence(
+            "client machine 2 processors (model), CPU quota 1.5, 0 MiB",
+            "placement 2 hosts (a, b share a kernel), one per node",
+            "shared zones z1",
+            "clients in one pod in zone z1, nearest to b",
+            "tmpfs, in memory: fsync costs nothing here; Java 17.0.1; fsync p50 300.0 us; cuts by iptables",
+            "round trip, client to a p50 90.0 us",
+            "data in memory true",
+            "median round trip 100us",
+            "calibration: round trip between hosts p50 99.5 us, p99.9 200.0 us; of 7",
+            "round trip beyond the link delay 41us");
+  }
+
+  @Test
+  void shouldNotTakeTheClientsDiskForThatOfAnExistingCluster() {
+    assertThat(listed("{\"attached\": true, \"disk\": {\"inMemory\": true}}"))
+        .contains("client machine", "placement existing clusters, from one client machine")
+        .doesNotContain("in memory");
+  }
+
+  private static String listed(String environment) {
+    Standing standing = new Standing("id", "0123456789abcdef", Validity.VALID, List.of());
+    DecisionTable table = Samples.table(Samples.row("isr", 3, 2, 2));
+    Conditions conditions = Samples.conditions(standing, CONFIG, environment);
+    return Samples.page(Samples.data(table, Samples.figures(table), conditions))
+        .expectFirst("table:contains(load average at start)")
+        .text();
+  }
+
   private static String text() {
     return file(ReportFiles.MARKDOWN) + file(ReportDocument.REFERENCE);
   }
