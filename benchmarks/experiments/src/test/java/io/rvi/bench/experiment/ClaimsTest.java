@@ -7,7 +7,7 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.internal.claims.FrozenClaims;
-import io.rvi.bench.internal.experiments.outage.OutageTables;
+import io.rvi.bench.internal.experiments.outage.OutageRow;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
@@ -452,10 +452,10 @@ class ClaimsTest {
             .toList();
     OutageFinding none = new OutageFinding(cell.name(), 0, 1, 600, open, CLEAN, COUNTS, null);
 
-    OutageTable table =
-        OutageTables.of(plan(cell), new Findings(List.of(), List.of(), List.of(none), true));
+    List<OutageRow> rows =
+        OutageRow.of(plan(cell), new Findings(List.of(), List.of(), List.of(none), true));
 
-    OutageTable.Row row = table.rows().get(0);
+    OutageRow row = rows.get(0);
     assertThat(row.resumed()).isZero();
     assertThat(row.outage().atLeast()).isTrue();
     assertThat(row.longOnes()).isEqualTo(10);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.claims.UndisturbedPercentile;
-import io.rvi.bench.internal.experiments.rate.RateTables;
+import io.rvi.bench.internal.experiments.rate.RateTable;
 import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.LoadResult;
@@ -175,7 +175,7 @@ final class LoadMarksTest {
     List<RateFinding> found = List.of(new RateFinding(cell.name(), 0, List.of(rung), null));
 
     RateTable table =
-        RateTables.of(
+        RateTable.of(
             plan, new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), found, true));
 
     assertThat(table.rows().get(0).p99().marks()).isEqualTo(only(Mark.NOT_STEADY, !steady));

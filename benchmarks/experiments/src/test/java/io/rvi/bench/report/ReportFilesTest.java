@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.experiments.rate.RateReporter;
+import io.rvi.bench.internal.experiments.rate.RateTable;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.figures.description.Figures;

@@ -8,7 +8,6 @@ import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.SlowLevel;
-import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Repetitions;
@@ -57,7 +56,7 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
           .findFirst()
           .ifPresent(cell -> addLatency(plan.shape(), findings, cell, row.load(), rows));
     }
-    for (SlowTable.Row row : SlowTables.of(plan, findings).rows()) {
+    for (SlowRow row : SlowRow.of(plan, findings)) {
       Objects.requireNonNull(plan.slow()).cells().stream()
           .filter(cell -> cell.name().equals(row.cell()) && row.trials() > 0)
           .filter(Cell::declaresProtocol)
@@ -83,7 +82,7 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
   }
 
   private static void addSlow(
-      long seed, Findings findings, Cell cell, SlowTable.Row row, List<Row> rows) {
+      long seed, Findings findings, Cell cell, SlowRow row, List<Row> rows) {
     List<FloorFinding> runs =
         runs(findings, BaselineSpecs.name(BaselineSpecs.under(cell), row.level()));
     if (!runs.isEmpty()) {
@@ -94,7 +93,7 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
     }
   }
 
-  private static Row slow(SlowTable.Row row, String statistic, Figure latency, Figure baseline) {
+  private static Row slow(SlowRow row, String statistic, Figure latency, Figure baseline) {
     Figure overhead =
         row.evictions() > 0 || row.leaderChanges() > 0
             ? Figure.missing("ms", "the leader or in-sync set changed; the baseline's never does")

@@ -75,6 +75,13 @@ public record RunData(
     return type.cast(cache.computeIfAbsent(type, key -> derivation.apply(plan, findings)));
   }
 
+  /** Like {@link #derived}, for the rows of a table. */
+  public <T> List<T> rows(Class<T> type, BiFunction<Plan, Findings, List<T>> derivation) {
+    List<?> rows =
+        (List<?>) cache.computeIfAbsent(type.arrayType(), key -> derivation.apply(plan, findings));
+    return rows.stream().map(type::cast).toList();
+  }
+
   /** The decision table. */
   public DecisionTable table() {
     return derived(DecisionTable.class, DecisionTables::of);

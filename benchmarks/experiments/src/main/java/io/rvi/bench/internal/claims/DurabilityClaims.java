@@ -1,13 +1,13 @@
 package io.rvi.bench.internal.claims;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.DurabilityEvent;
-import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
-import io.rvi.bench.internal.experiments.durability.DurabilityTables;
+import io.rvi.bench.internal.experiments.durability.DurabilityRow;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -18,37 +18,33 @@ final class DurabilityClaims {
   private static final List<String> DATA =
       List.of("derived/durability.csv", "derived/durability-trials.csv");
 
-  private static final String NO_FSYNC = "none";
-
-  private final Plan plan;
-  private final List<DurabilityTable.Row> rows;
+  private final List<DurabilityRow> rows;
 
   DurabilityClaims(Plan plan, Findings findings) {
-    this.plan = plan;
-    this.rows = DurabilityTables.of(plan, findings).rows();
+
+    this.rows = DurabilityRow.of(plan, findings);
   }
 
   List<Claim> judge() {
     return List.of(unclean(), lastStanding(), majorityWithoutFsync(), oneOfTheSet(), all());
   }
 
-  private boolean isInSync(DurabilityTable.Row row) {
-    return Replication.of(DurabilityTables.cell(plan, row)) == Replication.IN_SYNC_SET;
+  private static boolean isInSync(DurabilityRow row) {
+    return Replication.of(row.planned()) == Replication.IN_SYNC_SET;
   }
 
-  private List<DurabilityTable.Row> rows(
-      Predicate<DurabilityTable.Row> which, DurabilityEvent... events) {
+  private List<DurabilityRow> rows(Predicate<DurabilityRow> which, DurabilityEvent... events) {
     return rows.stream()
         .filter(row -> row.trials() > 0 && List.of(events).contains(row.event()))
         .filter(which)
         .toList();
   }
 
-  private static boolean isUnflushed(DurabilityTable.Row row) {
-    return row.flush().equals(NO_FSYNC);
+  private static boolean isUnflushed(DurabilityRow row) {
+    return row.planned().flush() == Flush.NONE;
   }
 
-  private static String words(List<DurabilityTable.Row> seen) {
+  private static String words(List<DurabilityRow> seen) {
     return seen.stream()
         .map(
             row ->
@@ -75,7 +71,7 @@ final class DurabilityClaims {
       String id,
       String claim,
       String expected,
-      List<DurabilityTable.Row> seen,
+      List<DurabilityRow> seen,
       Status status,
       String more) {
     return new Claim(
@@ -84,11 +80,11 @@ final class DurabilityClaims {
         status,
         expected,
         words(seen) + (more.isEmpty() ? "" : "; " + more),
-        seen.stream().mapToInt(DurabilityTable.Row::trials).sum(),
+        seen.stream().mapToInt(DurabilityRow::trials).sum(),
         DATA);
   }
 
-  private static boolean none(List<DurabilityTable.Row> seen) {
+  private static boolean none(List<DurabilityRow> seen) {
     return seen.stream().allMatch(row -> row.lost() == 0 && row.countedLost() == 0);
   }
 
@@ -96,18 +92,18 @@ final class DurabilityClaims {
    * Whether the row shows lost records. A loss counts only if the history checker, an independent
    * comparison of payloads and any truncations that the nodes reported agree on its size.
    */
-  private static boolean isLost(DurabilityTable.Row row) {
+  private static boolean isLost(DurabilityRow row) {
     return row.lost() > 0 && row.countsAgree();
   }
 
-  private static boolean countsAgree(List<DurabilityTable.Row> seen) {
-    return seen.stream().allMatch(DurabilityTable.Row::countsAgree);
+  private static boolean countsAgree(List<DurabilityRow> seen) {
+    return seen.stream().allMatch(DurabilityRow::countsAgree);
   }
 
   private Claim unclean() {
     String id = "C08";
     String claim = "unclean election trades durability for availability";
-    List<DurabilityTable.Row> seen = rows(this::isInSync, DurabilityEvent.UNCLEAN_ELECTION);
+    List<DurabilityRow> seen = rows(DurabilityClaims::isInSync, DurabilityEvent.UNCLEAN_ELECTION);
     if (seen.isEmpty()) {
       return Verdicts.notRun(id, claim, "no trial of an unclean election");
     }
@@ -145,16 +141,15 @@ final class DurabilityClaims {
    * a loss in every trial, so trials without a loss do not refute the claim.
    */
   private static Claim losesWithoutFsync(
-      String id, String claim, String expected, List<DurabilityTable.Row> seen) {
-    List<DurabilityTable.Row> without =
-        seen.stream().filter(DurabilityClaims::isUnflushed).toList();
-    List<DurabilityTable.Row> with = seen.stream().filter(row -> !isUnflushed(row)).toList();
+      String id, String claim, String expected, List<DurabilityRow> seen) {
+    List<DurabilityRow> without = seen.stream().filter(DurabilityClaims::isUnflushed).toList();
+    List<DurabilityRow> with = seen.stream().filter(row -> !isUnflushed(row)).toList();
     if (without.isEmpty() || with.isEmpty()) {
       return Verdicts.notRun(id, claim, "not tried both with and without an fsync");
     }
     boolean isLostWith = with.stream().anyMatch(DurabilityClaims::isLost);
     boolean isLostWithout = without.stream().allMatch(DurabilityClaims::isLost);
-    int trials = with.stream().mapToInt(DurabilityTable.Row::trials).sum();
+    int trials = with.stream().mapToInt(DurabilityRow::trials).sum();
     return claim(
         id,
         claim,
@@ -176,7 +171,7 @@ final class DurabilityClaims {
         "C09",
         "the last replica standing can lose committed data without an fsync",
         "records lost in class none, none with an fsync",
-        rows(this::isInSync, DurabilityEvent.LAST_STANDING));
+        rows(DurabilityClaims::isInSync, DurabilityEvent.LAST_STANDING));
   }
 
   private Claim majorityWithoutFsync() {
@@ -195,12 +190,12 @@ final class DurabilityClaims {
   private Claim oneOfTheSet() {
     String id = "C11";
     String claim = "without fsync, an ISR of two or more survives one power loss";
-    List<DurabilityTable.Row> seen =
+    List<DurabilityRow> seen =
         rows(
             row -> isInSync(row) && isUnflushed(row),
             DurabilityEvent.FOLLOWER,
             DurabilityEvent.LEADER);
-    if (seen.stream().map(DurabilityTable.Row::event).distinct().count() < 2) {
+    if (seen.stream().map(DurabilityRow::event).distinct().count() < 2) {
       return Verdicts.notRun(
           id, claim, "power loss of one follower and of the leader not both tried");
     }
@@ -218,11 +213,15 @@ final class DurabilityClaims {
   }
 
   private Claim all() {
-    List<DurabilityTable.Row> seen = rows(row -> true, DurabilityEvent.ALL);
+    List<DurabilityRow> seen = rows(row -> true, DurabilityEvent.ALL);
     String id = "C12";
     String claim = "both protocols can lose unflushed records when all nodes lose power";
     long protocols =
-        seen.stream().filter(DurabilityClaims::isUnflushed).map(this::isInSync).distinct().count();
+        seen.stream()
+            .filter(DurabilityClaims::isUnflushed)
+            .map(DurabilityClaims::isInSync)
+            .distinct()
+            .count();
     return protocols < 2
         ? Verdicts.notRun(id, claim, "not tried without an fsync on both protocols")
         : losesWithoutFsync(

@@ -8,11 +8,10 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutagePlan;
-import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.documents.ParityRow;
-import io.rvi.bench.internal.experiments.outage.OutageTables;
+import io.rvi.bench.internal.experiments.outage.OutageRow;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.TrialMeans;
 import io.rvi.bench.internal.stored.plan.Rules;
@@ -50,7 +49,7 @@ public final class OutageClaims {
 
   private final Plan plan;
   private final Findings findings;
-  private final OutageTable table;
+  private final List<OutageRow> rows;
   private final boolean detectsUnequally;
 
   /** Reads the outage trials of a run. */
@@ -59,7 +58,7 @@ public final class OutageClaims {
     this.findings = run.findings();
     this.detectsUnequally =
         ParityRow.isAllowedToDiffer(run, CommonSettings.FAILURE_DETECTION.key());
-    this.table = run.derived(OutageTable.class, OutageTables::of);
+    this.rows = run.rows(OutageRow.class, OutageRow::of);
   }
 
   /** Returns the verdicts on the outage claims. */
@@ -107,10 +106,11 @@ public final class OutageClaims {
    * Returns a protocol's row for this event with three replicas, or null if no such row has enough
    * trials.
    */
-  private OutageTable.@Nullable Row row(boolean inSync, OutageEvent event) {
+  private @Nullable OutageRow row(boolean inSync, OutageEvent event) {
     return cells(cell -> cell.replicas() == REPLICAS && isInSync(cell) == inSync).stream()
-        .map(cell -> table.row(cell.name(), event))
-        .filter(Objects::nonNull)
+        .flatMap(
+            cell ->
+                rows.stream().filter(row -> row.cell().equals(cell.name()) && row.event() == event))
         .filter(row -> row.trials() >= TRIALS_MIN && row.outage().value() != null)
         .findFirst()
         .orElse(null);
@@ -131,12 +131,12 @@ public final class OutageClaims {
       String claim,
       OutageEvent event,
       String expected,
-      Function<OutageTable.Row, Status> judge) {
+      Function<OutageRow, Status> judge) {
     List<String> seen = new ArrayList<>();
     Status status = Status.CONFIRMED;
     int trials = 0;
     for (boolean inSync : new boolean[] {true, false}) {
-      OutageTable.Row row = row(inSync, event);
+      OutageRow row = row(inSync, event);
       if (row == null) {
         return Verdicts.notRun(
             id, claim, "fewer than " + TRIALS_MIN + " of " + event.label() + " for each backend");
@@ -156,7 +156,7 @@ public final class OutageClaims {
     return Verdicts.within(low, figure.atLeast() ? Double.POSITIVE_INFINITY : high, min, max);
   }
 
-  private static String words(OutageTable.Row row) {
+  private static String words(OutageRow row) {
     return String.format(
         Locale.ROOT,
         "%s %s: median %s, %s of detection, longest %s, %d of %d above 3 detections",
@@ -246,9 +246,9 @@ public final class OutageClaims {
   private Claim followerCrash() {
     String id = "C35";
     String claim = "a follower crash stalls ISR but not a majority";
-    OutageTable.Row set = row(true, OutageEvent.FOLLOWER_KILL);
-    OutageTable.Row majority = row(false, OutageEvent.FOLLOWER_KILL);
-    OutageTable.Row control = row(false, OutageEvent.NONE);
+    OutageRow set = row(true, OutageEvent.FOLLOWER_KILL);
+    OutageRow majority = row(false, OutageEvent.FOLLOWER_KILL);
+    OutageRow control = row(false, OutageEvent.NONE);
     if (set == null || majority == null) {
       return Verdicts.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
     }
@@ -277,7 +277,7 @@ public final class OutageClaims {
     double twice =
         2
             * Stream.of(majority, Objects.requireNonNullElse(row(true, OutageEvent.NONE), control))
-                .map(OutageTable.Row::outage)
+                .map(OutageRow::outage)
                 .mapToDouble(
                     gap -> Objects.requireNonNull(gap.high() == null ? gap.value() : gap.high()))
                 .max()

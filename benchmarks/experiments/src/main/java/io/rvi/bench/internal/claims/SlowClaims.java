@@ -10,10 +10,9 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
-import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.LoadFigures;
-import io.rvi.bench.internal.figures.SlowTables;
+import io.rvi.bench.internal.figures.SlowRow;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.spi.SettingType;
@@ -86,13 +85,13 @@ final class SlowClaims {
 
   private final Plan plan;
   private final @Nullable SlowPlan slow;
-  private final List<SlowTable.Row> rows;
+  private final List<SlowRow> rows;
   private final List<SlowFinding> findings;
 
   SlowClaims(Plan plan, Findings findings) {
     this.plan = plan;
     this.slow = plan.slow();
-    this.rows = SlowTables.of(plan, findings).rows();
+    this.rows = SlowRow.of(plan, findings);
     this.findings = findings.slow();
   }
 
@@ -104,7 +103,7 @@ final class SlowClaims {
    * Returns the rows that have a link delay and match the predicate, for the cells of one protocol
    * and replica count.
    */
-  private List<SlowTable.Row> delays(boolean inSync, int replicas, Predicate<SlowTable.Row> which) {
+  private List<SlowRow> delays(boolean inSync, int replicas, Predicate<SlowRow> which) {
     List<String> names =
         slow == null
             ? List.of()
@@ -126,7 +125,7 @@ final class SlowClaims {
   private record Bounds(double low, double high) {}
 
   /** Accepts rows with this many slow followers and a delay that stands out from the noise. */
-  private static Predicate<SlowTable.Row> slowFollowers(int followers) {
+  private static Predicate<SlowRow> slowFollowers(int followers) {
     return row -> {
       Double beforeMs = row.p50Before().value();
       return row.level().followers() == followers
@@ -139,7 +138,7 @@ final class SlowClaims {
    * Returns the increase in median latency in each repetition, as a multiple of the added
    * round-trip time.
    */
-  private double[] added(SlowTable.Row row) {
+  private double[] added(SlowRow row) {
     return findings.stream()
         .filter(found -> found.cell().equals(row.cell()))
         .flatMap(found -> found.levels().stream())
@@ -181,11 +180,11 @@ final class SlowClaims {
   }
 
   /** Judges each delay separately, because a long delay would dominate a combined figure. */
-  private Status judge(List<SlowTable.Row> rows, Bounds bounds) {
+  private Status judge(List<SlowRow> rows, Bounds bounds) {
     return Verdicts.ofAll(rows.stream().map(row -> judge(row, bounds)).toList());
   }
 
-  private Status judge(SlowTable.Row row, Bounds bounds) {
+  private Status judge(SlowRow row, Bounds bounds) {
     if (!row.p50Before().marks().isEmpty() || !row.p50Settled().marks().isEmpty()) {
       return Status.INCONCLUSIVE;
     }
@@ -199,15 +198,15 @@ final class SlowClaims {
     return Verdicts.within(low, high, bounds.low(), bounds.high());
   }
 
-  private static int trials(List<SlowTable.Row> rows) {
-    return rows.stream().mapToInt(SlowTable.Row::trials).sum();
+  private static int trials(List<SlowRow> rows) {
+    return rows.stream().mapToInt(SlowRow::trials).sum();
   }
 
-  private String words(List<SlowTable.Row> rows) {
+  private String words(List<SlowRow> rows) {
     return rows.stream().map(this::words).collect(Collectors.joining("; "));
   }
 
-  private String words(SlowTable.Row row) {
+  private String words(SlowRow row) {
     Figure added = median(added(row));
     return String.format(
         Locale.ROOT,
@@ -233,8 +232,8 @@ final class SlowClaims {
         "with three replicas, a slow in-sync follower adds its delay to ISR's median"
             + " but not to a majority's";
     // The leader stops waiting for an evicted follower, so rows with evictions are left out.
-    List<SlowTable.Row> set = delays(true, 3, slowFollowers(1).and(row -> row.evictions() == 0));
-    List<SlowTable.Row> majority = delays(false, 3, slowFollowers(1));
+    List<SlowRow> set = delays(true, 3, slowFollowers(1).and(row -> row.evictions() == 0));
+    List<SlowRow> majority = delays(false, 3, slowFollowers(1));
     if (set.size() < DELAYS_MIN || majority.size() < DELAYS_MIN) {
       return Verdicts.notRun(
           id,
@@ -280,16 +279,16 @@ final class SlowClaims {
     String claim = "a slow follower that stays within the lag limit is never evicted";
     // The leader may need two round trips to see that a follower has caught up, so both must fit
     // within the lag limit.
-    List<SlowTable.Row> within = delays(true, 3, row -> 2 * row.addedRoundTripMs() <= lagLimitMs());
+    List<SlowRow> within = delays(true, 3, row -> 2 * row.addedRoundTripMs() <= lagLimitMs());
     if (within.isEmpty()) {
       return Verdicts.notRun(id, claim, "no delay within the lag limit");
     }
     double seconds =
         within.stream()
             .filter(row -> row.addedRoundTripMs() >= NEAR_HALF * lagLimitMs())
-            .mapToDouble(SlowTable.Row::watchedS)
+            .mapToDouble(SlowRow::watchedS)
             .sum();
-    int evictions = within.stream().mapToInt(SlowTable.Row::evictions).sum();
+    int evictions = within.stream().mapToInt(SlowRow::evictions).sum();
     return new Claim(
         id,
         claim,
@@ -316,10 +315,10 @@ final class SlowClaims {
     String claim =
         "with five replicas, a majority hides two slow followers but not three; ISR"
             + " hides none";
-    List<SlowTable.Row> set = delays(true, 5, slowFollowers(1).and(row -> row.evictions() == 0));
-    List<SlowTable.Row> one = delays(false, 5, slowFollowers(1));
-    List<SlowTable.Row> two = delays(false, 5, slowFollowers(2));
-    List<SlowTable.Row> three = delays(false, 5, slowFollowers(3));
+    List<SlowRow> set = delays(true, 5, slowFollowers(1).and(row -> row.evictions() == 0));
+    List<SlowRow> one = delays(false, 5, slowFollowers(1));
+    List<SlowRow> two = delays(false, 5, slowFollowers(2));
+    List<SlowRow> three = delays(false, 5, slowFollowers(3));
     if (Stream.of(set, one, two, three).anyMatch(List::isEmpty)) {
       return Verdicts.notRun(
           id,
@@ -327,7 +326,7 @@ final class SlowClaims {
           "one, two and three slow followers of five not all tried with a round trip of five"
               + " medians or more");
     }
-    List<SlowTable.Row> all = Stream.of(set, one, two, three).flatMap(List::stream).toList();
+    List<SlowRow> all = Stream.of(set, one, two, three).flatMap(List::stream).toList();
     Claim bySize =
         new Claim(
             id,

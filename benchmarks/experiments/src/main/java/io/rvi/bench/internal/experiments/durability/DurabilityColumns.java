@@ -6,7 +6,6 @@ import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityFinding.Trial;
 import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
-import io.rvi.bench.experiment.DurabilityTable.Row;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.documents.Column;
 import io.rvi.bench.internal.documents.Columns;
@@ -33,24 +32,24 @@ final class DurabilityColumns {
   private DurabilityColumns() {}
 
   /** The columns of the table with one row per cell and event. */
-  static Columns<Row> events(RunData run) {
-    Columns<Row> c =
+  static Columns<DurabilityRow> events(RunData run) {
+    Columns<DurabilityRow> c =
         new Columns<>(row -> "durability/" + row.cell() + "/" + row.event().label() + ".");
     c.about(row -> scenario(run, row));
-    c.show("cell", Row::cell).csv("cell");
+    c.show("cell", DurabilityRow::cell).csv("cell");
     c.show("event", row -> row.event().label()).csv("event");
-    c.show("promised", Row::promise).csv("promise").text(DurabilityColumns::promise);
-    c.show("trials", Row::trials)
+    c.show("promised", DurabilityRow::promise).csv("promise").text(DurabilityColumns::promise);
+    c.show("trials", DurabilityRow::trials)
         .csv("trials")
         .cite("trials", "trials")
         .means("Trials of this event that were carried through.")
         .text(row -> Figures.trials(row.trials(), row.voids()));
-    c.csv("voids", Row::voids);
-    c.show("acked", Row::acked)
+    c.csv("voids", DurabilityRow::voids);
+    c.show("acked", DurabilityRow::acked)
         .csv("acked")
         .cite("acked", "records")
         .means("Records acknowledged before the fault.");
-    c.show("lost", Row::lost)
+    c.show("lost", DurabilityRow::lost)
         .csv("lost")
         .cite("lost", "records")
         .outOf("acked")
@@ -58,17 +57,17 @@ final class DurabilityColumns {
 
     seconds(c, run, "mean", DoubleSummaryStatistics::getAverage).wide();
     seconds(c, run, "max", DoubleSummaryStatistics::getMax);
-    c.csv("lost_most", Row::lostMost);
-    c.csv("losing_trials", Row::losing)
+    c.csv("lost_most", row -> row.known(trial -> trial.audit().lost()).reduce(0L, Math::max));
+    c.csv("losing_trials", DurabilityRow::losing)
         .cite("losing", "trials")
         .outOf("trials")
         .means("Trials that lost an acknowledged record.");
-    c.show("by payload", Row::countedLost)
+    c.show("by payload", DurabilityRow::countedLost)
         .csv("counted_lost")
         .cite("lost.by-payload", "records")
         .outOf("acked")
         .means("Acknowledged records lost, counted independently by their payloads.");
-    c.show("by nodes", Row::nodesCountLost)
+    c.show("by nodes", DurabilityRow::nodesCountLost)
         .csv("nodes_count_lost")
         .cite("lost.by-nodes", "records")
         .means("Committed records that replicas reported truncating.")
@@ -78,40 +77,40 @@ final class DurabilityColumns {
                     ? "-"
                     : row.nodesCountLost() + " to " + row.nodesCountCut())
         .wide();
-    c.csv("nodes_count_cut", Row::nodesCountCut);
+    c.csv("nodes_count_cut", DurabilityRow::nodesCountCut);
     addRecovery(c);
     if (Rules.of(run.plan()).observesRecovery()) {
-      addErasure(c, run);
+      addErasure(c);
       addResumption(c, run);
     }
-    c.show("verdict", Row::broken).csv("broken_trials").text(DurabilityColumns::verdict);
-    c.csv("losing_share_max95", Row::losingShareMax95);
+    c.show("verdict", DurabilityRow::broken).csv("broken_trials").text(DurabilityColumns::verdict);
+    c.csv("losing_share_max95", DurabilityRow::losingShareMax95);
     return c;
   }
 
   /** Adds the columns that show whether the log could be read and written again after the fault. */
-  private static void addRecovery(Columns<Row> c) {
-    c.show("unavailable", Row::unavailable)
+  private static void addRecovery(Columns<DurabilityRow> c) {
+    c.show("unavailable", DurabilityRow::unavailable)
         .csv("unavailable")
         .cite("unavailable", "records")
         .outOf("acked")
         .means("Acknowledged records that were on a disk but not served.");
-    c.show("served", Row::served)
+    c.show("served", DurabilityRow::served)
         .csv("served")
         .cite("served", "trials")
         .outOf("trials")
         .means("Trials in which the whole log was readable afterwards.")
         .text(row -> row.served() + " of " + row.trials());
-    c.show("appends again", Row::resumed)
+    c.show("appends again", DurabilityRow::resumed)
         .csv("resumed")
         .cite("resumed", "trials")
         .outOf("trials")
         .means("Trials in which appends were acknowledged again.")
         .text(row -> row.resumed() + " of " + row.trials())
         .wide();
-    c.csv("served_without_rest", Row::servedWithoutRest);
-    c.csv("tried_without_rest", Row::triedWithoutRest);
-    c.show("ms until then", Row::outageMs)
+    c.csv("served_without_rest", DurabilityRow::servedWithoutRest);
+    c.csv("tried_without_rest", DurabilityRow::triedWithoutRest);
+    c.show("ms until then", DurabilityRow::outageMs)
         .csv("outage_p50_ms")
         .cite("outage.p50", "ms")
         .means(
@@ -122,25 +121,21 @@ final class DurabilityColumns {
   }
 
   /** Adds the columns that show that a power loss took effect on the victims' disks. */
-  private static void addErasure(Columns<Row> c, RunData run) {
-    c.show("erased", row -> overErased(run, row, LongStream::sum))
+  private static void addErasure(Columns<DurabilityRow> c) {
+    c.show("erased", row -> overErased(row, LongStream::sum))
         .csv("erased")
         .cite("erased", "records")
         .outOf("acked")
         .means(
             "Acknowledged records that the power loss erased from its victims' disks, at least.");
-    c.csv("erasing_trials", row -> overErased(run, row, all -> all.filter(n -> n > 0).count()))
+    c.csv("erasing_trials", row -> overErased(row, all -> all.filter(n -> n > 0).count()))
         .cite("erasing", "trials")
         .outOf("trials")
         .means("Trials in which the power loss erased acknowledged records from a victim's disk.");
   }
 
-  private static @Nullable Long overErased(RunData run, Row row, ToLongFunction<LongStream> total) {
-    long[] erased =
-        trials(run, row)
-            .flatMap(trial -> Stream.ofNullable(erased(trial)))
-            .mapToLong(Long::longValue)
-            .toArray();
+  private static @Nullable Long overErased(DurabilityRow row, ToLongFunction<LongStream> total) {
+    long[] erased = row.known(DurabilityColumns::erased).mapToLong(Long::longValue).toArray();
     return erased.length == 0 ? null : (Long) total.applyAsLong(LongStream.of(erased));
   }
 
@@ -160,7 +155,7 @@ final class DurabilityColumns {
   }
 
   /** Adds the columns that show which restart let writes resume, and how soon. */
-  private static void addResumption(Columns<Row> c, RunData run) {
+  private static void addResumption(Columns<DurabilityRow> c, RunData run) {
     c.show("without intact", row -> ifTried(row, row.servedWithoutRest()))
         .cite("resumed.without-intact", "trials")
         .outOf("trials")
@@ -179,36 +174,29 @@ final class DurabilityColumns {
         .wide();
   }
 
-  private static @Nullable Integer ifTried(Row row, int trials) {
+  private static @Nullable Integer ifTried(DurabilityRow row, int trials) {
     return row.triedWithoutRest() == 0 ? null : (Integer) trials;
   }
 
-  private static @Nullable Figure afterRestart(RunData run, Row row) {
-    List<Long> times =
-        trials(run, row).flatMap(trial -> Stream.ofNullable(trial.resumedMs())).toList();
+  private static @Nullable Figure afterRestart(RunData run, DurabilityRow row) {
+    List<Long> times = row.known(Trial::resumedMs).toList();
     return times.isEmpty()
         ? null
         : new LoadFigures(run.plan()).median(times, Long::doubleValue, "ms");
   }
 
   /** Describes a row's event in words. */
-  static String scenario(RunData run, Row row) {
-    Cell cell = DurabilityTables.cell(run.plan(), row);
+  static String scenario(RunData run, DurabilityRow row) {
+    Cell cell = row.planned();
     return Scenarios.describe(row.event(), cell.replicas(), cell.minInSync(), Rules.of(run.plan()));
-  }
-
-  private static Stream<Trial> trials(RunData run, Row row) {
-    return run.findings().durability().stream()
-        .filter(found -> found.cell().equals(row.cell()) && found.event() == row.event())
-        .flatMap(found -> Stream.ofNullable(found.trial()));
   }
 
   /**
    * Adds a column for the seconds of lost writes, summarized over a row's trials by the given
    * statistic.
    */
-  private static Column<Row> seconds(
-      Columns<Row> c,
+  private static Column<DurabilityRow> seconds(
+      Columns<DurabilityRow> c,
       RunData run,
       String name,
       ToDoubleFunction<DoubleSummaryStatistics> statistic) {
@@ -222,12 +210,9 @@ final class DurabilityColumns {
   }
 
   private static @Nullable Figure seconds(
-      RunData run, Row row, ToDoubleFunction<DoubleSummaryStatistics> statistic) {
+      RunData run, DurabilityRow row, ToDoubleFunction<DoubleSummaryStatistics> statistic) {
     DoubleSummaryStatistics lost =
-        trials(run, row)
-            .flatMap(trial -> Stream.ofNullable(trial.lostSeconds()))
-            .mapToDouble(Double::doubleValue)
-            .summaryStatistics();
+        row.known(Trial::lostSeconds).mapToDouble(Double::doubleValue).summaryStatistics();
     WriteBack writeBack = Objects.requireNonNull(run.plan().durability()).writeBack();
     String remark =
         writeBack != null && row.promise() == Promise.MAY_BE_LOST
@@ -238,7 +223,7 @@ final class DurabilityColumns {
         : Figure.of(statistic.applyAsDouble(lost), "s", (int) lost.getCount()).withRemark(remark);
   }
 
-  private static String promise(Row row) {
+  private static String promise(DurabilityRow row) {
     return switch (row.promise()) {
       case KEPT -> "none lost";
       case MAY_BE_LOST -> "may lose";
@@ -286,7 +271,7 @@ final class DurabilityColumns {
     return row -> row.trial() == null ? null : field.of(row.trial());
   }
 
-  private static String verdict(Row row) {
+  private static String verdict(DurabilityRow row) {
     if (row.broken() > 0) {
       return "PROMISE BROKEN";
     }

@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
-import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.documents.Analysis;
@@ -74,7 +73,7 @@ public abstract class DurabilityReporter implements Analysis {
           .part(found.event().label())
           .addIf(found.failure() != null, Severity.DEGRADED, "void trial", found.failure());
     }
-    for (DurabilityTable.Row row : DurabilityTables.of(run.plan(), run.findings()).rows()) {
+    for (DurabilityRow row : rows(run)) {
       String event = row.event().label();
       CellVerdict cell = verdict.cell(name(), row.cell(), row.cell() + ": " + event).part(event);
       cell.addIf(
@@ -93,8 +92,8 @@ public abstract class DurabilityReporter implements Analysis {
     }
   }
 
-  private static List<DurabilityTable.Row> rows(RunData run) {
-    return run.derived(DurabilityTable.class, DurabilityTables::of).rows();
+  private static List<DurabilityRow> rows(RunData run) {
+    return DurabilityRow.of(run.plan(), run.findings());
   }
 
   @Override
@@ -104,7 +103,7 @@ public abstract class DurabilityReporter implements Analysis {
             rows(run).stream().filter(row -> row.trials() > 0).toList(), row -> how(run, row));
   }
 
-  private static Measurement how(RunData run, DurabilityTable.Row row) {
+  private static Measurement how(RunData run, DurabilityRow row) {
     Measurement how =
         Measurement.ofTrials("durability", row.cell(), row.trials())
             .part(row.event().label())
@@ -132,7 +131,7 @@ public abstract class DurabilityReporter implements Analysis {
       notes.addAll(Figures.note(one.directory(), one.fork(), "void", one.failure()));
     }
     notes.addAll(LEGEND);
-    List<DurabilityTable.Row> rows = rows(run);
+    List<DurabilityRow> rows = rows(run);
     DurabilityPlan plan = run.plan().durability();
     rows.stream()
         .filter(row -> Scenarios.mixesFailures(row.event()))

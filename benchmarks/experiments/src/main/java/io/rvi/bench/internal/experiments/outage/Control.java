@@ -2,7 +2,6 @@ package io.rvi.bench.internal.experiments.outage;
 
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
-import io.rvi.bench.experiment.OutageTable;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,7 +26,7 @@ record Control(List<OutageFinding> clusters) {
   private static final double NS_PER_MS = 1e6;
 
   /** Whether a row's gaps are within the margins of the gaps in the same cell's control trials. */
-  boolean explains(OutageTable.Row row) {
+  boolean explains(OutageRow row) {
     double[] controlMs =
         clusters.stream()
             .filter(cluster -> cluster.cell().equals(row.cell()))

@@ -8,7 +8,6 @@ import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutageFinding.Gap;
 import io.rvi.bench.experiment.OutageFinding.Setup;
 import io.rvi.bench.experiment.OutageFinding.Trial;
-import io.rvi.bench.experiment.OutageTable.Row;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.TrialRow;
@@ -28,20 +27,20 @@ public final class OutageColumns {
    * Returns the columns of a table with one row per cell and event type. The events are compared
    * with the given control trials.
    */
-  static Columns<Row> events(Control control) {
-    Columns<Row> c = new Columns<>(OutageColumns::prefix);
+  static Columns<OutageRow> events(Control control) {
+    Columns<OutageRow> c = new Columns<>(OutageColumns::prefix);
     c.about(row -> Scenarios.describe(row.event()));
-    c.show("cell", Row::cell).csv("cell");
+    c.show("cell", OutageRow::cell).csv("cell");
     c.show("event", row -> row.event().label()).csv("event");
-    c.csv("detection_ms", Row::detectionMs);
-    c.show("trials", Row::trials)
+    c.csv("detection_ms", OutageRow::detectionMs);
+    c.show("trials", OutageRow::trials)
         .csv("trials")
         .cite("trials", "trials")
         .means("Trials of this event that count.")
         .text(row -> Figures.trials(row.trials(), row.voids()));
-    c.csv("voids", Row::voids);
-    c.csv("resumed", Row::resumed);
-    c.show("median (interval)", Row::outage)
+    c.csv("voids", OutageRow::voids);
+    c.csv("resumed", OutageRow::resumed);
+    c.show("median (interval)", OutageRow::outage)
         .csv("p50_ms")
         .cite("p50")
         .means("Median of the longest gap in writes.")
@@ -50,28 +49,28 @@ public final class OutageColumns {
     c.csv("p50_low", row -> row.outage().low());
     c.csv("p50_high", row -> row.outage().high());
     c.csv("at_least", row -> row.outage().atLeast());
-    c.show("longest", Row::longest)
+    c.show("longest", OutageRow::longest)
         .csv("max_ms")
         .cite("max")
         .means("The longest gap in writes of any trial.");
-    c.show("median/detection", Row::detections)
+    c.show("median/detection", OutageRow::detections)
         .csv("p50_detections")
         .cite("p50.detections")
         .means("Median outage as a multiple of the failure detection time.");
-    c.show("> 3 detections", Row::longOnes)
+    c.show("> 3 detections", OutageRow::longOnes)
         .csv("above_3_detections")
         .cite("above-3-detections", "trials")
         .outOf("trials")
         .means("Trials whose outage exceeded three failure detection times.");
-    c.show("recovered", Row::back)
+    c.show("recovered", OutageRow::back)
         .csv("back_p50_ms")
         .cite("back.p50")
         .means("Median time from the event until latency was back to normal.")
         .text(row -> orDash(row.back()))
         .wide();
-    addPhase(c, "epoch", "the event", Row::toEpoch);
-    addPhase(c, "leader", "the new epoch", Row::toLeader);
-    addPhase(c, "ack", "the new leader", Row::toAck);
+    addPhase(c, "epoch", "the event", OutageRow::toEpoch);
+    addPhase(c, "leader", "the new epoch", OutageRow::toLeader);
+    addPhase(c, "ack", "the new leader", OutageRow::toAck);
     return c;
   }
 
@@ -111,7 +110,7 @@ public final class OutageColumns {
    * Adds a column for one phase of a failover. Only events that remove the leader have such phases.
    */
   private static void addPhase(
-      Columns<Row> c, String name, String start, Function<Row, Figure> time) {
+      Columns<OutageRow> c, String name, String start, Function<OutageRow, Figure> time) {
     c.show("to " + name, time::apply)
         .csv("to_" + name + "_p50_ms")
         .citeAs(
@@ -122,7 +121,7 @@ public final class OutageColumns {
         .wide();
   }
 
-  private static String prefix(Row row) {
+  private static String prefix(OutageRow row) {
     return prefix(row.cell(), row.event());
   }
 

@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutagePlan;
-import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
@@ -106,7 +105,7 @@ public abstract class OutageReporter implements Analysis {
       String where = "outages of " + found.cell() + ", cluster " + (found.fork() + 1);
       verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());
     }
-    for (OutageTable.Row row : OutageTables.of(run.plan(), run.findings()).rows()) {
+    for (OutageRow row : rows(run)) {
       String event = row.event().label();
       CellVerdict cell =
           verdict.cell(name(), row.cell(), "outages of " + row.cell() + ": " + event).part(event);
@@ -123,11 +122,11 @@ public abstract class OutageReporter implements Analysis {
     return run.derived(Overheads.class, Overheads::of).rows();
   }
 
-  private static List<OutageTable.Row> rows(RunData run) {
-    return run.derived(OutageTable.class, OutageTables::of).rows();
+  private static List<OutageRow> rows(RunData run) {
+    return run.rows(OutageRow.class, OutageRow::of);
   }
 
-  private static Columns<OutageTable.Row> events(RunData run) {
+  private static Columns<OutageRow> events(RunData run) {
     return OutageColumns.events(new Control(run.findings().outages()));
   }
 

@@ -7,7 +7,6 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
-import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.documents.Analysis;
@@ -113,7 +112,7 @@ public abstract class RateReporter implements Analysis {
       cell.addAudits(loads.stream().filter(isOverload.negate()).toList(), "loads");
       cell.addAuditsOfOverloads(loads.stream().filter(isOverload).toList());
     }
-    for (RateTable.Sustained one : RateTables.of(run.plan(), run.findings()).sustained()) {
+    for (RateTable.Sustained one : run.derived(RateTable.class, RateTable::of).sustained()) {
       verdict.cell(name(), one.cell(), "rate, " + one.cell()).addMarks(one.rate().marks());
     }
     SustainedRate.medians(run.plan(), run.findings())
@@ -139,7 +138,7 @@ public abstract class RateReporter implements Analysis {
   }
 
   private static RateTable table(RunData run) {
-    return SustainedRate.limited(run.plan(), run.derived(RateTable.class, RateTables::of));
+    return SustainedRate.limited(run.plan(), run.derived(RateTable.class, RateTable::of));
   }
 
   private static EndToEnd endToEnd(RunData run) {
@@ -232,7 +231,7 @@ public abstract class RateReporter implements Analysis {
     RateTable table =
         Rules.of(run.plan()).limitsClaimsToSamples()
             ? table(run)
-            : run.derived(RateTable.class, RateTables::of);
+            : run.derived(RateTable.class, RateTable::of);
     RatePlan plan = Objects.requireNonNull(run.plan().rate());
     return Map.of(
         DerivedTables.RATES, RateColumns.rates(table).csvText(table.rows()),

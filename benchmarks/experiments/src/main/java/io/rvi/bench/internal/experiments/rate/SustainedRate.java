@@ -7,7 +7,6 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
-import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.experiment.internal.rate.RateClimb;

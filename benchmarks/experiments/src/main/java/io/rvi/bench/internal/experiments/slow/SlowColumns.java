@@ -4,8 +4,8 @@ import static io.rvi.bench.internal.figures.description.Figures.ms;
 
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
-import io.rvi.bench.experiment.SlowTable.Row;
 import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.figures.SlowRow;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.TrialRow;
 import io.rvi.bench.internal.stored.csv.Csv;
@@ -27,7 +27,7 @@ final class SlowColumns {
     };
   }
 
-  static String idPrefix(Row row, String suffix) {
+  static String idPrefix(SlowRow row, String suffix) {
     return "slow/" + row.cell() + "/" + row.level().label() + suffix + ".";
   }
 
@@ -36,44 +36,44 @@ final class SlowColumns {
    *
    * @param suffix the text that is appended to the slowdown's label in figure ids
    */
-  static Columns<Row> levels(String suffix) {
-    Columns<Row> c = new Columns<>(row -> idPrefix(row, suffix));
+  static Columns<SlowRow> levels(String suffix) {
+    Columns<SlowRow> c = new Columns<>(row -> idPrefix(row, suffix));
     c.about(row -> words(row.level()));
-    c.show("cell", Row::cell).csv("cell");
+    c.show("cell", SlowRow::cell).csv("cell");
     c.show("level", row -> row.level().label()).csv("level");
     c.csv("kind", row -> row.level().kind());
     c.csv("millis", row -> row.level().millis());
     c.csv("followers", row -> row.level().followers());
-    c.show("trials", Row::trials)
+    c.show("trials", SlowRow::trials)
         .csv("trials")
         .cite("trials", "trials")
         .means("Trials of this level that count.")
         .text(row -> Figures.trials(row.trials(), row.voids()));
-    c.csv("voids", Row::voids);
-    c.show("round trip +", Row::addedRoundTripMs)
+    c.csv("voids", SlowRow::voids);
+    c.show("round trip +", SlowRow::addedRoundTripMs)
         .csv("added_round_trip_ms")
         .text(row -> row.addedRoundTripMs() > 0 ? row.addedRoundTripMs() + " ms" : "-")
         .wide();
-    c.show("p50 before", Row::p50Before)
+    c.show("p50 before", SlowRow::p50Before)
         .csv("p50_before_ms")
         .cite("p50.before")
         .means("Median append latency before the disturbance.");
-    c.show("p50 during", Row::p50During)
+    c.show("p50 during", SlowRow::p50During)
         .csv("p50_during_ms")
         .cite("p50.during")
         .means("Median append latency during the disturbance.")
         .wide();
-    c.show("p50 settled", Row::p50Settled)
+    c.show("p50 settled", SlowRow::p50Settled)
         .csv("p50_settled_ms")
         .cite("p50.settled")
         .means("Median append latency during the disturbance, after the first detection timeout.");
     c.csv("p50_settled_low", row -> row.p50Settled().low());
     c.csv("p50_settled_high", row -> row.p50Settled().high());
-    c.show("p99 before", Row::p99Before)
+    c.show("p99 before", SlowRow::p99Before)
         .csv("p99_before_ms")
         .cite("p99.before")
         .means("The p99 of append latency before the disturbance.");
-    c.show("p99 during", Row::p99During)
+    c.show("p99 during", SlowRow::p99During)
         .csv("p99_during_ms")
         .cite("p99.during")
         .means("The p99 of append latency during the disturbance.");
@@ -88,35 +88,35 @@ final class SlowColumns {
   /**
    * Adds the columns for a slowdown's effect on acknowledgements, the in-sync set and the leader.
    */
-  private static void addEffects(Columns<Row> c) {
-    c.show("kept", Row::kept)
+  private static void addEffects(Columns<SlowRow> c) {
+    c.show("kept", SlowRow::kept)
         .csv("kept")
         .cite("kept")
         .means("The rate of acknowledgements during the disturbance, relative to before.");
-    c.show("acked", Row::ackedSettled)
+    c.show("acked", SlowRow::ackedSettled)
         .csv("acked_settled_min")
         .cite("acked.settled.min", "")
         .means("The lowest share of appends acknowledged after the first detection timeout.")
         .text(row -> share(row.ackedSettled()))
         .wide();
-    c.show("evictions", Row::evictions)
+    c.show("evictions", SlowRow::evictions)
         .csv("evictions")
         .cite("evictions", "replicas")
         .means("Removals from the in-sync set.");
-    c.show("returns", Row::returns)
+    c.show("returns", SlowRow::returns)
         .csv("returns")
         .cite("returns", "replicas")
         .means("Returns to the in-sync set.")
         .wide();
-    c.show("leader changes", Row::leaderChanges)
+    c.show("leader changes", SlowRow::leaderChanges)
         .csv("leader_changes")
         .cite("leader-changes", "changes")
         .means("Changes of leader over all trials.");
-    c.csv("leader_changes_max", Row::leaderChangesMost)
+    c.csv("leader_changes_max", SlowRow::leaderChangesMost)
         .cite("leader-changes.max", "changes")
         .means("The most changes of leader in one trial.");
-    c.csv("epochs", Row::epochs);
-    c.csv("watched_s", Row::watchedS);
+    c.csv("epochs", SlowRow::epochs);
+    c.csv("watched_s", SlowRow::watchedS);
     c.csv(
         "marks",
         row -> String.join("; ", row.p50During().marks().stream().map(Mark::label).toList()));

@@ -3,11 +3,10 @@ package io.rvi.bench.internal.experiments.slow;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowPlan;
-import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.figures.SlowTables;
+import io.rvi.bench.internal.figures.SlowRow;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
@@ -94,8 +93,8 @@ public abstract class SlowReporter implements Analysis {
     }
   }
 
-  private static List<SlowTable.Row> rows(RunData run) {
-    return run.derived(SlowTable.class, SlowTables::of).rows();
+  private static List<SlowRow> rows(RunData run) {
+    return run.rows(SlowRow.class, SlowRow::of);
   }
 
   /**
@@ -106,17 +105,17 @@ public abstract class SlowReporter implements Analysis {
     return run.stored(NAME, SlowFinding.class);
   }
 
-  private static List<SlowTable.Row> matchedRows(RunData run) {
-    return SlowTables.ofClusters(run.plan(), matched(run)).rows();
+  private static List<SlowRow> matchedRows(RunData run) {
+    return SlowRow.ofClusters(run.plan(), matched(run));
   }
 
-  private static List<SlowTable.Row> counted(List<SlowTable.Row> rows) {
+  private static List<SlowRow> counted(List<SlowRow> rows) {
     return rows.stream().filter(row -> row.trials() > 0).toList();
   }
 
   @Override
   public List<DescribedFigure> figures(RunData run) {
-    List<SlowTable.Row> matched = matchedRows(run);
+    List<SlowRow> matched = matchedRows(run);
     List<DescribedFigure> figures =
         new ArrayList<>(SlowColumns.levels("").described(counted(rows(run)), row -> how(run, row)));
     figures.addAll(
@@ -137,7 +136,7 @@ public abstract class SlowReporter implements Analysis {
     return figures;
   }
 
-  private static Measurement how(RunData run, SlowTable.Row row) {
+  private static Measurement how(RunData run, SlowRow row) {
     return Measurement.ofTrials(NAME, row.cell(), row.trials())
         .part(row.level().label())
         .atLevel(row.level().condition())
@@ -153,7 +152,7 @@ public abstract class SlowReporter implements Analysis {
       files.put(DerivedTables.SLOW, SlowColumns.levels("").csvText(rows(run)));
       files.put(DerivedTables.SLOW_TRIALS, SlowColumns.trialsCsv(run.findings().slow()));
     }
-    List<SlowTable.Row> matched = matchedRows(run);
+    List<SlowRow> matched = matchedRows(run);
     if (!matched.isEmpty()) {
       List<WindowSplit> splits = WindowSplit.of(run.plan(), rows(run), matched);
       files.put("slow-matched.csv", SlowColumns.levels(MATCHED).csvText(matched));
@@ -168,7 +167,7 @@ public abstract class SlowReporter implements Analysis {
       return List.of();
     }
     List<String> notes = problems(run.findings().slow());
-    List<SlowTable.Row> rows = rows(run);
+    List<SlowRow> rows = rows(run);
     notes.addAll(LEGEND);
     String caption = "Append latency and changes of role, by disturbance";
     List<Section> sections = new ArrayList<>();
@@ -177,7 +176,7 @@ public abstract class SlowReporter implements Analysis {
         SlowRatios.of(run)
             .sections("Slow followers in pairs", "Settled median, one backend over the other"));
     if (!matched(run).isEmpty()) {
-      List<SlowTable.Row> matched = matchedRows(run);
+      List<SlowRow> matched = matchedRows(run);
       sections.add(
           SlowColumns.levels(MATCHED)
               .section(

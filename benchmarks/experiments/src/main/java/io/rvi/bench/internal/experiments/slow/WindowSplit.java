@@ -3,8 +3,8 @@ package io.rvi.bench.internal.experiments.slow;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.SlowTable.Row;
 import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.figures.SlowRow;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param cell the cell, with the matched windows among its settings
  */
-record WindowSplit(Cell cell, Row configured, Row matched) {
+record WindowSplit(Cell cell, SlowRow configured, SlowRow matched) {
   static final String PROTOCOL = "added.protocol.theory";
   static final String WINDOWS = "added.windows";
   static final String REST = "added.rest";
@@ -40,9 +40,9 @@ record WindowSplit(Cell cell, Row configured, Row matched) {
   /**
    * Returns a split for each delay that has valid trials with both configured and matched windows.
    */
-  static List<WindowSplit> of(Plan plan, List<Row> configured, List<Row> matched) {
+  static List<WindowSplit> of(Plan plan, List<SlowRow> configured, List<SlowRow> matched) {
     List<WindowSplit> splits = new ArrayList<>();
-    for (Row row : matched) {
+    for (SlowRow row : matched) {
       Cell cell = matchedCell(plan, row);
       configured.stream()
           .filter(one -> one.cell().equals(row.cell()) && one.level().equals(row.level()))
@@ -52,7 +52,7 @@ record WindowSplit(Cell cell, Row configured, Row matched) {
     return splits;
   }
 
-  static Cell matchedCell(Plan plan, Row row) {
+  static Cell matchedCell(Plan plan, SlowRow row) {
     return plan.extras().stream()
         .filter(trial -> trial.experiment().equals(SlowReporter.NAME))
         .map(Plan.Extra::cell)
@@ -132,7 +132,7 @@ record WindowSplit(Cell cell, Row configured, Row matched) {
         .withMarks(matched.p50Settled().marks());
   }
 
-  private static double added(Row row) {
+  private static double added(SlowRow row) {
     return Objects.requireNonNull(row.p50Settled().value())
         - Objects.requireNonNull(row.p50Before().value());
   }

@@ -67,10 +67,10 @@ final class ColocatedColumns {
     c.show("min ISR", row -> row.cell().minInSync()).number();
     c.show("machines", row -> row.cell().replicas()).number();
     c.show("with ZooKeeper", row -> Colocation.servers(row.cell().replicas())).number();
-    c.show("in theory", row -> ToleranceColumns.theory(row.tolerance()))
+    c.show("in theory", row -> ToleranceRow.theory(row.tolerance()))
         .citeAs(
             "writes-resume.theory",
-            row -> row.figure(ToleranceColumns.theory(row.tolerance()), "crashes", 1))
+            row -> row.figure(ToleranceRow.theory(row.tolerance()), "crashes", 1))
         .means(
             "Machines that can fail while writes continue, with ZooKeeper on the replicas' machines, in theory.")
         .theory();

@@ -10,7 +10,6 @@ import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Replication;
-import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.documents.Analysis;
 import io.rvi.bench.internal.documents.Subject;
@@ -70,15 +69,16 @@ public abstract class ToleranceReporter implements Analysis {
 
   @Override
   public void judge(RunData run, RunVerdict verdict) {
-    for (ToleranceTable.Row row : ToleranceTables.of(run.plan(), run.findings()).rows()) {
-      CellVerdict cell = verdict.cell(name(), row.cell(), row.cell());
-      cell.addIf(row.lost() > 0, Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
+    for (ToleranceRow row : ToleranceRow.of(run)) {
+      DecisionTable.Faults faults = row.faults();
+      CellVerdict cell = verdict.cell(name(), row.cell().name(), row.cell().name());
+      cell.addIf(faults.lost() > 0, Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
       cell.addIf(
-          Stream.of(row.writesResume(), row.permanentLoss(), row.permanentLossFull())
+          Stream.of(faults.writesResume(), faults.permanentLoss(), row.permanentLossFull())
               .anyMatch(DecisionTable.Tolerance::contradicted),
           Severity.CONTRADICTED,
           "the failures survived contradict the declared protocol");
-      addUndecided(cell.part(ToleranceFigures.CRASHES), "crashes", row.writesResume());
+      addUndecided(cell.part(ToleranceFigures.CRASHES), "crashes", faults.writesResume());
     }
     for (Colocation.Finding found : Colocation.findings(run)) {
       CellVerdict cell = verdict.cell(name(), found.cell(), found.cell() + ": co-located");
@@ -161,9 +161,9 @@ public abstract class ToleranceReporter implements Analysis {
     if (run.plan().cells().stream().noneMatch(Cell::crashes)) {
       return Map.of();
     }
-    ToleranceTable table = run.derived(ToleranceTable.class, ToleranceTables::of);
+
     return Map.of(
-        DerivedTables.TOLERANCE, ToleranceColumns.cells().text(table.rows()),
+        DerivedTables.TOLERANCE, ToleranceRow.columns().text(ToleranceRow.of(run)),
         DerivedTables.TOLERANCE_TRIALS, ToleranceColumns.trialsCsv(run.findings().cells()));
   }
 

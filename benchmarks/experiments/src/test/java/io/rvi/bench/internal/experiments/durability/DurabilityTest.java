@@ -14,7 +14,6 @@ import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
-import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
@@ -218,7 +217,7 @@ class DurabilityTest {
   void shouldCallALossUnderAnFsyncABrokenPromise() {
     Findings findings = findings(found(cell("raft", Flush.GROUP), DurabilityEvent.ALL, 3, 3));
 
-    DurabilityTable.Row row = DurabilityTables.of(plan(), findings).rows().get(0);
+    DurabilityRow row = DurabilityRow.of(plan(), findings).get(0);
 
     assertThat(row.broken()).isEqualTo(1);
     assertThat(row.losing()).isEqualTo(1);
@@ -232,7 +231,7 @@ class DurabilityTest {
             found(cell("isr", Flush.NONE), DurabilityEvent.ALL, 100, 100),
             found(cell("raft", Flush.NONE), DurabilityEvent.ALL, 0, 0));
 
-    List<DurabilityTable.Row> rows = DurabilityTables.of(plan(), findings).rows();
+    List<DurabilityRow> rows = DurabilityRow.of(plan(), findings);
 
     assertThat(rows).allMatch(row -> row.broken() == 0);
     assertThat(rows.get(1).losingShareMax95()).isNotNull();

@@ -12,9 +12,6 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Plans;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
-import io.rvi.bench.experiment.RateTable;
-import io.rvi.bench.experiment.RateTable.Row;
-import io.rvi.bench.experiment.RateTable.Sustained;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
@@ -22,6 +19,8 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.rate.RateClimb;
 import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.experiments.rate.RateTable.Row;
+import io.rvi.bench.internal.experiments.rate.RateTable.Sustained;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Arrivals;
@@ -80,7 +79,7 @@ final class RateTest {
   private static RateTable table(RatePlan plan, RateFinding... found) {
     Findings findings =
         new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(found), true);
-    return RateTables.of(run(plan), findings);
+    return RateTable.of(run(plan), findings);
   }
 
   /** Runs a rate search, with a new log for each rate. */

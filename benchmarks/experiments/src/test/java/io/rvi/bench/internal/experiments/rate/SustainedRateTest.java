@@ -215,7 +215,7 @@ final class SustainedRateTest {
   }
 
   private static Figure heldByAll(List<RateFinding> found) {
-    return RateTables.of(RUN, findings(found)).sustained().get(0).rate();
+    return RateTable.of(RUN, findings(found)).sustained().get(0).rate();
   }
 
   private static Findings findings(List<RateFinding> found) {

@@ -12,10 +12,9 @@ import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowFinding.Window;
 import io.rvi.bench.experiment.SlowFindings;
 import io.rvi.bench.experiment.SlowLevel;
-import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.figures.SlowTables;
+import io.rvi.bench.internal.figures.SlowRow;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
@@ -166,8 +165,7 @@ class SlowTest {
             null,
             null);
 
-    SlowTable.Row row =
-        SlowTables.of(plan(), SlowFindings.findings(good, List.of(bad))).rows().get(0);
+    SlowRow row = SlowRow.of(plan(), SlowFindings.findings(good, List.of(bad))).get(0);
 
     assertThat(row.trials()).isEqualTo(3);
     assertThat(row.voids()).isEqualTo(1);

@@ -1,9 +1,19 @@
-package io.rvi.bench.experiment;
+package io.rvi.bench.internal.experiments.latency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.internal.experiments.latency.ResourceTables;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.JvmPauses;
+import io.rvi.bench.experiment.LoadConditions;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Plans;
+import io.rvi.bench.experiment.ProcessorUse;
+import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
@@ -14,7 +24,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-final class ProcessorTableTest {
+final class ProcessorRowTest {
   private static final Cell CELL =
       new Cell("isr", 2, Flush.NONE, 100, Topology.PROCESSES, Map.of(), false);
   private static final ProcessorUse CLIENT = new ProcessorUse(JvmPauses.HARNESS, 60_000, 9_000);
@@ -40,11 +50,11 @@ final class ProcessorTableTest {
     return new CellFinding(CELL.name(), fork, load, null, null, null);
   }
 
-  private static ProcessorTable table(CellFinding... findings) {
+  private static List<ProcessorRow> table(CellFinding... findings) {
     Duration second = Duration.ofSeconds(1);
     Shape shape = Shape.builder(250).warmUp(second).measured(second).resumeMax(second).build();
     Plan plan = Plans.of("test", 1, findings.length, shape, List.of(CELL), null);
-    return ResourceTables.cpu(plan, new Findings(List.of(findings), List.of(), List.of(), true));
+    return ProcessorRow.of(plan, new Findings(List.of(findings), List.of(), List.of(), true));
   }
 
   private static ProcessorUse node(String name, long ranNs, long waitedNs) {
@@ -53,13 +63,13 @@ final class ProcessorTableTest {
 
   @Test
   void shouldSpreadTheTimeOfAllNodesOverCommittedOperations() {
-    ProcessorTable table =
+    List<ProcessorRow> table =
         table(
             finding(0, List.of(CLIENT, node("n1", 300_000, 50_000), node("n2", 100_000, 30_000))));
 
-    assertThat(table.rows())
+    assertThat(table)
         .containsExactly(
-            new ProcessorTable.Row(
+            new ProcessorRow(
                 CELL.name(),
                 250,
                 Figure.of(40, "us", 1),
@@ -71,24 +81,24 @@ final class ProcessorTableTest {
   void shouldNotChargeTheWatchedPartOfTheLeadInToCountedOperations() {
     CellFinding longer = finding(0, List.of(CLIENT, node("n1", 500_000, 0)), 1_250_000_000);
 
-    assertThat(table(longer).rows().get(0).nodes().value()).isEqualTo(40);
+    assertThat(table(longer).get(0).nodes().value()).isEqualTo(40);
   }
 
   @Test
   void shouldTakeTheMedianOfRepetitions() {
-    ProcessorTable table =
+    List<ProcessorRow> table =
         table(
             finding(0, List.of(CLIENT, node("n1", 100_000, 0))),
             finding(1, List.of(CLIENT, node("n1", 900_000, 0))),
             finding(2, List.of(CLIENT, node("n1", 200_000, 0))));
 
-    assertThat(table.rows().get(0).nodes().value()).isEqualTo(20);
-    assertThat(table.rows().get(0).nodes().forks()).isEqualTo(3);
+    assertThat(table.get(0).nodes().value()).isEqualTo(20);
+    assertThat(table.get(0).nodes().forks()).isEqualTo(3);
   }
 
   @Test
   void shouldHaveNoRowWhereNothingWasCounted() {
-    assertThat(table(finding(0, null)).rows()).isEmpty();
-    assertThat(table(finding(0, List.of(CLIENT))).rows()).isEmpty();
+    assertThat(table(finding(0, null))).isEmpty();
+    assertThat(table(finding(0, List.of(CLIENT)))).isEmpty();
   }
 }

@@ -10,8 +10,6 @@ import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowFinding.Window;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
-import io.rvi.bench.experiment.SlowTable;
-import io.rvi.bench.experiment.SlowTable.Row;
 import io.rvi.bench.experiment.internal.cell.SlowLevels;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
@@ -22,21 +20,57 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Summarizes the slow-follower trials of each cell. */
-public final class SlowTables {
+/**
+ * One slowdown in one cell, over its clusters. Times are medians in milliseconds, from an append's
+ * intended start to its acknowledgement. Counts cover the slowdown in all trials.
+ *
+ * @param trials valid trials
+ * @param voids trials that do not count
+ * @param addedRoundTripMs the delay injected into a round trip to a slow follower
+ * @param p50Settled the median after the slowdown has lasted for one failure detection time
+ * @param kept the rate of acknowledgements during the slowdown, as a fraction of the rate before it
+ * @param ackedSettled the share of appends that were acknowledged in the worst trial, counted once
+ *     the slowdown has lasted for one failure detection time; null without trials
+ * @param evictions how often a replica left the in-sync set; 0 for a majority protocol such as
+ *     Raft, whose voters are fixed
+ * @param returns how often a replica rejoined it
+ * @param leaderChangesMost the most leader changes in one trial
+ * @param epochs the growth of the leader epoch
+ * @param watchedS the total observation time in seconds
+ */
+public record SlowRow(
+    String cell,
+    SlowLevel level,
+    int trials,
+    int voids,
+    long addedRoundTripMs,
+    Figure p50Before,
+    Figure p50During,
+    Figure p50Settled,
+    Figure p99Before,
+    Figure p99During,
+    Figure kept,
+    @Nullable Double ackedSettled,
+    int evictions,
+    int returns,
+    int leaderChanges,
+    int leaderChangesMost,
+    long epochs,
+    double watchedS) {
   private static final double NS_PER_MS = 1e6;
 
-  private SlowTables() {}
-
-  /** Builds the slow-follower table for a run. The run may be incomplete. */
-  public static SlowTable of(Plan plan, Findings findings) {
+  /**
+   * Returns the rows of a run, by cell in the plan's order and then by slowdown. The run may be
+   * incomplete.
+   */
+  public static List<SlowRow> of(Plan plan, Findings findings) {
     return ofClusters(plan, findings.slow());
   }
 
-  /** Builds the slow-follower table from only the given clusters of a run. */
-  public static SlowTable ofClusters(Plan plan, List<SlowFinding> clusters) {
+  /** Returns the rows of only the given clusters of a run. */
+  public static List<SlowRow> ofClusters(Plan plan, List<SlowFinding> clusters) {
     SlowPlan slow = plan.slow();
-    List<Row> rows = new ArrayList<>();
+    List<SlowRow> rows = new ArrayList<>();
     if (slow != null) {
       for (Cell cell : slow.cells()) {
         for (SlowLevel level : slow.levels()) {
@@ -52,7 +86,7 @@ public final class SlowTables {
         }
       }
     }
-    return new SlowTable(rows);
+    return List.copyOf(rows);
   }
 
   /**
@@ -69,10 +103,10 @@ public final class SlowTables {
             .toList());
   }
 
-  private static Row row(
+  private static SlowRow row(
       String cell, SlowLevel level, List<Level> made, List<Mark> marks, long seed) {
     List<Level> good = made.stream().filter(found -> found.voidBecause() == null).toList();
-    return new Row(
+    return new SlowRow(
         cell,
         level,
         good.size(),
@@ -83,7 +117,7 @@ public final class SlowTables {
         percentile(good, Level::settled, Window::p50Ns, seed).withMarks(marks),
         percentile(good, Level::before, Window::p99Ns, seed).withMarks(marks),
         percentile(good, Level::during, Window::p99Ns, seed).withMarks(marks),
-        LoadFigures.medianOf(values(good, SlowTables::kept), seed, "x"),
+        LoadFigures.medianOf(values(good, SlowRow::rateKept), seed, "x"),
         ackedLeast(good),
         sum(good, Roles::evictions),
         sum(good, Roles::returns),
@@ -104,7 +138,7 @@ public final class SlowTables {
    * Returns the acknowledgement rate during a slowdown divided by the rate before it, or null if
    * the earlier rate was zero.
    */
-  private static @Nullable Double kept(Level level) {
+  private static @Nullable Double rateKept(Level level) {
     SlowFinding.Times times = level.times();
     double before = level.before().ackedWithin() / (double) (times.injectedNs() - times.fromNs());
     double during =

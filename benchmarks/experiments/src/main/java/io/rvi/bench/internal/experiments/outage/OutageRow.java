@@ -6,8 +6,6 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
-import io.rvi.bench.experiment.OutageTable;
-import io.rvi.bench.experiment.OutageTable.Row;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.figures.LoadFigures;
 import java.util.ArrayList;
@@ -20,18 +18,53 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Summarizes the outages of each cell. */
-public final class OutageTables {
+/**
+ * How long writes stopped after one type of event in one cell. Times are in milliseconds. The
+ * intervals are computed by resampling first the clusters and then their trials.
+ *
+ * @param detectionMs the backend's configured failure detection time
+ * @param trials the number of valid trials
+ * @param voids the number of invalid trials, which the figures leave out
+ * @param resumed the number of trials in which writes resumed before the event was undone
+ * @param outage the median outage. A trial's outage is its longest gap between acknowledgements,
+ *     starting from the last acknowledgement before the event. The median is a lower bound if
+ *     writes did not resume in half or more of the trials.
+ * @param longest the longest outage
+ * @param detections the median outage as a multiple of the failure detection time
+ * @param longOnes the number of outages longer than three times the failure detection time,
+ *     including those that did not end
+ * @param back the median time from the event until response times had recovered
+ * @param toEpoch the median time from the event until a replica reported a later epoch. This covers
+ *     detection and, in a majority protocol, the decision to stand for election.
+ * @param toLeader the median time from the report of a later epoch until a leader of a later epoch
+ *     was seen
+ * @param toAck the median time from seeing that leader until the first acknowledgement. This covers
+ *     the client's discovery of the leader and the first commit. It is 0 if the acknowledgement was
+ *     seen first.
+ */
+public record OutageRow(
+    String cell,
+    OutageEvent event,
+    long detectionMs,
+    int trials,
+    int voids,
+    int resumed,
+    Figure outage,
+    Figure longest,
+    Figure detections,
+    int longOnes,
+    Figure back,
+    Figure toEpoch,
+    Figure toLeader,
+    Figure toAck) {
   private static final double NS_PER_MS = 1e6;
 
   /** An outage counts as long if it exceeds this multiple of the failure detection time. */
   private static final int LONG_DETECTIONS = 3;
 
-  private OutageTables() {}
-
-  /** Returns the outage table of a run. The run may be incomplete. */
-  public static OutageTable of(Plan plan, Findings findings) {
-    List<Row> rows = new ArrayList<>();
+  /** Returns the rows of a run, by cell and then by event type. The run may be incomplete. */
+  public static List<OutageRow> of(Plan plan, Findings findings) {
+    List<OutageRow> rows = new ArrayList<>();
     for (List<OutageFinding> clusters :
         findings.outages().stream()
             .collect(Collectors.groupingBy(OutageFinding::cell, TreeMap::new, Collectors.toList()))
@@ -42,14 +75,14 @@ public final class OutageTables {
               .collect(
                   Collectors.groupingBy(
                       one -> one.trial().event(), TreeMap::new, Collectors.toList()));
-      Figure control = back(trials.getOrDefault(OutageEvent.NONE, List.of()), plan.seed());
+      Figure control = timeBack(trials.getOrDefault(OutageEvent.NONE, List.of()), plan.seed());
       trials.forEach(
           (event, made) -> rows.add(row(clusters.get(0), event, made, control, plan.seed())));
     }
-    return new OutageTable(rows);
+    return List.copyOf(rows);
   }
 
-  private static Figure back(List<Made> made, long seed) {
+  private static Figure timeBack(List<Made> made, long seed) {
     return split(made, seed, trial -> trial.gap() == null ? null : ms(trial.gap().backNs()));
   }
 
@@ -67,7 +100,7 @@ public final class OutageTables {
   /** A trial and the cluster that it ran on. */
   private record Made(int fork, OutageFinding.Trial trial) {}
 
-  private static Row row(
+  private static OutageRow row(
       OutageFinding cluster, OutageEvent event, List<Made> made, Figure control, long seed) {
     long detectionMs = cluster.detectionMs();
     List<Made> good = made.stream().filter(one -> one.trial().gap() != null).toList();
@@ -79,7 +112,7 @@ public final class OutageTables {
       outage = Figure.atLeast(outage.value(), "ms", gaps.size());
     }
     long longNs = LONG_DETECTIONS * detectionMs * (long) NS_PER_MS;
-    return new Row(
+    return new OutageRow(
         cluster.cell(),
         event,
         detectionMs,
@@ -88,16 +121,16 @@ public final class OutageTables {
         resumed,
         outage.withRemark(
             resumed < gaps.size() ? "writes resumed in " + resumed + " of " + gaps.size() : ""),
-        longest(gaps),
+        longestOf(gaps),
         scaled(outage, detectionMs),
         (int) gaps.stream().filter(gap -> !gap.ended() || gap.lengthNs() > longNs).count(),
-        withoutNoise(back(good, seed), control),
-        split(good, seed, OutageTables::toEpochMs),
-        split(good, seed, OutageTables::toLeaderMs),
-        split(good, seed, OutageTables::toAckMs));
+        withoutNoise(timeBack(good, seed), control),
+        split(good, seed, OutageRow::toEpochMs),
+        split(good, seed, OutageRow::toLeaderMs),
+        split(good, seed, OutageRow::toAckMs));
   }
 
-  private static Figure longest(List<OutageFinding.Gap> gaps) {
+  private static Figure longestOf(List<OutageFinding.Gap> gaps) {
     if (gaps.isEmpty()) {
       return Figure.missing("ms", "no trial counts");
     }

@@ -1,78 +1,52 @@
 package io.rvi.bench.internal.experiments.latency;
 
-import io.rvi.bench.experiment.BytesTable;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.JvmPauses;
-import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.ProcessorTable;
 import io.rvi.bench.experiment.ProcessorUse;
+import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.Outcome;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
-/** Summarizes the resources that each cell used under load. */
-public final class ResourceTables {
-  private static final String UNIT = "bytes/byte";
+/**
+ * The CPU time per operation in one cell, measured under the open-loop load.
+ *
+ * @param perSecond the load's rate; a lower rate spreads the nodes' idle CPU time over fewer
+ *     operations
+ * @param nodes the CPU time of all nodes per operation
+ * @param client the CPU time of the sending process per operation, including the client's threads
+ * @param waited how long threads of the nodes waited for a processor, as a multiple of the time
+ *     that they ran
+ */
+record ProcessorRow(String cell, double perSecond, Figure nodes, Figure client, Figure waited) {
   private static final double NS_PER_US = 1e3;
   private static final String TIME = "us";
 
-  private ResourceTables() {}
-
-  /** Bytes stored and sent per payload byte. */
-  public static BytesTable bytes(Plan plan, Findings findings) {
+  /** Returns one row for each cell whose CPU time was counted, or whose nodes shared a JVM. */
+  static List<ProcessorRow> of(Plan plan, Findings findings) {
     LoadFigures figures = new LoadFigures(plan);
-    return new BytesTable(
-        plan.cells().stream()
-            .filter(cell -> !counts(findings, cell).isEmpty())
-            .map(cell -> row(cell, counts(findings, cell), figures))
-            .toList());
-  }
-
-  private static List<LoadBytes> counts(Findings findings, Cell cell) {
-    return CellFilter.found(findings, cell, CellFinding::load).stream()
-        .map(LoadFinding::bytes)
-        .filter(Objects::nonNull)
+    return plan.cells().stream()
+        .flatMap(cell -> ofCell(plan, findings, cell, figures).stream())
         .toList();
   }
 
-  private static BytesTable.Row row(Cell cell, List<LoadBytes> counts, LoadFigures figures) {
-    List<Double> sent = counts.stream().map(LoadBytes::sent).filter(Objects::nonNull).toList();
-    return new BytesTable.Row(
-        cell.name(),
-        cell.replicas(),
-        figures.median(counts, LoadBytes::stored, UNIT),
-        sent.isEmpty()
-            ? Figure.missing(UNIT, "links that are not delayed do not count")
-            : figures.median(sent, Double::doubleValue, UNIT));
-  }
-
-  /** CPU time per operation. */
-  public static ProcessorTable cpu(Plan plan, Findings findings) {
-    LoadFigures figures = new LoadFigures(plan);
-    return new ProcessorTable(
-        plan.cells().stream()
-            .flatMap(cell -> cpu(plan, findings, cell, figures).stream())
-            .toList());
-  }
-
-  private static Optional<ProcessorTable.Row> cpu(
+  private static Optional<ProcessorRow> ofCell(
       Plan plan, Findings findings, Cell cell, LoadFigures figures) {
     if (Pairing.isInOneJvm(plan) && !findings.loads(cell.name()).isEmpty()) {
       String why = "nodes and client share one JVM; set latencyInOneJvm=false";
       Figure time = Figure.missing(TIME, why);
       return Optional.of(
-          new ProcessorTable.Row(
+          new ProcessorRow(
               cell.name(), plan.shape().ratePerSecond(), time, time, Figure.missing("x", why)));
     }
     List<Load> loads = counted(plan, findings, cell);
@@ -86,13 +60,29 @@ public final class ResourceTables {
         .toList();
   }
 
-  private static ProcessorTable.Row row(String cell, List<Load> loads, LoadFigures figures) {
-    return new ProcessorTable.Row(
+  private static ProcessorRow row(String cell, List<Load> loads, LoadFigures figures) {
+    return new ProcessorRow(
         cell,
         loads.get(0).perSecond,
         figures.median(loads, load -> load.nodesRanNs / NS_PER_US / load.operations, TIME),
         figures.median(loads, load -> load.clientRanNs / NS_PER_US / load.operations, TIME),
         figures.median(loads, load -> (double) load.nodesWaitedNs / load.nodesRanNs, "x"));
+  }
+
+  static Columns<ProcessorRow> columns() {
+    Columns<ProcessorRow> c = new Columns<>(row -> "cost/" + row.cell() + "/processor.");
+    c.show("cell", ProcessorRow::cell);
+    c.show("offered", row -> Math.round(row.perSecond()) + "/s");
+    c.show("nodes", ProcessorRow::nodes)
+        .cite("nodes.measured")
+        .means("CPU time of the replicas' processes per committed append.");
+    c.show("client", ProcessorRow::client)
+        .cite("client.measured")
+        .means("CPU time of the sending process per committed append.");
+    c.show("waited", ProcessorRow::waited)
+        .cite("waited.measured")
+        .means("Time that node threads waited for a CPU, relative to the time they ran.");
+    return c;
   }
 
   /**

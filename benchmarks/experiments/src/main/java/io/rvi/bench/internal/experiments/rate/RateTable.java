@@ -1,6 +1,14 @@
-package io.rvi.bench.experiment;
+package io.rvi.bench.internal.experiments.rate;
 
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.load.Outcome;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +28,26 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
   public RateTable {
     rows = List.copyOf(rows);
     sustained = List.copyOf(sustained);
+  }
+
+  /** Returns the rate table of a run. The run may be incomplete. */
+  public static RateTable of(Plan plan, Findings findings) {
+    RatePlan rate = plan.rate();
+    if (rate == null) {
+      return new RateTable(0, List.of(), List.of());
+    }
+    List<Row> rows = new ArrayList<>();
+    List<Sustained> sustained = new ArrayList<>();
+    for (Cell cell : rate.cells()) {
+      List<RateFinding> found =
+          findings.rate().stream().filter(one -> one.cell().equals(cell.name())).toList();
+      if (!found.isEmpty()) {
+        SweptCell swept = new SweptCell(plan, rate, cell, found, new LoadFigures(plan));
+        rows.addAll(swept.rows());
+        sustained.add(swept.sustained());
+      }
+    }
+    return new RateTable(rate.latencyMax().toNanos() / 1e6, rows, sustained);
   }
 
   /**
