@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -155,7 +156,7 @@ final class Readings {
         ? ""
         : data.parity(ParityItem.FAILURE_DETECTION)
             .filter(row -> !row.isEqual())
-            .map(row -> row.byBackend().get(backend))
+            .flatMap(row -> Optional.ofNullable(row.byBackend().get(backend)))
             .map(time -> "detection " + time)
             .orElse("");
   }
