@@ -6,6 +6,8 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +39,7 @@ final class BundleSchemas {
           Map.entry("config/servers-N.json", "servers-1"),
           Map.entry("env/environment.json", "environment-1"),
           Map.entry("env/interruptions.json", "interruptions-1"),
-          Map.entry("derived/basis.json", "basis"),
+          Map.entry(RunFiles.BASIS, "basis"),
           Map.entry("derived/problems.json", "problems-1"),
           Map.entry("derived/qualifiers.json", "qualifiers-1"),
           Map.entry("raw/findings.json", "findings-1"),
@@ -84,6 +86,7 @@ final class BundleSchemas {
         switch (path) {
           case BundleLayout.MANIFEST -> BundleLayout.PREVIEW_MANIFEST_VERSION;
           case BundleIndex.JSON_NAME -> BundleIndex.HISTORY_VERSION;
+          case RunFiles.BASIS -> format == 1 ? 1 : MeaningFiles.BASIS_VERSION;
           default -> Math.min(format, BundleLayout.SCHEMA_VERSION);
         };
     int version = Math.max(1, Math.min(newest, tree.path("version").asInt(newest)));

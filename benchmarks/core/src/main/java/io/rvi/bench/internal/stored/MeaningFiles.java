@@ -20,7 +20,10 @@ import java.util.Map;
  * reads through this class.
  */
 public final class MeaningFiles {
-  private static final int BASIS_VERSION = 2;
+
+  /** The version of {@link RunFiles#BASIS} that this release writes. */
+  public static final int BASIS_VERSION = 3;
+
   private static final int PROBLEMS_VERSION = 1;
 
   /** The contents of {@link RunFiles#BASIS}. */

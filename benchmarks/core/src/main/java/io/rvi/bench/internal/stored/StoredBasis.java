@@ -1,15 +1,18 @@
 package io.rvi.bench.internal.stored;
 
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.FigureContext;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Basis} as any version of {@code basis.json} has it.
  *
  * @param unit null in version 1
+ * @param context null before version 3
  */
 public record StoredBasis(
     String meaning,
@@ -19,7 +22,8 @@ public record StoredBasis(
     String load,
     List<String> conditions,
     List<String> caveats,
-    Basis.Subject subject) {
+    Basis.Subject subject,
+    @Nullable FigureContext context) {
 
   /** Returns what the current version stores of a basis. */
   static StoredBasis of(Basis basis) {
@@ -31,7 +35,16 @@ public record StoredBasis(
         basis.load(),
         basis.conditions(),
         basis.caveats(),
-        basis.subject());
+        basis.subject(),
+        basis.context());
+  }
+
+  /** Returns the basis, unless an earlier version left a part of it out. */
+  public Optional<Basis> complete() {
+    return unit == null || context == null
+        ? Optional.empty()
+        : Optional.of(
+            new Basis(meaning, unit, sample, cell, load, conditions, caveats, subject, context));
   }
 
   /**
@@ -41,6 +54,7 @@ public record StoredBasis(
   public boolean agreesWith(Basis derived) {
     return Objects.equals(sample, derived.sample())
         && subject.equals(derived.subject())
-        && (unit == null || unit.equals(derived.unit()));
+        && (unit == null || unit.equals(derived.unit()))
+        && (context == null || context.withoutWords().equals(derived.context().withoutWords()));
   }
 }

@@ -93,7 +93,8 @@ final class LegacyBases {
         isMeasured(figure) ? load(id) : "",
         conditions(figure),
         caveats,
-        subject(figure));
+        subject(figure),
+        null);
   }
 
   private @Nullable Sample sample(CitedFigure figure) {

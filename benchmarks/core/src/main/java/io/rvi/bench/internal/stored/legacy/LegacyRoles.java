@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Infers the {@link FigureContext} of a figure whose bundle does not store it. It is looked up by
- * metric, which is safe because a released metric never changes its meaning.
+ * Infers the {@link FigureContext} of a figure, which {@code basis.json} lacks before version 3. It
+ * is looked up by metric, which is safe because a released metric never changes its meaning.
  */
 final class LegacyRoles {
   /** Maps each count to the metric of its total. */

@@ -53,7 +53,7 @@ public final class Upgrade {
     return new Meanings(
         figure ->
             Optional.ofNullable(stored.get(figure.id()))
-                .map(basis -> complete(figure, basis, roles))
+                .map(basis -> basis.complete().orElseGet(() -> complete(figure, basis, roles)))
                 .orElseGet(() -> UNLISTED.apply(figure)),
         problems(bundle));
   }
