@@ -8,14 +8,18 @@ import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.claims.FrozenClaims;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.RunConfigReader;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.result.BundleShelf;
+import io.rvi.spi.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -93,9 +97,26 @@ final class ReferencePagesTest {
     }
   }
 
+  /** Returns {@link #KEY_GROUPS}, and then a group for each experiment that has further keys. */
+  private static List<KeyGroup> groups() {
+    List<KeyGroup> listed = Stream.of(KEY_GROUPS.split("\n\n", -1)).map(KeyGroup::parse).toList();
+    List<KeyGroup> groups = new ArrayList<>(listed);
+    for (Experiment one : Experiments.all()) {
+      List<String> further =
+          one.keys().stream()
+              .map(Setting::key)
+              .filter(key -> listed.stream().noneMatch(group -> group.keys().contains(key)))
+              .toList();
+      if (!further.isEmpty()) {
+        groups.add(new KeyGroup("The experiment " + one.name(), further));
+      }
+    }
+    return groups;
+  }
+
   @Test
   void shouldListTheSettingsOfTheDefaultRunInGroups() throws IOException {
-    List<KeyGroup> groups = Stream.of(KEY_GROUPS.split("\n\n", -1)).map(KeyGroup::parse).toList();
+    List<KeyGroup> groups = groups();
     List<String> grouped = groups.stream().flatMap(group -> group.keys().stream()).toList();
     ConfigSources defaults = new ConfigSources(null, Map.of(), List.of());
     List<Assignment> all = new RunConfigReader(Lab.backends()).read(defaults).assignments();
